@@ -26,11 +26,7 @@ fn profile() -> String {
          storageAccess\n    values: [NVMe, SCSI]\n  regions:\n  - name: local\n  machineImages:\n",
     );
     for image in 0..4 {
-        write!(
-            text,
-            "  - name: image{image}\n    updateStrategy: minor\n    versions:\n"
-        )
-        .unwrap();
+        write!(text, "  - name: image{image}\n    updateStrategy: minor\n    versions:\n").unwrap();
         for version in 0..700 {
             write!(
                 text,
@@ -40,12 +36,9 @@ fn profile() -> String {
                 version % 7
             )
             .unwrap();
-            for (architecture, storage) in [
-                ("amd64", "NVMe"),
-                ("amd64", "SCSI"),
-                ("arm64", "NVMe"),
-                ("arm64", "SCSI"),
-            ] {
+            for (architecture, storage) in
+                [("amd64", "NVMe"), ("amd64", "SCSI"), ("arm64", "NVMe"), ("arm64", "SCSI")]
+            {
                 write!(
                     text,
                     "      - architecture:\n        - {architecture}\n        \
@@ -122,11 +115,8 @@ fn goal_of_2000_shoots(bencher: divan::Bencher<'_, '_>) {
 fn list_of_2000_shoots(bencher: divan::Bencher<'_, '_>) {
     let documents = landscape(2_000).join("---\n");
     let item = |document: &str| format!("- {}\n", document.trim_end().replace('\n', "\n  "));
-    let items: String = documents
-        .split("---\n")
-        .filter(|document| !document.is_empty())
-        .map(item)
-        .collect();
+    let items: String =
+        documents.split("---\n").filter(|document| !document.is_empty()).map(item).collect();
     let list = format!("apiVersion: v1\nkind: List\nitems:\n{items}");
     let (sources, inputs) = sources(vec![list]);
     let settings = Settings::at(Time::from_unix(1_795_000_000));
@@ -186,17 +176,13 @@ fn yaml_to_tree_by_the_parser(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn yaml_to_tree(bencher: divan::Bencher<'_, '_>) {
     let text = profile();
-    bencher
-        .counter(divan::counter::BytesCount::of_str(&text))
-        .bench(|| yaml::read(&text).len());
+    bencher.counter(divan::counter::BytesCount::of_str(&text)).bench(|| yaml::read(&text).len());
 }
 
 #[divan::bench]
 fn yaml_with_crlf_to_tree(bencher: divan::Bencher<'_, '_>) {
     let text = profile().replace('\n', "\r\n");
-    bencher
-        .counter(divan::counter::BytesCount::of_str(&text))
-        .bench(|| yaml::read(&text).len());
+    bencher.counter(divan::counter::BytesCount::of_str(&text)).bench(|| yaml::read(&text).len());
 }
 
 #[divan::bench]
@@ -205,9 +191,7 @@ fn json_to_tree(bencher: divan::Bencher<'_, '_>) {
     let documents = yaml::read(&text);
     let tree = &documents[0].tree;
     let json = tree.to_json(tree.root().unwrap()).to_string();
-    bencher
-        .counter(divan::counter::BytesCount::of_str(&json))
-        .bench(|| yaml::read(&json).len());
+    bencher.counter(divan::counter::BytesCount::of_str(&json)).bench(|| yaml::read(&json).len());
 }
 
 #[divan::bench]
@@ -224,10 +208,8 @@ fn serde_json_on_the_same(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn tree_to_model(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("large.yaml", profile())),
-        fault: None,
-    }];
+    let input =
+        [InputFile { file: sources.add(Source::new("large.yaml", profile())), fault: None }];
     let files = parse_files(&sources, &input);
     bencher.bench(|| Landscape::new(&files).items.len());
 }
@@ -235,27 +217,21 @@ fn tree_to_model(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn tree_to_findings(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("large.yaml", profile())),
-        fault: None,
-    }];
+    let input =
+        [InputFile { file: sources.add(Source::new("large.yaml", profile())), fault: None }];
     let files = parse_files(&sources, &input);
     let files: Vec<_> = files.iter().collect();
     let settings = Settings::at(Time::from_unix(1_795_000_000));
     bencher.bench(|| {
-        lint_parsed(&sources, [&files, &[], &[]], &settings, &mut |_, _| {})
-            .findings
-            .len()
+        lint_parsed(&sources, [&files, &[], &[]], &settings, &mut |_, _| {}).findings.len()
     });
 }
 
 #[divan::bench]
 fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("large.yaml", profile())),
-        fault: None,
-    }];
+    let input =
+        [InputFile { file: sources.add(Source::new("large.yaml", profile())), fault: None }];
     let settings = Settings::at(Time::from_unix(1_795_000_000));
     let outcome = lint(&sources, &input, &[], &settings);
     bencher.bench(|| {
@@ -270,10 +246,8 @@ fn findings_to_print(bencher: divan::Bencher<'_, '_>) {
 #[divan::bench]
 fn text_to_findings(bencher: divan::Bencher<'_, '_>) {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("large.yaml", profile())),
-        fault: None,
-    }];
+    let input =
+        [InputFile { file: sources.add(Source::new("large.yaml", profile())), fault: None }];
     let settings = Settings::at(Time::from_unix(1_795_000_000));
     bencher.bench(|| lint(&sources, &input, &[], &settings).findings.len());
 }

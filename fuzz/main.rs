@@ -73,10 +73,8 @@ fn root() -> &'static Path {
 
 /// Returns whether all inputs satisfy the target's invariants.
 fn run(target: &Target, seed: u64, count: u64) -> bool {
-    let corpus: Vec<Vec<u8>> = engine::corpus(root(), target.name)
-        .into_iter()
-        .map(|(_, bytes)| bytes)
-        .collect();
+    let corpus: Vec<Vec<u8>> =
+        engine::corpus(root(), target.name).into_iter().map(|(_, bytes)| bytes).collect();
     let mut rng = Rng::with_seed(seed);
     let (mut worst, mut bytes) = (Duration::ZERO, 0);
     let begin = Instant::now();
@@ -157,10 +155,8 @@ fn files() -> Vec<String> {
     let mut files = Vec::new();
     let mut open = vec![root().join("testdata"), root().join("docs/rules")];
     while let Some(dir) = open.pop() {
-        let mut entries: Vec<_> = std::fs::read_dir(dir)
-            .unwrap()
-            .map(|entry| entry.unwrap().path())
-            .collect();
+        let mut entries: Vec<_> =
+            std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
         entries.sort();
         for path in entries {
             if path.is_dir() {
@@ -168,10 +164,8 @@ fn files() -> Vec<String> {
             } else if path.extension().is_some_and(|extension| extension == "md") {
                 // These examples cover every construct that a rule checks.
                 let page = std::fs::read_to_string(path).unwrap();
-                let blocks = page
-                    .split("```yaml")
-                    .skip(1)
-                    .filter_map(|block| block.split("```").next());
+                let blocks =
+                    page.split("```yaml").skip(1).filter_map(|block| block.split("```").next());
                 files.extend(blocks.map(str::to_owned));
             } else if std::fs::metadata(&path).unwrap().len() < 20_000
                 && let Ok(text) = std::fs::read_to_string(path)

@@ -96,11 +96,7 @@ pub fn linting(bytes: &[u8]) -> Result<(), String> {
             std::iter::once(finding.place).chain(finding.related.iter().map(|label| label.place));
         for place in places {
             ensure!(
-                sources
-                    .get(place.file)
-                    .text()
-                    .get(place.span.range())
-                    .is_some(),
+                sources.get(place.file).text().get(place.span.range()).is_some(),
                 "{}: {:?} is outside {context}",
                 finding.rule,
                 place.span
@@ -108,11 +104,7 @@ pub fn linting(bytes: &[u8]) -> Result<(), String> {
         }
         for edit in finding.fix.iter().flat_map(|fix| &fix.edits) {
             ensure!(
-                sources
-                    .get(finding.place.file)
-                    .text()
-                    .get(edit.span.range())
-                    .is_some(),
+                sources.get(finding.place.file).text().get(edit.span.range()).is_some(),
                 "{}: the edit {:?} is outside {context}",
                 finding.rule,
                 edit.span
@@ -131,21 +123,14 @@ pub fn linting(bytes: &[u8]) -> Result<(), String> {
         all
     };
     let (forward, back) = (sorted(&outcome), sorted(&backwards));
-    ensure!(
-        forward == back,
-        "the order of files matters: {forward:#?}\n{back:#?}\n{context}"
-    );
+    ensure!(forward == back, "the order of files matters: {forward:#?}\n{back:#?}\n{context}");
     Ok(())
 }
 
 /// Counts the errors of each rule.
 fn errors(outcome: &LintOutcome) -> BTreeMap<&'static str, usize> {
     let mut all = BTreeMap::new();
-    for finding in outcome
-        .findings
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error)
-    {
+    for finding in outcome.findings.iter().filter(|finding| finding.severity == Severity::Error) {
         *all.entry(finding.rule).or_default() += 1;
     }
     all
@@ -178,9 +163,7 @@ pub fn fixes(bytes: &[u8]) -> Result<(), String> {
         };
         let fixed = fix(&sources, before.clone(), job);
         let available = before.findings.iter().chain(&fixed.outcome.findings);
-        has_unsafe = available
-            .chain(fixed.fixed.values().flatten())
-            .any(is_unsafe);
+        has_unsafe = available.chain(fixed.fixed.values().flatten()).any(is_unsafe);
         let fixed_text = fixed.sources.get(validated[0].file).text();
         ensure!(
             (fixed.count() > 0) == (fixed_text != text),
@@ -228,11 +211,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         let documents = yaml::read(written);
         let accepted =
             read_baseline(&documents).map_err(|(_, error)| format!("{error}: {written}"))?;
-        Ok(Baseline {
-            file: FileId::default(),
-            accepted,
-            names: names.clone(),
-        })
+        Ok(Baseline { file: FileId::default(), accepted, names: names.clone() })
     };
     let mut whole = baseline(&written)?;
     let mut left = found.clone();
@@ -245,10 +224,8 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
         whole.accepted
     );
     // Removing one baseline entry reveals exactly that finding or an identical one.
-    if let Some(removed) = found
-        .len()
-        .checked_sub(1)
-        .map(|last| usize::from(*bytes.last().unwrap_or(&0)) % (last + 1))
+    if let Some(removed) =
+        found.len().checked_sub(1).map(|last| usize::from(*bytes.last().unwrap_or(&0)) % (last + 1))
     {
         let mut rest = found.clone();
         let removed = rest.remove(removed);
@@ -263,9 +240,7 @@ pub fn baselines(bytes: &[u8]) -> Result<(), String> {
             "without {} {}, {:?} is reported: {text:?}",
             removed.rule,
             removed.anchor,
-            left.iter()
-                .map(|finding| (finding.rule, &finding.anchor))
-                .collect::<Vec<_>>()
+            left.iter().map(|finding| (finding.rule, &finding.anchor)).collect::<Vec<_>>()
         );
     }
     Ok(())
@@ -290,11 +265,7 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
             _ => Err("nobody's rules".to_owned()),
         },
         pattern: |word| {
-            if word.is_empty() {
-                Err("no pattern".to_owned())
-            } else {
-                Ok(word.to_owned())
-            }
+            if word.is_empty() { Err("no pattern".to_owned()) } else { Ok(word.to_owned()) }
         },
     };
     let documents = yaml::read(&text);
@@ -333,32 +304,17 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
     // Ignore spans, and sort maps as in JSON.
     let output = |config: &file::ConfigFile, problems: &[file::ConfigProblem]| {
         let texts = |all: &[cpcap::base::model::cursor::Spanned<String>]| {
-            all.iter()
-                .map(|text| text.value.clone())
-                .collect::<Vec<_>>()
+            all.iter().map(|text| text.value.clone()).collect::<Vec<_>>()
         };
-        let mut severity: Vec<_> = config
-            .rules
-            .severity
-            .iter()
-            .map(|one| one.value.clone())
-            .collect();
+        let mut severity: Vec<_> =
+            config.rules.severity.iter().map(|one| one.value.clone()).collect();
         severity.sort();
-        let mut gates: Vec<_> = config
-            .feature_gates
-            .iter()
-            .map(|one| one.value.clone())
-            .collect();
+        let mut gates: Vec<_> = config.feature_gates.iter().map(|one| one.value.clone()).collect();
         gates.sort();
         let mut faults: Vec<_> = problems.iter().map(|problem| &problem.field).collect();
         faults.sort();
-        let lists = [
-            &config.rules.select,
-            &config.rules.ignore,
-            &config.with,
-            &config.exclude,
-        ]
-        .map(|all| texts(all));
+        let lists = [&config.rules.select, &config.rules.ignore, &config.with, &config.exclude]
+            .map(|all| texts(all));
         format!(
             "{:?} {:?} {:?} {severity:?} {gates:?} {lists:?} {:?} {} {faults:?}",
             config.deny.as_ref().map(|one| one.value),
@@ -441,11 +397,8 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
         if !diff.unreadable.is_empty() || diff.refused.iter().any(is_repeated) {
             return None;
         }
-        let mut findings = DiffSummary {
-            objects: BTreeSet::new(),
-            changed: 0,
-            entries: BTreeSet::new(),
-        };
+        let mut findings =
+            DiffSummary { objects: BTreeSet::new(), changed: 0, entries: BTreeSet::new() };
         for object in &diff.objects {
             let is_changed = object.state != ChangeState::Same || !object.impacts.is_empty();
             findings.changed += usize::from(is_changed);
@@ -453,10 +406,8 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
             // An unchanged child reports only the pairs that pools use, and a pool's version
             // depends on the revision.
             let is_through_parent = |impact: &Impact<'_>| {
-                let is_pair = matches!(
-                    impact.kind(),
-                    ImpactKind::Compatible | ImpactKind::Incompatible
-                );
+                let is_pair =
+                    matches!(impact.kind(), ImpactKind::Compatible | ImpactKind::Incompatible);
                 object.state == ChangeState::Same && is_pair
             };
             // Other impacts can be asymmetric. Removing `machineCapabilities` drops flavors, but
@@ -476,17 +427,9 @@ fn summarize_diff(old: &str, new: &str) -> Option<DiffSummary> {
             if object.state != ChangeState::Same || object.impacts.iter().any(is_mirrored) {
                 findings.objects.insert((kind.to_owned(), object.state));
             }
-            for impact in object
-                .impacts
-                .iter()
-                .filter(|item| !is_through_parent(item))
-            {
+            for impact in object.impacts.iter().filter(|item| !is_through_parent(item)) {
                 // Removing an entry in use is reported as an `impossible` impact.
-                let change = if impact.is_removed() {
-                    ImpactKind::Removed
-                } else {
-                    impact.kind()
-                };
+                let change = if impact.is_removed() { ImpactKind::Removed } else { impact.kind() };
                 match (change, &impact.entry) {
                     // An impact without an entry means that the profile was deleted while in use.
                     (ImpactKind::Added | ImpactKind::Removed, Some(entry)) => {
@@ -521,19 +464,14 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
         let objects = objects(tape);
         let mut others = objects.clone();
         for _ in 0..2 {
-            others
-                .iter_mut()
-                .for_each(|object| generated::change(object, tape));
+            others.iter_mut().for_each(|object| generated::change(object, tape));
         }
         [objects, others].map(|objects| generated::text(&objects, tape))
     });
     let context = format!("{one}\n=====\n{other}");
     for text in [&one, &other] {
         if let Some(findings) = summarize_diff(text, text) {
-            ensure!(
-                findings.changed == 0,
-                "{findings:?} between equal texts: {text}"
-            );
+            ensure!(findings.changed == 0, "{findings:?} between equal texts: {text}");
         }
     }
     let (Some(forward), Some(back)) = (summarize_diff(&one, &other), summarize_diff(&other, &one))
@@ -554,11 +492,7 @@ pub fn diff(bytes: &[u8]) -> Result<(), String> {
     };
     let mirrored = DiffSummary {
         changed: back.changed,
-        objects: back
-            .objects
-            .iter()
-            .map(|(item, change)| (item.clone(), state(*change)))
-            .collect(),
+        objects: back.objects.iter().map(|(item, change)| (item.clone(), state(*change))).collect(),
         entries: back
             .entries
             .iter()
@@ -610,16 +544,9 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
         let mut expected = text.clone();
         expected.replace_range(start as usize..end as usize, replacement);
         let got = apply_changes(source, vec![change], encoding);
-        ensure!(
-            got.text() == expected,
-            "{:?}, not {expected:?}: {text:?}",
-            got.text()
-        );
+        ensure!(got.text() == expected, "{:?}, not {expected:?}: {text:?}", got.text());
         let whole = Source::new("x.yaml", expected);
-        ensure!(
-            got.line_starts() == whole.line_starts(),
-            "other lines after an edit: {text:?}"
-        );
+        ensure!(got.line_starts() == whole.line_starts(), "other lines after an edit: {text:?}");
     }
     let settings = settings();
     let step = text.len() / 8 + 1;
@@ -638,11 +565,7 @@ pub fn editor(bytes: &[u8]) -> Result<(), String> {
                     cpcap::lsp::renamable(view, at),
                 );
             }
-            let _ = (
-                cpcap::lsp::symbols(view),
-                cpcap::lsp::folds(view),
-                cpcap::lsp::lenses(view),
-            );
+            let _ = (cpcap::lsp::symbols(view), cpcap::lsp::folds(view), cpcap::lsp::lenses(view));
         },
     );
     Ok(())

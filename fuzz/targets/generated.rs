@@ -33,14 +33,7 @@ const DATES: [&str; 7] = [
     "2026-11-18T11:06:41Z",
     "2027-01-01T00:00:00+02:00",
 ];
-const CLASSES: [&str; 6] = [
-    "supported",
-    "preview",
-    "deprecated",
-    "expired",
-    "unavailable",
-    "old",
-];
+const CLASSES: [&str; 6] = ["supported", "preview", "deprecated", "expired", "unavailable", "old"];
 const STRATEGIES: [&str; 4] = ["major", "minor", "patch", "none"];
 const CONSTRAINTS: [&str; 5] = ["< 1.33", ">= 1.32", "1.32.x", "~1.32 || 1.33", ">= x"];
 const SIZES: [&str; 5] = ["8Gi", "8192Mi", "1Gi", "500m", "16GB"];
@@ -113,11 +106,7 @@ fn add_lifecycle(tape: &mut Tape<'_>, entry: &mut Value) {
 
 /// Picks a name from a list, occasionally repeating an earlier one.
 fn name(tape: &mut Tape<'_>, names: &[&'static str], at: usize) -> &'static str {
-    let at = if tape.chance(100) {
-        tape.below(names.len())
-    } else {
-        at
-    };
+    let at = if tape.chance(100) { tape.below(names.len()) } else { at };
     names[at % names.len()]
 }
 
@@ -602,14 +591,11 @@ fn write_flow(value: &Value, tape: &mut Tape<'_>, out: &mut String) {
 
 /// Formats a string as a YAML scalar that parses to the same string.
 fn scalar(text: &str, tape: &mut Tape<'_>) -> String {
-    const WORDS: [&str; 11] = [
-        "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf",
-    ];
+    const WORDS: [&str; 11] =
+        ["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"];
     let bytes = text.as_bytes();
     let dots = text.matches('.').count();
-    let plain = bytes
-        .iter()
-        .all(|byte| byte.is_ascii_alphanumeric() || b"._-/".contains(byte))
+    let plain = bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || b"._-/".contains(byte))
         && (bytes.first().is_some_and(u8::is_ascii_alphabetic)
             || (dots == 2 && bytes.first().is_some_and(u8::is_ascii_digit)))
         && !WORDS.contains(&&*text.to_ascii_lowercase());

@@ -114,18 +114,11 @@ fn landscape(tape: &mut Tape<'_>) -> String {
 }
 
 fn input(sources: &mut Sources, name: &str, text: &str) -> InputFile {
-    InputFile {
-        file: sources.add(Source::new(name, text)),
-        fault: None,
-    }
+    InputFile { file: sources.add(Source::new(name, text)), fault: None }
 }
 
 fn settings() -> Settings {
     let mut gates = Gates::default();
     gates.set("VersionClassificationLifecycle", true);
-    Settings {
-        gates,
-        silences: true,
-        ..Settings::at(Time::from_unix(1_795_000_000))
-    }
+    Settings { gates, silences: true, ..Settings::at(Time::from_unix(1_795_000_000)) }
 }

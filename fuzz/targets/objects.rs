@@ -47,17 +47,10 @@ pub fn render(parent: &ParentProfile<'_>, item: &DecodedObject<'_>) -> Value {
     let Some(child) = as_namespaced(item) else {
         return Value::Null;
     };
-    let prepared = DefaultedChild::new(
-        child.spec.clone(),
-        merge::PreviousState::Nothing,
-        settings().now,
-    );
+    let prepared =
+        DefaultedChild::new(child.spec.clone(), merge::PreviousState::Nothing, settings().now);
     let together = prepared.merge(parent);
-    Value::Object(merge::render(
-        &together.merged,
-        parent.item.raw(),
-        item.raw(),
-    ))
+    Value::Object(merge::render(&together.merged, parent.item.raw(), item.raw()))
 }
 
 /// Finds a difference between two values, ignoring the defaults of a child's images: the update
@@ -106,9 +99,7 @@ fn as_profile(spec: &Value) -> String {
 pub fn merging(bytes: &[u8]) -> Result<(), String> {
     let [parent, child] = texts(bytes, |tape| {
         let mut objects = [generated::profile(tape), generated::child(tape)];
-        objects
-            .iter_mut()
-            .for_each(|object| generated::change(object, tape));
+        objects.iter_mut().for_each(|object| generated::change(object, tape));
         objects.map(|object| generated::text(&[object], tape))
     });
     // Undecodable objects are never stored or merged.
@@ -147,9 +138,7 @@ fn is_not_downgraded(from: &str, outcome: &Outcome<'_>) -> bool {
 pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     let [profile, shoot] = texts(bytes, |tape: &mut Tape<'_>| {
         let mut objects = [generated::profile(tape), generated::shoot(tape)];
-        objects
-            .iter_mut()
-            .for_each(|object| generated::change(object, tape));
+        objects.iter_mut().for_each(|object| generated::change(object, tape));
         objects.map(|object| generated::text(&[object], tape))
     });
     let context = || format!("{profile}\n=====\n{shoot}");
@@ -168,11 +157,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     let stored = effective::stored(&written);
     let matcher = Matcher::new(&stored);
     let maintenance = Maintenance::new(&matcher);
-    let cluster = Cluster::new(&Shoot::read(Cursor::new(
-        &shoot_document.tree,
-        &shoot,
-        shoot_root,
-    )));
+    let cluster = Cluster::new(&Shoot::read(Cursor::new(&shoot_document.tree, &shoot, shoot_root)));
     let now = settings().now;
 
     let plan = maintenance.plan(&cluster, now);
@@ -183,8 +168,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     );
     for (pool, step) in cluster.pools.iter().zip(&plan.workers_kubernetes) {
         ensure!(
-            pool.kubernetes
-                .is_none_or(|version| is_not_downgraded(version, &step.outcome)),
+            pool.kubernetes.is_none_or(|version| is_not_downgraded(version, &step.outcome)),
             "the Kubernetes version of {} falls: {}",
             pool.name,
             context()
@@ -192,8 +176,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     }
     for (pool, step) in cluster.pools.iter().zip(plan.images.iter().flatten()) {
         ensure!(
-            pool.image
-                .is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
+            pool.image.is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
             "the image of {} falls: {}",
             pool.name,
             context()
@@ -249,9 +232,7 @@ pub fn maintenance(bytes: &[u8]) -> Result<(), String> {
     for pair in timeline.windows(2) {
         ensure!(
             !pair[0].plan.is_equivalent(&pair[1].plan)
-                && pair[1]
-                    .date
-                    .is_some_and(|date| just_after(date) == pair[1].at),
+                && pair[1].date.is_some_and(|date| just_after(date) == pair[1].at),
             "the timeline repeats itself: {}",
             context()
         );

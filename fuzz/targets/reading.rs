@@ -44,17 +44,11 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
     for document in &documents {
         for id in document.tree.ids() {
             let span = document.tree.span(id);
-            ensure!(
-                text.get(span.range()).is_some(),
-                "{span:?} is outside {text:?}"
-            );
+            ensure!(text.get(span.range()).is_some(), "{span:?} is outside {text:?}");
         }
         for problem in &document.problems {
             let span = problem.span;
-            ensure!(
-                text.get(span.range()).is_some(),
-                "{problem:?} is outside {text:?}"
-            );
+            ensure!(text.get(span.range()).is_some(), "{problem:?} is outside {text:?}");
         }
         let root = document.tree.root().filter(|_| document.readable());
         let Some(root) = root.filter(|root| document.tree.json_size(*root) < LARGEST) else {
@@ -67,9 +61,8 @@ pub fn readers(bytes: &[u8]) -> Result<(), String> {
         }
         let printed = yaml::write(&sent).map_err(|error| format!("{error}: {text:?}"))?;
         let again = yaml::read(&printed);
-        let read = again
-            .first()
-            .and_then(|document| Some(document.tree.to_json(document.tree.root()?)));
+        let read =
+            again.first().and_then(|document| Some(document.tree.to_json(document.tree.root()?)));
         ensure!(
             read.as_ref().is_some_and(|read| same(read, &sent))
                 && again.len() == 1
@@ -148,10 +141,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         for problem in &Landscape::new(&files).items {
             for problem in &problem.shape {
                 let span = problem.span;
-                ensure!(
-                    text.get(span.range()).is_some(),
-                    "{problem:?} is outside {text:?}"
-                );
+                ensure!(text.get(span.range()).is_some(), "{problem:?} is outside {text:?}");
             }
         }
         let Some(root) = document.tree.root() else {
@@ -168,10 +158,7 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         let sent = document.tree.to_json(root).to_string();
         let mut sources = Sources::default();
         let [one, other] = [own, &sent].map(|text| input(&mut sources, "x.yaml", text));
-        let (one, other) = (
-            decode_objects(&sources, one),
-            decode_objects(&sources, other),
-        );
+        let (one, other) = (decode_objects(&sources, one), decode_objects(&sources, other));
         ensure!(
             one.len() == other.len(),
             "{} objects, but {} as {sent}: {own:?}",

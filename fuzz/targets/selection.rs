@@ -30,32 +30,21 @@ pub fn with_profile<T>(
     .to_string();
     let documents = yaml::read(&text);
     let tree = &documents[0].tree;
-    run(&CloudProfile::read(Cursor::new(
-        tree,
-        &text,
-        tree.root().unwrap(),
-    )))
+    run(&CloudProfile::read(Cursor::new(tree, &text, tree.root().unwrap())))
 }
 
 pub type Naive = Vec<(String, Vec<String>)>;
 
 fn list(value: &Value) -> Vec<String> {
-    value
-        .as_array()
-        .into_iter()
-        .flatten()
-        .map(|value| value.as_str().unwrap().to_owned())
-        .collect()
+    value.as_array().into_iter().flatten().map(|value| value.as_str().unwrap().to_owned()).collect()
 }
 
 /// Resolves duplicate capability definitions: later values win, at the earlier position.
 pub fn naive_vocabulary(vocabulary: &Value) -> Naive {
     let mut all: Naive = Vec::new();
     for definition in vocabulary.as_array().unwrap() {
-        let (name, values) = (
-            definition["name"].as_str().unwrap().to_owned(),
-            list(&definition["values"]),
-        );
+        let (name, values) =
+            (definition["name"].as_str().unwrap().to_owned(), list(&definition["values"]));
         match all.iter_mut().find(|(known, _)| *known == name) {
             Some(known) => known.1 = values,
             None => all.push((name, values)),
@@ -67,41 +56,25 @@ pub fn naive_vocabulary(vocabulary: &Value) -> Naive {
 pub fn naive_defaulted(vocabulary: &Naive, capabilities: &Value) -> Naive {
     vocabulary
         .iter()
-        .map(|(name, all)| {
-            (
-                name.clone(),
-                capabilities.get(name).map_or_else(|| all.clone(), list),
-            )
-        })
+        .map(|(name, all)| (name.clone(), capabilities.get(name).map_or_else(|| all.clone(), list)))
         .collect()
 }
 
 pub fn naive_compatible(a: &Naive, b: &Naive) -> bool {
-    a.iter()
-        .zip(b)
-        .all(|((_, a), (_, b))| a.iter().any(|value| b.contains(value)))
+    a.iter().zip(b).all(|((_, a), (_, b))| a.iter().any(|value| b.contains(value)))
 }
 
 pub fn naive_select(vocabulary: &Naive, machine: &Naive, flavors: &[Naive]) -> Option<usize> {
-    let mut left: Vec<usize> = (0..flavors.len())
-        .filter(|index| naive_compatible(machine, &flavors[*index]))
-        .collect();
+    let mut left: Vec<usize> =
+        (0..flavors.len()).filter(|index| naive_compatible(machine, &flavors[*index])).collect();
     for (at, (_, values)) in vocabulary.iter().enumerate() {
         for value in values {
-            if left.len() > 1
-                && left
-                    .iter()
-                    .any(|index| flavors[*index][at].1.contains(value))
-            {
+            if left.len() > 1 && left.iter().any(|index| flavors[*index][at].1.contains(value)) {
                 left.retain(|index| flavors[*index][at].1.contains(value));
             }
         }
     }
-    if let [one] = left[..] {
-        Some(one)
-    } else {
-        None
-    }
+    if let [one] = left[..] { Some(one) } else { None }
 }
 
 /// The bitsets of the machine type and the flavors.
@@ -112,10 +85,7 @@ pub fn rows<'t>(
     let flavors = &profile.machine_images[0].versions[0].capability_flavors;
     (
         layout.row(&profile.machine_types[0].capabilities),
-        flavors
-            .iter()
-            .map(|flavor| layout.row(&flavor.capabilities))
-            .collect(),
+        flavors.iter().map(|flavor| layout.row(&flavor.capabilities)).collect(),
     )
 }
 
@@ -141,9 +111,7 @@ fn widened(machine: &Value, tape: &mut Tape<'_>) -> Value {
     let mut wider = machine.clone();
     if let Some(map) = wider.as_object_mut()
         && !map.is_empty()
-        && let Some(all) = map
-            .values_mut()
-            .nth(tape.below(machine.as_object().map_or(0, Map::len)))
+        && let Some(all) = map.values_mut().nth(tape.below(machine.as_object().map_or(0, Map::len)))
         && let Some(values) = all.as_array_mut()
         && !values.is_empty()
     {
@@ -169,10 +137,8 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
 
     let naive = naive_vocabulary(&vocabulary);
     let naive_machine = naive_defaulted(&naive, &machine);
-    let naive_flavors: Vec<Naive> = flavors
-        .iter()
-        .map(|flavor| naive_defaulted(&naive, flavor))
-        .collect();
+    let naive_flavors: Vec<Naive> =
+        flavors.iter().map(|flavor| naive_defaulted(&naive, flavor)).collect();
     let is_compatible = |machine: &Value, flavors: &[Value]| {
         with_profile(&vocabulary, machine, &json!(flavors), |profile| {
             let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
@@ -191,10 +157,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
                 compatible == naive_compatible(&naive_machine, naive),
                 "compatible: {compatible}, not by the lists: {context}"
             );
-            ensure!(
-                compatible == layout.compatible(row, &machine),
-                "only one way: {context}"
-            );
+            ensure!(compatible == layout.compatible(row, &machine), "only one way: {context}");
             ensure!(
                 compatible == layout.clashes(&[&machine, row]).is_empty(),
                 "clashes although compatible, or none: {context}"
@@ -202,20 +165,10 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
         }
         let selected = choose_flavor(&layout, &machine, &rows);
         let long = select(&layout, &machine, &rows).selected;
-        ensure!(
-            selected == long,
-            "{selected:?}, and {long:?} step by step: {context}"
-        );
-        let index = if let SelectionOutcome::One(index) = selected {
-            Some(index)
-        } else {
-            None
-        };
+        ensure!(selected == long, "{selected:?}, and {long:?} step by step: {context}");
+        let index = if let SelectionOutcome::One(index) = selected { Some(index) } else { None };
         let by_lists = naive_select(&naive, &naive_machine, &naive_flavors);
-        ensure!(
-            index == by_lists,
-            "{index:?}, and {by_lists:?} by the lists: {context}"
-        );
+        ensure!(index == by_lists, "{index:?}, and {by_lists:?} by the lists: {context}");
         let reversed: Vec<CapabilityRow<'_>> = rows.iter().rev().cloned().collect();
         let backwards = match choose_flavor(&layout, &machine, &reversed) {
             SelectionOutcome::One(index) => SelectionOutcome::One(rows.len() - 1 - index),
@@ -226,10 +179,7 @@ pub fn selection(bytes: &[u8]) -> Result<(), String> {
             }
             none @ SelectionOutcome::Nothing => none,
         };
-        ensure!(
-            selected == backwards,
-            "{selected:?}, and {backwards:?} backwards: {context}"
-        );
+        ensure!(selected == backwards, "{selected:?}, and {backwards:?} backwards: {context}");
         Ok(selected != SelectionOutcome::Nothing)
     })?;
     ensure!(

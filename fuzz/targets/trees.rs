@@ -163,11 +163,7 @@ pub fn compare(text: &str) -> Result<(usize, usize), String> {
         return Ok((documents.len(), quick));
     }
     let (ours, theirs) = (format!("{documents:?}"), format!("{reference:?}"));
-    let same = ours
-        .bytes()
-        .zip(theirs.bytes())
-        .take_while(|(our, their)| our == their)
-        .count();
+    let same = ours.bytes().zip(theirs.bytes()).take_while(|(our, their)| our == their).count();
     let part = |debug: &str| -> String {
         let debug = String::from_utf8_lossy(&debug.as_bytes()[same.saturating_sub(150)..]);
         debug.chars().take(300).collect()
@@ -234,11 +230,8 @@ fn piece(text: &str, rng: &mut Rng) -> String {
     }
     let from = rng.usize(..lines.len());
     let lines = &lines[from..(from + rng.usize(1..12)).min(lines.len())];
-    let indentation = if rng.u8(..8) == 0 {
-        0
-    } else {
-        lines[0].len() - lines[0].trim_start_matches(' ').len()
-    };
+    let indentation =
+        if rng.u8(..8) == 0 { 0 } else { lines[0].len() - lines[0].trim_start_matches(' ').len() };
     let cut = |line: &&str| {
         let blanks = line.len() - line.trim_start_matches(' ').len();
         line[blanks.min(indentation)..].to_owned()

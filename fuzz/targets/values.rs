@@ -93,9 +93,8 @@ const QUANTITY_TOKENS: [&str; 42] = [
 
 /// The lines of an input.
 fn lines(bytes: &[u8], words: &[&str]) -> Vec<String> {
-    let text = super::text(bytes, |tape| {
-        (0..1 + tape.below(30)).map(|_| tape.pick(words)).collect()
-    });
+    let text =
+        super::text(bytes, |tape| (0..1 + tape.below(30)).map(|_| tape.pick(words)).collect());
     text.split('\n').take(4).map(str::to_owned).collect()
 }
 
@@ -108,10 +107,7 @@ fn check_ordering<T: std::fmt::Debug>(
         ensure!(compare(a, a).is_eq(), "{a:?} is not equal to itself");
         for b in all {
             let order = compare(a, b);
-            ensure!(
-                order == compare(b, a).reverse(),
-                "{a:?} and {b:?} are {order:?} both ways"
-            );
+            ensure!(order == compare(b, a).reverse(), "{a:?} and {b:?} are {order:?} both ways");
             for c in all {
                 ensure!(
                     order.is_gt() || compare(b, c).is_gt() || compare(a, c).is_le(),
@@ -127,10 +123,8 @@ fn check_ordering<T: std::fmt::Debug>(
 /// line is the constraint.
 pub fn versions(bytes: &[u8]) -> Result<(), String> {
     let lines = lines(bytes, &VERSION_TOKENS);
-    let versions: Vec<Version<'_>> = lines[1..]
-        .iter()
-        .filter_map(|line| Version::parse(line))
-        .collect();
+    let versions: Vec<Version<'_>> =
+        lines[1..].iter().filter_map(|line| Version::parse(line)).collect();
     check_ordering(&versions, Version::cmp_precedence)?;
     check_ordering(&lines, |a, b| compare_naturally(a, b))?;
     for version in &versions {
@@ -146,10 +140,7 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
     }
     for line in &lines {
         let once = normalised(line);
-        ensure!(
-            normalised(&once) == once,
-            "{line:?} normalised twice is not {once:?}"
-        );
+        ensure!(normalised(&once) == once, "{line:?} normalised twice is not {once:?}");
     }
     for [a, b] in [[1, 2], [2, 1]] {
         let (Some(a), Some(b)) = (lines.get(a), lines.get(b)) else {
@@ -164,10 +155,8 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
             text.split('.').count() == 3 && !text.contains(other)
         };
         if is_whole(&normalised(b)) {
-            let count = [less, equal, greater]
-                .iter()
-                .filter(|result| **result == Some(true))
-                .count();
+            let count =
+                [less, equal, greater].iter().filter(|result| **result == Some(true)).count();
             ensure!(
                 less.is_none() && equal.is_none() && greater.is_none() || count == 1,
                 "{a:?} and {b:?}: {less:?} {equal:?} {greater:?}"
@@ -193,28 +182,18 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
             {
                 return Ok(());
             }
-            let each: Option<Vec<Constraint>> = parts
-                .iter()
-                .map(|part| Constraint::parse(part).ok())
-                .collect();
+            let each: Option<Vec<Constraint>> =
+                parts.iter().map(|part| Constraint::parse(part).ok()).collect();
             let each = each.ok_or_else(|| format!("a part of {text:?} is no constraint"))?;
             for version in &versions {
-                let (whole, any) = (
-                    constraint.check(version),
-                    each.iter().any(|part| part.check(version)),
-                );
-                ensure!(
-                    whole == any,
-                    "{text:?} is {whole} for {version}, but its parts are {any}"
-                );
+                let (whole, any) =
+                    (constraint.check(version), each.iter().any(|part| part.check(version)));
+                ensure!(whole == any, "{text:?} is {whole} for {version}, but its parts are {any}");
             }
         }
         Err(error) => {
             let at = error.offset();
-            ensure!(
-                at.is_none_or(|at| text.is_char_boundary(at)),
-                "{error} at {at:?} of {text:?}"
-            );
+            ensure!(at.is_none_or(|at| text.is_char_boundary(at)), "{error} at {at:?} of {text:?}");
             ensure!(!error.to_string().is_empty(), "no message");
         }
     }
@@ -233,10 +212,7 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
                 let printed = quantity.to_string();
                 let again = Quantity::parse(&printed);
                 // The server has no suffix for 1000E, and prints the number alone.
-                let is_beyond = printed
-                    .trim_start_matches('-')
-                    .bytes()
-                    .all(|b| b.is_ascii_digit())
+                let is_beyond = printed.trim_start_matches('-').bytes().all(|b| b.is_ascii_digit())
                     && quantity
                         .whole_units()
                         .is_none_or(|units| units.unsigned_abs().is_multiple_of(10_u128.pow(21)));
@@ -246,9 +222,7 @@ pub fn quantities(bytes: &[u8]) -> Result<(), String> {
                 );
                 let sign = quantity.sign();
                 ensure!(
-                    quantity
-                        .whole_units()
-                        .is_none_or(|units| units.signum() == i128::from(sign)),
+                    quantity.whole_units().is_none_or(|units| units.signum() == i128::from(sign)),
                     "{line:?} has sign {sign} and {:?} units",
                     quantity.whole_units()
                 );

@@ -41,12 +41,9 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
         empty = empty.rendered(Arc::new([origin]));
     }
     let to_source = |manifest: EmbeddedManifest| {
-        let embedding = manifest.span.map_or(Embedding::Text, |span| {
-            Embedding::Inline(Place {
-                file: wrapper.file,
-                span,
-            })
-        });
+        let embedding = manifest
+            .span
+            .map_or(Embedding::Text, |span| Embedding::Inline(Place { file: wrapper.file, span }));
         empty.embedded(&manifest.label, manifest.text, embedding)
     };
     extractor.manifests.into_iter().map(to_source).collect()
@@ -105,16 +102,10 @@ impl ManifestExtractor {
             if self.depth > 0
                 && items.is_none()
                 && tree.get(root, "metadata").is_some()
-                && object::classify_document(tree, text)
-                    .iter()
-                    .any(may_be_manifest)
+                && object::classify_document(tree, text).iter().any(may_be_manifest)
             {
                 let (label, text) = (object_label(tree, root), quotable_text(&document, text));
-                self.manifests.push(EmbeddedManifest {
-                    label,
-                    text,
-                    span: None,
-                });
+                self.manifests.push(EmbeddedManifest { label, text, span: None });
             } else if document.readable() {
                 for node in items.unwrap_or(&[root]) {
                     // The file's own Shoots, profiles and lists are read directly.
@@ -137,10 +128,9 @@ impl ManifestExtractor {
         }
         match tree.value(node) {
             NodeValue::String(text) => self.visit_string(text),
-            NodeValue::Sequence => tree
-                .items(node)
-                .iter()
-                .for_each(|item| self.visit_node(tree, *item)),
+            NodeValue::Sequence => {
+                tree.items(node).iter().for_each(|item| self.visit_node(tree, *item))
+            }
             NodeValue::Mapping => self.visit_map(tree, node),
             _ => {}
         }
@@ -158,11 +148,7 @@ impl ManifestExtractor {
         let kind = string_field(tree, node, "kind").unwrap_or_default();
         if kind == MANAGED_PROFILE || is_supported(tree, node) {
             // Without both fields, this is a reference to an object.
-            if tree
-                .get(node, "metadata")
-                .and(tree.get(node, "spec"))
-                .is_some()
-            {
+            if tree.get(node, "metadata").and(tree.get(node, "spec")).is_some() {
                 let mut object = tree.to_json(node);
                 if kind == MANAGED_PROFILE {
                     object = to_cloud_profile(&object);
@@ -206,10 +192,8 @@ fn decode_base64(value: NodeValue<'_>) -> Option<String> {
     let NodeValue::String(encoded) = value else {
         return None;
     };
-    String::from_utf8(yaml::base64(
-        encoded.bytes().filter(|byte| !byte.is_ascii_whitespace()),
-    )?)
-    .ok()
+    String::from_utf8(yaml::base64(encoded.bytes().filter(|byte| !byte.is_ascii_whitespace()))?)
+        .ok()
 }
 
 /// The text of an embedded document. If a `---` is missing, the other manifest may be a Secret, so
@@ -221,10 +205,7 @@ fn quotable_text(document: &YamlDocument<'_>, text: &str) -> String {
         .filter(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"))
         .collect();
     if headers.len() > 2 {
-        format!(
-            "{}\nmetadata: '{WITHHELD}'\nspec: '{WITHHELD}'\n",
-            headers.concat().trim_end()
-        )
+        format!("{}\nmetadata: '{WITHHELD}'\nspec: '{WITHHELD}'\n", headers.concat().trim_end())
     } else {
         text.to_owned()
     }
@@ -256,12 +237,7 @@ fn mark_images_incomplete(owner: &mut Json) {
         _ => {}
     };
     let images = &mut owner["machineImages"];
-    for image in images
-        .as_array_mut()
-        .into_iter()
-        .flatten()
-        .filter(|image| image.is_object())
-    {
+    for image in images.as_array_mut().into_iter().flatten().filter(|image| image.is_object()) {
         append_marker(&mut image["versions"]);
     }
     append_marker(images);
@@ -269,23 +245,16 @@ fn mark_images_incomplete(owner: &mut Json) {
 
 fn is_supported(tree: &Tree<'_>, node: NodeId) -> bool {
     string_field(tree, node, "apiVersion").is_some_and(object::is_of_group)
-        && string_field(tree, node, "kind")
-            .and_then(ObjectKind::from_name)
-            .is_some()
+        && string_field(tree, node, "kind").and_then(ObjectKind::from_name).is_some()
 }
 
 fn object_label(tree: &Tree<'_>, node: NodeId) -> String {
     let metadata = |name| string_field(tree, tree.get(node, "metadata")?.value, name);
-    let parts = [
-        string_field(tree, node, "kind"),
-        metadata("namespace"),
-        metadata("name"),
-    ];
+    let parts = [string_field(tree, node, "kind"), metadata("namespace"), metadata("name")];
     let parts: Vec<&str> = parts.into_iter().flatten().collect();
-    parts.join("/").replace(
-        |character: char| !character.is_alphanumeric() && !"/-".contains(character),
-        "_",
-    )
+    parts
+        .join("/")
+        .replace(|character: char| !character.is_alphanumeric() && !"/-".contains(character), "_")
 }
 
 pub(crate) fn string_field<'t>(tree: &'t Tree<'_>, map: NodeId, name: &str) -> Option<&'t str> {

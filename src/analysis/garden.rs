@@ -12,13 +12,8 @@ use crate::base::yaml;
 pub(crate) const INFO_NAME: &str = "gardener-info";
 pub(crate) const INFO_NAMESPACE: &str = "gardener-system-public";
 const API_GROUP: &str = "operator.gardener.cloud/";
-const GATES_PATH: [&str; 5] = [
-    "spec",
-    "virtualCluster",
-    "gardener",
-    "gardenerAPIServer",
-    "featureGates",
-];
+const GATES_PATH: [&str; 5] =
+    ["spec", "virtualCluster", "gardener", "gardenerAPIServer", "featureGates"];
 
 /// What one Garden says about a feature gate that affects validation.
 pub(crate) struct GardenGate {
@@ -42,20 +37,13 @@ pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<
         if !may_contain_garden(text) {
             continue;
         }
-        for document in yaml::read(text)
-            .iter()
-            .filter(|document| document.readable())
-        {
+        for document in yaml::read(text).iter().filter(|document| document.readable()) {
             let Some(root) = document.tree.root() else {
                 continue;
             };
             let root = Cursor::new(&document.tree, text, root);
             let items = root.field("items").list(|item| item).value;
-            for garden in items
-                .into_iter()
-                .chain([root])
-                .filter(|object| is_garden(*object))
-            {
+            for garden in items.into_iter().chain([root]).filter(|object| is_garden(*object)) {
                 let section = GATES_PATH.into_iter().fold(garden, Cursor::field);
                 gates.extend(gate_names().map(|name| {
                     let value = section.field(name);
@@ -63,10 +51,7 @@ pub(crate) fn read_garden_gates(sources: &Sources, inputs: &[InputFile]) -> Vec<
                         name,
                         is_set: value.is_set(),
                         enabled: *value.boolean(),
-                        place: Place {
-                            file: input.file,
-                            span: value.at(),
-                        },
+                        place: Place { file: input.file, span: value.at() },
                     }
                 }));
             }

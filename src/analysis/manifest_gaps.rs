@@ -10,11 +10,7 @@ pub(crate) struct ManifestGaps<'a>(pub &'a UnreadableFields, pub &'a RejectedFie
 
 impl ManifestGaps<'_> {
     pub(crate) fn if_any(&self) -> Option<&dyn UnknownValues> {
-        if self.0.is_empty() && self.1.is_empty() {
-            None
-        } else {
-            Some(self)
-        }
+        if self.0.is_empty() && self.1.is_empty() { None } else { Some(self) }
     }
 }
 

@@ -160,10 +160,7 @@ pub(crate) fn find_unmatched_shoots<'a>(
         let instances = namesakes.find_instances(manifest);
         let candidates = instances.unwrap_or_else(|| namesakes.find_candidates(manifest));
         let is_matched = candidates.iter().any(|other| other.key() == manifest.key());
-        (!candidates.is_empty() && !is_matched).then_some(UnmatchedShoot {
-            manifest,
-            candidates,
-        })
+        (!candidates.is_empty() && !is_matched).then_some(UnmatchedShoot { manifest, candidates })
     });
     unmatched.collect()
 }

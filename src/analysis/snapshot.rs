@@ -110,9 +110,7 @@ impl<'a> Snapshot<'a> {
             parents: OnceLock::new(),
             ties: OnceLock::new(),
             shoot_profiles: OnceLock::new(),
-            effective: profiles
-                .map(|profile| (profile.object_id(), OnceLock::new()))
-                .collect(),
+            effective: profiles.map(|profile| (profile.object_id(), OnceLock::new())).collect(),
             partly_readable: OnceLock::new(),
         }
     }
@@ -141,20 +139,17 @@ impl<'a> Snapshot<'a> {
 
     /// The CloudProfiles that are the parent of a NamespacedCloudProfile.
     pub fn parents(&self) -> &ParentIndex<'a> {
-        self.parents
-            .get_or_init(|| ParentIndex::new(self.input, self.context, &self.rules))
+        self.parents.get_or_init(|| ParentIndex::new(self.input, self.context, &self.rules))
     }
 
     /// The references that match several different profiles.
     pub fn ties(&self) -> &ProfileAmbiguities<'a> {
-        self.ties
-            .get_or_init(|| ProfileAmbiguities::from_index(&self.objects, &self.index))
+        self.ties.get_or_init(|| ProfileAmbiguities::from_index(&self.objects, &self.index))
     }
 
     /// The effective profiles of the Shoots in the input.
     pub fn referred(&self) -> &ShootProfiles<'a> {
-        self.shoot_profiles
-            .get_or_init(|| self.referred_including(&[]))
+        self.shoot_profiles.get_or_init(|| self.referred_including(&[]))
     }
 
     /// The effective profiles of the Shoots in the input and of the `stored` Shoots they replace.
@@ -162,20 +157,13 @@ impl<'a> Snapshot<'a> {
         let mut shoots = self.input.all();
         shoots.extend(stored);
         let effective = |profile: &'a DecodedObject<'a>| self.effective(profile).cloned();
-        ShootProfiles::build(
-            self.objects.clone(),
-            self.index.clone(),
-            &shoots,
-            &effective,
-        )
+        ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, &effective)
     }
 
     /// The nearest profiles that match an object's reference. Several can be equally near.
     pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         let positions = self.index.all_nearest(object).into_iter();
-        positions
-            .filter_map(|position| self.objects.get(position).copied())
-            .collect()
+        positions.filter_map(|position| self.objects.get(position).copied()).collect()
     }
 
     /// The effective profile of an object: the profile that a Shoot references, a CloudProfile as
@@ -193,10 +181,7 @@ impl<'a> Snapshot<'a> {
         } else {
             Some(object)
         };
-        match profile
-            .and_then(|profile| self.effective(profile))
-            .map(|shared| &**shared)
-        {
+        match profile.and_then(|profile| self.effective(profile)).map(|shared| &**shared) {
             Some(Ok(profile)) => Ok(profile),
             Some(Err(orphan)) => Err(Uncertainty::MissingProfile(orphan.item)),
             None => Err(Uncertainty::MissingProfile(object)),
@@ -249,9 +234,6 @@ impl<'a> Snapshot<'a> {
             }
             Some(Arc::new(effective))
         };
-        self.effective
-            .get(&profile.object_id())?
-            .get_or_init(compute)
-            .as_ref()
+        self.effective.get(&profile.object_id())?.get_or_init(compute).as_ref()
     }
 }

@@ -103,10 +103,7 @@ impl ParsedFile<'_> {
     #[must_use]
     pub fn syntax_problems(&self) -> Vec<Uncertainty<'static>> {
         let mut problems = Vec::new();
-        let place = |span| Place {
-            file: self.file,
-            span,
-        };
+        let place = |span| Place { file: self.file, span };
         for document in &self.documents {
             let mut errors = document.problems.iter();
             if let Some(error) = errors.find(|problem| problem.kind.rejects()) {

@@ -82,11 +82,7 @@ pub(crate) struct ExportSummary {
 
 impl ExportSummary {
     pub(crate) fn new(name: &str, namespaces: Option<Vec<String>>) -> Self {
-        Self {
-            name: name.to_owned(),
-            namespaces,
-            ..Self::default()
-        }
+        Self { name: name.to_owned(), namespaces, ..Self::default() }
     }
 
     /// Counts an object. `is_new` says whether only this export has it so far.
@@ -139,13 +135,8 @@ impl ApplyMode {
     pub const ALL: [Self; 4] = [Self::Client, Self::Server, Self::ServerForce, Self::Replace];
 
     /// All modes.
-    pub(crate) const SUPPORTED: &[Self] = &[
-        Self::Client,
-        Self::Server,
-        Self::ServerForce,
-        Self::Flux,
-        Self::Replace,
-    ];
+    pub(crate) const SUPPORTED: &[Self] =
+        &[Self::Client, Self::Server, Self::ServerForce, Self::Flux, Self::Replace];
 
     /// The name used in flags, settings and JSON.
     #[must_use]
@@ -162,10 +153,7 @@ impl ApplyMode {
     /// Looks up a mode by name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::SUPPORTED
-            .iter()
-            .copied()
-            .find(|mode| mode.as_str() == name)
+        Self::SUPPORTED.iter().copied().find(|mode| mode.as_str() == name)
     }
 
     /// Whether the API server merges the manifest, rather than kubectl.

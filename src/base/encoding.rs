@@ -29,18 +29,10 @@ impl FileEncoding {
         };
         let (pairs, remainder) = rest.as_chunks::<2>();
         let units = pairs.iter().map(|pair| {
-            if big_endian {
-                u16::from_be_bytes(*pair)
-            } else {
-                u16::from_le_bytes(*pair)
-            }
+            if big_endian { u16::from_be_bytes(*pair) } else { u16::from_le_bytes(*pair) }
         });
-        let text = char::decode_utf16(units)
-            .collect::<Result<String, _>>()
-            .ok()?;
-        remainder
-            .is_empty()
-            .then_some((text, Self::Utf16 { big_endian }))
+        let text = char::decode_utf16(units).collect::<Result<String, _>>().ok()?;
+        remainder.is_empty().then_some((text, Self::Utf16 { big_endian }))
     }
 
     /// Decodes the bytes that are not valid UTF-8 as Windows-1252, a superset of Latin-1. Each byte
@@ -55,10 +47,8 @@ impl FileEncoding {
                     text.push(*character);
                     continue;
                 }
-                let readable = WINDOWS_1252
-                    .chars()
-                    .nth(usize::from(byte - 0x80))
-                    .unwrap_or(char::from(byte));
+                let readable =
+                    WINDOWS_1252.chars().nth(usize::from(byte - 0x80)).unwrap_or(char::from(byte));
                 let character = [readable, char::from_u32(PRIVATE_USE + u32::from(byte))?]
                     .into_iter()
                     .find(|character| *character != '?' && !valid.contains(*character))?;
@@ -72,10 +62,9 @@ impl FileEncoding {
     /// Returns the invalid byte that `character` represents, if any.
     pub(crate) fn legacy_byte(&self, character: char) -> Option<u8> {
         match self {
-            Self::Legacy(table) if !character.is_ascii() => table
-                .iter()
-                .find(|(known, _)| *known == character)
-                .map(|(_, byte)| *byte),
+            Self::Legacy(table) if !character.is_ascii() => {
+                table.iter().find(|(known, _)| *known == character).map(|(_, byte)| *byte)
+            }
             _ => None,
         }
     }
@@ -87,11 +76,7 @@ impl FileEncoding {
             Self::Utf8 => return Cow::Borrowed(text.as_bytes()),
             Self::Utf16 { big_endian } => {
                 for unit in "\u{feff}".encode_utf16().chain(text.encode_utf16()) {
-                    bytes.extend(if *big_endian {
-                        unit.to_be_bytes()
-                    } else {
-                        unit.to_le_bytes()
-                    });
+                    bytes.extend(if *big_endian { unit.to_be_bytes() } else { unit.to_le_bytes() });
                 }
             }
             Self::Legacy(_) => {

@@ -107,10 +107,7 @@ pub struct Edit {
 
 impl Edit {
     pub(crate) fn new(span: Span, text: impl Into<String>) -> Self {
-        Self {
-            span,
-            text: text.into(),
-        }
+        Self { span, text: text.into() }
     }
 
     pub(crate) fn deletion(span: Span) -> Self {
@@ -294,11 +291,7 @@ impl Finding {
     /// The message prefix, such as `spec.type: `. Empty if the finding has no field.
     #[must_use]
     pub fn lead(&self) -> String {
-        if self.field.is_root() {
-            String::new()
-        } else {
-            format!("{}: ", self.field)
-        }
+        if self.field.is_root() { String::new() } else { format!("{}: ", self.field) }
     }
 
     /// Like [`Self::lead`], but without the position of the object in a List.
@@ -339,11 +332,7 @@ impl Finding {
     /// Appends the suffix of [`Finding::display_message`] to a different message.
     #[must_use]
     pub fn marked<'m>(&self, message: Cow<'m, str>) -> Cow<'m, str> {
-        if self.afterwards {
-            message + DEFERRED_SUFFIX
-        } else {
-            message
-        }
+        if self.afterwards { message + DEFERRED_SUFFIX } else { message }
     }
 }
 

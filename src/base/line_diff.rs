@@ -26,33 +26,18 @@ fn diff_piece<'a>(old: &[&'a str], new: &[&'a str], depth: usize, lines: &mut Ve
     if old != new && old.len() + new.len() <= MAX_PIECE {
         for operation in capture_diff_slices(Algorithm::Patience, old, new) {
             lines.extend(
-                operation
-                    .iter_changes(old, new)
-                    .map(|change| (change.tag(), change.value())),
+                operation.iter_changes(old, new).map(|change| (change.tag(), change.value())),
             );
         }
         return;
     }
-    let prefix = old
-        .iter()
-        .zip(new)
-        .take_while(|(old, new)| old == new)
-        .count();
+    let prefix = old.iter().zip(new).take_while(|(old, new)| old == new).count();
     lines.extend(old[..prefix].iter().map(unchanged));
     let (old, new) = (&old[prefix..], &new[prefix..]);
-    let suffix = old
-        .iter()
-        .rev()
-        .zip(new.iter().rev())
-        .take_while(|(old, new)| old == new)
-        .count();
+    let suffix = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
     let ((old, tail), new) = (old.split_at(old.len() - suffix), &new[..new.len() - suffix]);
     if old != new {
-        let mut splits = if depth < MAX_DEPTH {
-            common_unique_lines(old, new)
-        } else {
-            Vec::new()
-        };
+        let mut splits = if depth < MAX_DEPTH { common_unique_lines(old, new) } else { Vec::new() };
         if splits.is_empty() && old.len() + new.len() > MAX_PIECE {
             splits.push((old.len() / 2, new.len() / 2));
         }

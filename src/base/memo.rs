@@ -22,11 +22,7 @@ struct MemoState<K, V> {
 
 impl<K: Ord, V: Clone> Memo<K, V> {
     pub(crate) fn new() -> Self {
-        Self(Mutex::new(MemoState {
-            entries: BTreeMap::new(),
-            hits: 0,
-            misses: 0,
-        }))
+        Self(Mutex::new(MemoState { entries: BTreeMap::new(), hits: 0, misses: 0 }))
     }
 
     pub(crate) fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {

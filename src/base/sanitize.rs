@@ -29,11 +29,7 @@ pub(crate) fn escape_prose(text: &str) -> Cow<'_, str> {
 
 /// Escapes a name. An empty name is shown as `""`.
 pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
-    if name.is_empty() {
-        Cow::Borrowed("\"\"")
-    } else {
-        escape_line(name)
-    }
+    if name.is_empty() { Cow::Borrowed("\"\"") } else { escape_line(name) }
 }
 
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
@@ -100,34 +96,20 @@ mod tests {
     #[test]
     fn nothing_reaches_a_terminal_that_it_would_obey() {
         assert_eq!(escape_text("plain ü\n"), "plain ü\n");
-        assert_eq!(
-            escape_text("a\u{1b}[31m\u{202e}b"),
-            "a\\u{1b}[31m\\u{202e}b"
-        );
-        assert_eq!(
-            escape_line("a\u{1b}[1m\n\tb\u{200b}"),
-            "a\\u{1b}[1m\\n\\tb\\u{200b}"
-        );
+        assert_eq!(escape_text("a\u{1b}[31m\u{202e}b"), "a\\u{1b}[31m\\u{202e}b");
+        assert_eq!(escape_line("a\u{1b}[1m\n\tb\u{200b}"), "a\\u{1b}[1m\\n\\tb\\u{200b}");
         assert_eq!(escape_prose("a\n  b\u{7}"), "a b\\u{7}");
         assert_eq!([escape_name("a"), escape_name("")], ["a", "\"\""]);
-        for text in [
-            "a\u{1b}[31mb",
-            "\u{9b}31m\r\nx\ry",
-            "\u{202e}\0",
-            "tags \u{e0041}",
-            "plain\r\n",
-        ] {
+        for text in
+            ["a\u{1b}[31mb", "\u{9b}31m\r\nx\ry", "\u{202e}\0", "tags \u{e0041}", "plain\r\n"]
+        {
             let shown = mask_unsafe_characters(text);
             assert_eq!(shown.len(), text.len());
             assert!(
                 !shown.contains(['\u{1b}', '\u{9b}', '\u{202e}', '\0', '\u{e0041}']),
                 "{shown:?}"
             );
-            assert_eq!(
-                shown.matches("\r\n").count(),
-                shown.matches('\r').count(),
-                "{shown:?}"
-            );
+            assert_eq!(shown.matches("\r\n").count(), shown.matches('\r').count(), "{shown:?}");
         }
     }
 }

@@ -19,9 +19,7 @@ impl<T> StableSort<T> for [T] {
         if self.len() < 2 {
             return;
         }
-        let order = sort_indexes(self.len(), &mut |left, right| {
-            compare(&self[left], &self[right])
-        });
+        let order = sort_indexes(self.len(), &mut |left, right| compare(&self[left], &self[right]));
         apply_order(order, &mut |left, right| self.swap(left, right));
     }
 }

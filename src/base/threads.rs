@@ -29,10 +29,7 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
                 return results;
             };
             results.insert(batch_index, work(chunk));
-            report_progress(
-                (next.load(Ordering::Relaxed) * batch).min(items.len()),
-                items.len(),
-            );
+            report_progress((next.load(Ordering::Relaxed) * batch).min(items.len()), items.len());
         }
     };
     std::thread::scope(|scope| {
@@ -47,11 +44,8 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
         let mut results = run(report_progress);
         for other in others {
             // Propagate panics, as single-threaded code would.
-            results.append(
-                &mut other
-                    .join()
-                    .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-            );
+            results
+                .append(&mut other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
         }
         results.into_values().collect()
     })
@@ -72,9 +66,7 @@ mod tests {
             assert_eq!(answers.concat(), items, "{threads}");
             assert!(
                 seen.is_sorted()
-                    && seen
-                        .iter()
-                        .all(|(done, all)| *done >= 64 && *done <= 130 && *all == 130),
+                    && seen.iter().all(|(done, all)| *done >= 64 && *done <= 130 && *all == 130),
                 "{threads}: {seen:?}"
             );
         }

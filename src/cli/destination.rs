@@ -36,9 +36,8 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
         value: &OsStr,
     ) -> Result<Destination<F>, Error> {
         let text = value.to_string_lossy();
-        let (format, file) = text
-            .split_once('=')
-            .map_or((&*text, None), |(format, file)| (format, Some(file)));
+        let (format, file) =
+            text.split_once('=').map_or((&*text, None), |(format, file)| (format, Some(file)));
         // Other commands call the default format `table`.
         let format = if format == "table" { "human" } else { format };
         let format = EnumValueParser::<F>::new().parse_ref(command, arg, OsStr::new(format))?;
@@ -51,10 +50,7 @@ impl<F: ValueEnum + Send + Sync + 'static> TypedValueParser for DestinationParse
                 Err(Error::raw(ErrorKind::InvalidValue, message).with_cmd(command))
             }
             Some("-") | None => Ok(Destination { format, file: None }),
-            Some(file) => Ok(Destination {
-                format,
-                file: Some(file.into()),
-            }),
+            Some(file) => Ok(Destination { format, file: Some(file.into()) }),
         }
     }
 
@@ -72,16 +68,10 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
 ) -> CliResult<Vec<Destination<F>>> {
     let mut destinations = formats.to_vec();
     let count_without_file = |destinations: &[Destination<F>]| {
-        destinations
-            .iter()
-            .filter(|destination| destination.file.is_none())
-            .count()
+        destinations.iter().filter(|destination| destination.file.is_none()).count()
     };
     if destinations.is_empty() || (output.is_some() && count_without_file(&destinations) == 0) {
-        destinations.push(Destination {
-            format: F::default(),
-            file: None,
-        });
+        destinations.push(Destination { format: F::default(), file: None });
     }
     if count_without_file(&destinations) > 1 {
         return Err(CliError::usage(
@@ -98,19 +88,14 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
             io.complain(&format!("warning: `-o {name}` writes to a file named `{name}`; to select the output format, \
                  use `--format {format}`"));
         }
-        for destination in destinations
-            .iter_mut()
-            .filter(|destination| destination.file.is_none())
+        for destination in destinations.iter_mut().filter(|destination| destination.file.is_none())
         {
             destination.file = Some(output.clone());
         }
     }
     let confinement = Confinement::new(&io.cwd);
     let mut paths = HashSet::new();
-    for file in destinations
-        .iter()
-        .flat_map(|destination| &destination.file)
-    {
+    for file in destinations.iter().flat_map(|destination| &destination.file) {
         let path = io.cwd.join(file);
         confinement
             .check(&path)

@@ -25,10 +25,7 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Get started", &["init", "lint", "check"]),
     ("For Shoot owners", &["maintain", "match", "table"]),
     ("For operators", &["add", "uses", "retire", "migrate"]),
-    (
-        "Inspect and compare",
-        &["diff", "resolve", "render", "verbs", "report"],
-    ),
+    ("Inspect and compare", &["diff", "resolve", "render", "verbs", "report"]),
     ("Reference", &["rules", "explain", "schema", "man"]),
 ];
 
@@ -42,30 +39,14 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
          {commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
-        |command| {
-            wrap_footer(
-                if short {
-                    shorten_help(command)
-                } else {
-                    command
-                },
-                columns,
-            )
-        },
+        |command| wrap_footer(if short { shorten_help(command) } else { command }, columns),
     )
 }
 
 fn list_commands(cli: &Command, columns: usize) -> String {
-    let (header, literal) = (
-        cli.get_styles().get_header(),
-        cli.get_styles().get_literal(),
-    );
+    let (header, literal) = (cli.get_styles().get_header(), cli.get_styles().get_literal());
     let mut ungrouped: Vec<&str> = cli.get_subcommands().map(Command::get_name).collect();
-    let name_width = ungrouped
-        .iter()
-        .map(|name| name.len())
-        .max()
-        .unwrap_or_default();
+    let name_width = ungrouped.iter().map(|name| name.len()).max().unwrap_or_default();
     ungrouped.retain(|name| !COMMAND_GROUPS.iter().any(|(_, names)| names.contains(name)));
     let mut groups: Vec<(&str, &[&str])> = COMMAND_GROUPS.to_vec();
     groups.push(("Set up", &ungrouped[..]));
@@ -74,17 +55,12 @@ fn list_commands(cli: &Command, columns: usize) -> String {
     for (heading, names) in groups {
         list += &format!("{header}{heading}:{header:#}\n");
         for command in names.iter().filter_map(|name| cli.find_subcommand(name)) {
-            let about = command
-                .get_about()
-                .map(ToString::to_string)
-                .unwrap_or_default();
+            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
             let mut description = String::new();
             wrap_line(&about, [&indent, &indent], "", columns, &mut description);
             let name = command.get_name();
-            list += &format!(
-                "  {literal}{name:name_width$}{literal:#}  {}",
-                description.trim_start()
-            );
+            list +=
+                &format!("  {literal}{name:name_width$}{literal:#}  {}", description.trim_start());
         }
         list.push('\n');
     }
@@ -93,10 +69,7 @@ fn list_commands(cli: &Command, columns: usize) -> String {
 
 /// Reduces the help to one line per option and the first few examples.
 fn shorten_help(command: Command) -> Command {
-    let footer = command
-        .get_after_help()
-        .map(ToString::to_string)
-        .unwrap_or_default();
+    let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let examples = footer.lines().skip_while(|line| *line != "Examples:");
     let examples: Vec<&str> = examples.take(1 + SHORT_EXAMPLES).collect();
     let command = if command.get_arguments().count() > MAX_OPTIONS_WITH_EXAMPLES {
@@ -112,18 +85,11 @@ fn shorten_option(option: Arg) -> Arg {
     if !option.get_action().takes_values() {
         return option;
     }
-    let mut help = option
-        .get_help()
-        .map(ToString::to_string)
-        .unwrap_or_default();
+    let mut help = option.get_help().map(ToString::to_string).unwrap_or_default();
     let values = option.get_possible_values();
     for (index, value) in values.iter().enumerate() {
         let separator = if index == 0 { ": " } else { ", " };
-        let ellipsis = if index + 1 < values.len() {
-            ", ..."
-        } else {
-            ""
-        };
+        let ellipsis = if index + 1 < values.len() { ", ..." } else { "" };
         if help.len() + separator.len() + value.get_name().len() + ellipsis.len()
             > DESCRIPTION_WIDTH
         {
@@ -134,10 +100,7 @@ fn shorten_option(option: Arg) -> Arg {
         }
         help.extend([separator, value.get_name()]);
     }
-    option
-        .help(help)
-        .hide_possible_values(true)
-        .hide_default_value(true)
+    option.help(help).hide_possible_values(true).hide_default_value(true)
 }
 
 fn wrap_footer(command: Command, columns: usize) -> Command {
@@ -166,11 +129,7 @@ fn wrap_examples(text: &str, columns: usize) -> Cow<'_, str> {
                     let text = right.trim_start();
                     let lead = &line[..line.len() - text.len()];
                     let hanging = " ".repeat(display_width(lead));
-                    let end = if term.parse::<u8>().is_ok() {
-                        ""
-                    } else {
-                        LINE_CONTINUATION
-                    };
+                    let end = if term.parse::<u8>().is_ok() { "" } else { LINE_CONTINUATION };
                     wrap_line(text, [lead, &hanging], end, columns, &mut out);
                 }
                 Some((left, right)) => {
@@ -190,11 +149,7 @@ fn wrap_line(text: &str, indents: [&str; 2], end: &str, columns: usize, out: &mu
     let mut words = split_words(text).into_iter().peekable();
     let mut has_words = false;
     while let Some(word) = words.next() {
-        let available = if words.peek().is_some() {
-            columns - end.len()
-        } else {
-            columns
-        };
+        let available = if words.peek().is_some() { columns - end.len() } else { columns };
         if has_words && display_width(&line) + 1 + display_width(word) > available {
             out.push_str(&line);
             out.push_str(end);

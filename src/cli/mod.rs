@@ -46,17 +46,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     }
     let mut stderr = plugin::PluginStderr::new(&mut *io.stderr);
     let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
-    parse_and_dispatch(
-        &args,
-        &mut Io {
-            stdin,
-            stdout,
-            stderr: &mut stderr,
-            cwd,
-            ..*io
-        },
-        true,
-    )
+    parse_and_dispatch(&args, &mut Io { stdin, stdout, stderr: &mut stderr, cwd, ..*io }, true)
 }
 
 fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit {
@@ -105,23 +95,12 @@ fn print_help_or_usage_error(mut error: clap::Error, io: &mut Io<'_>, plugin: bo
         error.remove(ContextKind::SuggestedSubcommand);
         error.remove(ContextKind::Suggested);
     }
-    let terminal = if error.use_stderr() {
-        io.stderr_terminal
-    } else {
-        io.stdout_terminal
-    };
+    let terminal = if error.use_stderr() { io.stderr_terminal } else { io.stdout_terminal };
     let styled = error.render();
-    let text = if io.color(terminal, None) {
-        styled.ansi().to_string()
-    } else {
-        styled.to_string()
-    };
+    let text =
+        if io.color(terminal, None) { styled.ansi().to_string() } else { styled.to_string() };
     if !error.use_stderr() {
-        let text = if plugin {
-            plugin::rename_commands(&text)
-        } else {
-            text
-        };
+        let text = if plugin { plugin::rename_commands(&text) } else { text };
         let printed = io.stdout.write_all(text.as_bytes());
         return finish_command(printed.map(|()| Exit::Success).map_err(CliError::from), io);
     }

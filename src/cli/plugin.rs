@@ -11,10 +11,8 @@ const NAME: &str = "kubectl cpcap";
 
 /// Whether the program was invoked as `kubectl-cpcap`.
 pub(super) fn is_plugin(args: &[OsString]) -> bool {
-    let stem = args
-        .first()
-        .and_then(|program| Path::new(program).file_stem())
-        .and_then(OsStr::to_str);
+    let stem =
+        args.first().and_then(|program| Path::new(program).file_stem()).and_then(OsStr::to_str);
     stem == Some("kubectl-cpcap")
 }
 
@@ -32,10 +30,7 @@ pub(super) fn rename_commands(text: &str) -> String {
             .replace("| cpcap ", &format!("| {name}"))
             .replace("Usage: cpcap ", &format!("Usage: {name}"));
         match line.trim_start().strip_prefix("cpcap ") {
-            Some(rest) => format!(
-                "{}{name}{rest}",
-                &line[..line.len() - line.trim_start().len()]
-            ),
+            Some(rest) => format!("{}{name}{rest}", &line[..line.len() - line.trim_start().len()]),
             None => line,
         }
     };
@@ -50,10 +45,7 @@ pub(super) struct PluginStderr<'a> {
 
 impl<'a> PluginStderr<'a> {
     pub(crate) fn new(inner: &'a mut dyn Write) -> Self {
-        Self {
-            inner,
-            line: Vec::new(),
-        }
+        Self { inner, line: Vec::new() }
     }
 }
 

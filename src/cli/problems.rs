@@ -84,17 +84,12 @@ impl ProblemReporter<'_> {
 
     /// Records an uncertainty without affecting the exit code.
     pub(crate) fn warn(&mut self, uncertainty: &Uncertainty<'_>) {
-        self.messages
-            .push(describe_uncertainty(uncertainty, self.sources));
+        self.messages.push(describe_uncertainty(uncertainty, self.sources));
     }
 
     /// Records the objects without a valid profile reference, which may use any profile.
     pub(crate) fn report_invalid_references(&mut self, snapshot: &Snapshot<'_>) {
-        for object in snapshot
-            .objects()
-            .iter()
-            .filter(|object| object.document.readable())
-        {
+        for object in snapshot.objects().iter().filter(|object| object.document.readable()) {
             if let Some(path) = required_fields::invalid_reference(object) {
                 self.report(&Uncertainty::UnreadableField(object, path));
             }
@@ -119,10 +114,8 @@ impl ProblemReporter<'_> {
             let Some(place) = problem.place() else {
                 continue;
             };
-            let is_required = self
-                .required_files
-                .as_ref()
-                .is_none_or(|files| files.contains(&place.file));
+            let is_required =
+                self.required_files.as_ref().is_none_or(|files| files.contains(&place.file));
             self.failed |= is_required && self.command.fails_on(problem);
             let is_syntax = matches!(
                 problem,
@@ -184,10 +177,8 @@ pub(super) fn with_selected_snapshot(
     body: impl FnOnce(&Snapshot<'_>, &mut ProblemReporter<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
     let sources = &loaded.sources;
-    let (input, context) = (
-        parse_files(sources, &loaded.primary),
-        parse_files(sources, &loaded.context),
-    );
+    let (input, context) =
+        (parse_files(sources, &loaded.primary), parse_files(sources, &loaded.context));
     let mut manifests =
         Manifests::with_preview(&input, &context, preview).with_shoot_form(command.shoot_form());
     let has_selection = narrow(&mut manifests);
@@ -201,11 +192,7 @@ pub(super) fn with_selected_snapshot(
         messages: Vec::new(),
         failed: false,
     };
-    let result = if has_selection {
-        body(&snapshot, &mut problems, io)
-    } else {
-        Ok(Exit::Success)
-    };
+    let result = if has_selection { body(&snapshot, &mut problems, io) } else { Ok(Exit::Success) };
     let failed = problems.finish(io);
     result.map(|exit| if failed { Exit::Failure } else { exit })
 }
@@ -216,15 +203,9 @@ pub(super) fn check_before_editing(
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> bool {
-    let exit = with_snapshot(
-        command,
-        loaded,
-        Preview::default(),
-        io,
-        |snapshot, problems, _| {
-            problems.report_invalid_references(snapshot);
-            Ok(Exit::Success)
-        },
-    );
+    let exit = with_snapshot(command, loaded, Preview::default(), io, |snapshot, problems, _| {
+        problems.report_invalid_references(snapshot);
+        Ok(Exit::Success)
+    });
     !matches!(exit, Ok(Exit::Success))
 }

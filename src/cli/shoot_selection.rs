@@ -51,11 +51,7 @@ impl ShootMatches<'_> {
         let (qualified, name) = (shoot.object.qualified(), *shoot.object.meta.name);
         let mut is_selected = false;
         for (pattern, is_matched) in self.patterns.iter().zip(&mut self.is_matched) {
-            if pattern.matches(if pattern.text().contains('/') {
-                &qualified
-            } else {
-                name
-            }) {
+            if pattern.matches(if pattern.text().contains('/') { &qualified } else { name }) {
                 (*is_matched, is_selected) = (true, true);
             }
         }
@@ -69,9 +65,7 @@ impl ShootMatches<'_> {
         let index = self.is_matched.iter().position(|is_matched| !is_matched)?;
         let text = self.patterns[index].text();
         let suggestion = values::format_suggestion(text, self.others.iter().map(String::as_str));
-        Some(CliError::input(format!(
-            "no Shoot in the input matches `{text}`{suggestion}"
-        )))
+        Some(CliError::input(format!("no Shoot in the input matches `{text}`{suggestion}")))
     }
 }
 
@@ -136,8 +130,6 @@ fn reject_shoot_name(paths: &[PathBuf], io: &Io<'_>) -> CliResult<()> {
         })
     });
     name.map_or(Ok(()), |name| {
-        Err(CliError::usage(format!(
-            "no file named `{name}`; did you mean `--shoot {name}`?"
-        )))
+        Err(CliError::usage(format!("no file named `{name}`; did you mean `--shoot {name}`?")))
     })
 }

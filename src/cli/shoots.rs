@@ -16,9 +16,8 @@ pub(super) fn print_profile_decoding_errors(
     io: &mut Io<'_>,
 ) {
     let mut reported = HashSet::new();
-    for item in profiles
-        .iter()
-        .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
+    for item in
+        profiles.iter().flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
     {
         if reported.insert((item.file, item.document.index, item.object.prefix.clone())) {
             input_errors::print_decoding_error(item, sources, io);
@@ -35,17 +34,10 @@ pub(super) fn warn_about_defaulting_error(
 ) {
     let place = sources.get(item.file).place_of(error.span.start);
     let problem = "the API server cannot default this field, so it is used as written";
-    io.complain(&format!(
-        "{place}: {}: {problem}; run `cpcap lint` for details",
-        error.path
-    ));
+    io.complain(&format!("{place}: {}: {problem}; run `cpcap lint` for details", error.path));
 }
 
 /// Returns the exit code. An incomplete result takes precedence over findings.
 pub(super) fn exit_code(is_complete: bool, has_findings: bool) -> Exit {
-    if is_complete {
-        Exit::from_findings(has_findings)
-    } else {
-        Exit::Failure
-    }
+    if is_complete { Exit::from_findings(has_findings) } else { Exit::Failure }
 }

@@ -33,10 +33,7 @@ pub(super) fn guard_data_formats(
 
 fn prints_data(options: &ArgMatches) -> bool {
     let formats = options.try_get_raw("format").ok().flatten();
-    let mut formats = formats
-        .into_iter()
-        .flatten()
-        .filter_map(|name| name.to_str());
+    let mut formats = formats.into_iter().flatten().filter_map(|name| name.to_str());
     // `FORMAT=FILE` does not go to standard output, and `--diff` prints a coloured patch instead.
     formats.any(|format| !format.contains('=') && !STYLED_FORMATS.contains(&format))
         && !matches!(options.try_get_one::<bool>("diff"), Ok(Some(true)))
@@ -60,10 +57,7 @@ struct TerminalGuard<'a> {
 
 impl<'a> TerminalGuard<'a> {
     fn new(inner: &'a mut dyn Write) -> Self {
-        Self {
-            inner,
-            pending: Vec::new(),
-        }
+        Self { inner, pending: Vec::new() }
     }
 }
 

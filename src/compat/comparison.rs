@@ -25,12 +25,7 @@ impl<'a> Comparison<'a> {
             let lacks_shoots = notes.any(|note| note.subject == *object.item.subject());
             rebuild_details(object, lacks_shoots)
         });
-        Self {
-            details: details.collect(),
-            coverage: None,
-            nodes: NodePlan::default(),
-            diff,
-        }
+        Self { details: details.collect(), coverage: None, nodes: NodePlan::default(), diff }
     }
 }
 

@@ -27,10 +27,7 @@ impl Assessment<'_> {
     /// Returns, for each object, the label of each impact that has a part in a reported risk.
     pub(crate) fn impact_risks(&self) -> Vec<Vec<Option<Risk>>> {
         let is_reported = |object: ComparedObject<'_>, change: &Change<'_>, label: &Risk| {
-            let mut risks = change
-                .pools
-                .iter()
-                .flat_map(|pool| self.risks.of_shoot(object, pool));
+            let mut risks = change.pools.iter().flat_map(|pool| self.risks.of_shoot(object, pool));
             // The removal of a whole profile is an error, and has no forecast.
             change.entry.is_none() && change.images.is_empty()
                 || risks.any(|risk| risk.kind <= label.kind && change.involves(&risk.entries))
@@ -52,10 +49,7 @@ pub(super) fn label_changes(
     changes: &[Change<'_>],
 ) -> Vec<Option<Risk>> {
     let classifier = RiskClassifier::new(changes, object.item.object.kind == ObjectKind::Shoot);
-    changes
-        .iter()
-        .map(|change| classifier.classify(change))
-        .collect()
+    changes.iter().map(|change| classifier.classify(change)).collect()
 }
 
 /// Identifies a worker pool. The name is empty for a control plane.

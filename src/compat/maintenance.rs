@@ -16,12 +16,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for _ in 0..=self.max_update_windows(&cluster) {
             let plan = self.plan(&cluster, at);
             let after = cluster.after(&plan);
-            windows.push(SimulatedWindow {
-                date: None,
-                at,
-                cluster,
-                plan,
-            });
+            windows.push(SimulatedWindow { date: None, at, cluster, plan });
             if windows.last().is_some_and(|last| !last.plan.moves()) {
                 break;
             }

@@ -45,12 +45,9 @@ impl ChangedObject<'_> {
             Some(RejectionScope::Webhook) => impact.kind() != ImpactKind::Maintenance,
             Some(RejectionScope::NewPools | RejectionScope::Change) | None => false,
         };
-        self.impacts
-            .iter()
-            .filter(blocks_updates)
-            .flat_map(|impact| {
-                let fails = impact.fails_updates();
-                impact.pools.iter().map(move |pool| (pool, fails))
-            })
+        self.impacts.iter().filter(blocks_updates).flat_map(|impact| {
+            let fails = impact.fails_updates();
+            impact.pools.iter().map(move |pool| (pool, fails))
+        })
     }
 }

@@ -24,7 +24,5 @@ pub(crate) fn find_dropped_comments(old: &str, new: &str) -> Vec<String> {
 }
 
 fn slice_comment(text: &str, comment: Comment) -> &str {
-    text.get(comment.span.range())
-        .unwrap_or_default()
-        .trim_end()
+    text.get(comment.span.range()).unwrap_or_default().trim_end()
 }

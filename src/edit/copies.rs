@@ -171,10 +171,7 @@ impl SourceLayout<'_> {
                 let mut pairs = Vec::new();
                 self.collect_entries(node, &mut pairs);
                 let existing = pairs.iter().filter_map(|&(name, node)| {
-                    Some(FragmentEntry::Named(
-                        name.to_owned(),
-                        self.expand(node, map.get(name)?),
-                    ))
+                    Some(FragmentEntry::Named(name.to_owned(), self.expand(node, map.get(name)?)))
                 });
                 let added = map
                     .iter()
@@ -187,12 +184,7 @@ impl SourceLayout<'_> {
             (NodeKind::Sequence(items), Json::Array(values))
                 if !self.is_flow(node) && items.len() == values.len() =>
             {
-                block_list(
-                    items
-                        .iter()
-                        .zip(values)
-                        .map(|(item, value)| self.expand(*item, value)),
-                )
+                block_list(items.iter().zip(values).map(|(item, value)| self.expand(*item, value)))
             }
             (NodeKind::Scalar { .. }, _)
                 if self.tree.to_json(node) == *value && !raw.contains(LINE_BREAKS) =>

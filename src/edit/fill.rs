@@ -100,9 +100,7 @@ fn set_at_path(json: &mut Json, path: &[AnnotationStep], value: &Json) -> Option
                 *json = Json::Object(Map::new());
             }
             set_at_path(
-                json.as_object_mut()?
-                    .entry(name.as_str())
-                    .or_insert(Json::Null),
+                json.as_object_mut()?.entry(name.as_str()).or_insert(Json::Null),
                 rest,
                 value,
             )
@@ -134,11 +132,7 @@ fn fill_node(layout: SourceLayout<'_>, node: NodeId, fragment: &Fragment) -> Opt
             if matches!(fragment, Fragment::Flow(_))
                 || layout.tree.value(node) == NodeValue::Null =>
         {
-            let space = if layout.tree.span(node).is_empty() {
-                " "
-            } else {
-                ""
-            };
+            let space = if layout.tree.span(node).is_empty() { " " } else { "" };
             Some(layout.replace(
                 layout.content_start(node),
                 layout.end(node),
@@ -161,19 +155,15 @@ mod tests {
     fn path(path: &str) -> Vec<AnnotationStep> {
         path.split('.')
             .map(|step| {
-                step.parse().map_or_else(
-                    |_| AnnotationStep::Key(step.to_owned()),
-                    AnnotationStep::Item,
-                )
+                step.parse()
+                    .map_or_else(|_| AnnotationStep::Key(step.to_owned()), AnnotationStep::Item)
             })
             .collect()
     }
 
     fn filled(text: &str, values: &[(&str, Json)]) -> Option<String> {
-        let values: Vec<(Vec<AnnotationStep>, Json)> = values
-            .iter()
-            .map(|(at, value)| (path(at), value.clone()))
-            .collect();
+        let values: Vec<(Vec<AnnotationStep>, Json)> =
+            values.iter().map(|(at, value)| (path(at), value.clone())).collect();
         fill(text, &values)
     }
 
@@ -196,12 +186,8 @@ mod tests {
 
     #[test]
     fn extends_nested_maps_that_end_together() {
-        let values = [
-            ("a.x", json!(1)),
-            ("a.b.x", json!(2)),
-            ("a.b.c.x", json!(3)),
-            ("a.b.c.d", json!(4)),
-        ];
+        let values =
+            [("a.x", json!(1)), ("a.b.x", json!(2)), ("a.b.c.x", json!(3)), ("a.b.c.d", json!(4))];
         assert_eq!(
             filled("a:\n  b:\n    c:\n      d:\n", &values).as_deref(),
             Some("a:\n  b:\n    c:\n      d: 4\n      x: 3\n    x: 2\n  x: 1\n")
@@ -214,10 +200,7 @@ mod tests {
             filled("a: {b: {c: 1}, d: [x]}\n", &[("a.b.e", json!("1.30"))]).as_deref(),
             Some("a: {b: {c: 1, e: \"1.30\"}, d: [x]}\n")
         );
-        assert_eq!(
-            filled("a: {}\n", &[("a.b.c", json!(0))]).as_deref(),
-            Some("a: {b: {c: 0}}\n")
-        );
+        assert_eq!(filled("a: {}\n", &[("a.b.c", json!(0))]).as_deref(), Some("a: {b: {c: 0}}\n"));
         assert_eq!(
             filled("{\"a\": {\"b\": 1}}", &[("a.c", json!("x"))]).as_deref(),
             Some("{\"a\": {\"b\": 1, \"c\": \"x\"}}")
@@ -238,10 +221,7 @@ mod tests {
             filled("v:\nw: 1\n", &[("v.x", json!(1))]).as_deref(),
             Some("v: {x: 1}\nw: 1\n")
         );
-        assert_eq!(
-            filled("v: null\n", &[("v.x", json!(1))]).as_deref(),
-            Some("v: {x: 1}\n")
-        );
+        assert_eq!(filled("v: null\n", &[("v.x", json!(1))]).as_deref(), Some("v: {x: 1}\n"));
     }
 
     #[test]
@@ -254,11 +234,7 @@ mod tests {
         );
         assert_eq!(filled("a: [1]\n", &[("a.1", json!(1))]), None);
         assert_eq!(filled("a: x\n", &[("a.b", json!(1))]), None);
-        assert_eq!(
-            filled("a: 1\n---\nb: 1\n", &[("a", json!(2))]),
-            None,
-            "two documents"
-        );
+        assert_eq!(filled("a: 1\n---\nb: 1\n", &[("a", json!(2))]), None, "two documents");
     }
 
     #[test]

@@ -50,13 +50,7 @@ impl Fragment {
 /// Creates a block list of new items.
 pub(crate) fn block_list(items: impl IntoIterator<Item = Fragment>) -> Fragment {
     Fragment::List(
-        items
-            .into_iter()
-            .map(|value| FragmentItem {
-                comment_source: None,
-                value,
-            })
-            .collect(),
+        items.into_iter().map(|value| FragmentItem { comment_source: None, value }).collect(),
     )
 }
 
@@ -71,10 +65,9 @@ impl SourceLayout<'_> {
             Fragment::Node(node) => self.tree.to_json(*node),
             Fragment::Flow(value) => value.clone(),
             Fragment::Raw(text) => text.as_str().into(),
-            Fragment::List(items) | Fragment::FlowList(items) => items
-                .iter()
-                .map(|item| self.evaluate_fragment(&item.value))
-                .collect(),
+            Fragment::List(items) | Fragment::FlowList(items) => {
+                items.iter().map(|item| self.evaluate_fragment(&item.value)).collect()
+            }
             Fragment::Map(pairs) | Fragment::FlowMap(pairs) => {
                 let entry = |pair: &FragmentEntry| match pair {
                     FragmentEntry::Kept(key, value) => {
@@ -114,19 +107,17 @@ impl SourceLayout<'_> {
     }
 
     pub(super) fn render_flow_entries(&self, pairs: &[FragmentEntry]) -> String {
-        join_flow_members(pairs.iter().map(|pair| {
-            match pair {
-                FragmentEntry::Kept(key, value) => self
-                    .slice(self.start(*key), self.entry_end((*key, *value)))
-                    .to_owned(),
-                FragmentEntry::New(name, value) => {
-                    format!("{}: {}", self.render_string(name), self.render_flow(value))
-                }
-                FragmentEntry::Named(name, value) => {
-                    format!("{}: {}", self.render_string(name), self.render_flow(value))
-                }
-                FragmentEntry::Raw(name, value) => format!("{name}: {}", self.render_flow(value)),
+        join_flow_members(pairs.iter().map(|pair| match pair {
+            FragmentEntry::Kept(key, value) => {
+                self.slice(self.start(*key), self.entry_end((*key, *value))).to_owned()
             }
+            FragmentEntry::New(name, value) => {
+                format!("{}: {}", self.render_string(name), self.render_flow(value))
+            }
+            FragmentEntry::Named(name, value) => {
+                format!("{}: {}", self.render_string(name), self.render_flow(value))
+            }
+            FragmentEntry::Raw(name, value) => format!("{name}: {}", self.render_flow(value)),
         }))
     }
 
@@ -139,11 +130,7 @@ impl SourceLayout<'_> {
             ),
             Json::Object(map) => {
                 let entries = map.iter().map(|(key, value)| {
-                    format!(
-                        "{}: {}",
-                        self.render_string(key),
-                        self.render_flow_value(value)
-                    )
+                    format!("{}: {}", self.render_string(key), self.render_flow_value(value))
                 });
                 format!("{{{}}}", join_flow_members(entries))
             }
@@ -180,11 +167,7 @@ impl SourceLayout<'_> {
                 FragmentEntry::Raw(name, value) => (name.clone(), value),
             };
             let nested = |column| {
-                format!(
-                    "{key}:{}{}",
-                    format_line_break(column),
-                    self.render_block(value, column)
-                )
+                format!("{key}:{}{}", format_line_break(column), self.render_block(value, column))
             };
             lines.push(match value {
                 Fragment::Map(pairs) if !pairs.is_empty() => nested(column + 2),

@@ -38,10 +38,7 @@ impl SourceLayout<'_> {
         match self.indentation(self.start(key)) {
             Some(indent) if !self.is_flow(map) => self.insert(
                 self.comments_start(key, false),
-                &format!(
-                    "{indent}{}\n",
-                    self.render_block_entries(entries, indent.len())
-                ),
+                &format!("{indent}{}\n", self.render_block_entries(entries, indent.len())),
             ),
             _ => self.insert_before(map, key, entries),
         }
@@ -58,22 +55,14 @@ impl SourceLayout<'_> {
         if self.is_flow(map) {
             return self.insert(
                 end,
-                &format!(
-                    "{}{}",
-                    self.flow_separator(start),
-                    self.render_flow_entries(entries)
-                ),
+                &format!("{}{}", self.flow_separator(start), self.render_flow_entries(entries)),
             );
         }
         let column = self.column(start);
         let line_end = strip_newline(self.slice(0, next_line(self.text, end))).len();
         self.insert(
             line_end,
-            &format!(
-                "{}{}",
-                format_line_break(column),
-                self.render_block_entries(entries, column)
-            ),
+            &format!("{}{}", format_line_break(column), self.render_block_entries(entries, column)),
         )
     }
 
@@ -101,17 +90,13 @@ impl SourceLayout<'_> {
         };
         Some(match pairs.last() {
             Some(last) => self.insert_after(map, *last, entries),
-            None => self.insert(
-                self.content_start(map) + 1,
-                &self.render_flow_entries(entries),
-            ),
+            None => self.insert(self.content_start(map) + 1, &self.render_flow_entries(entries)),
         })
     }
 
     /// Returns a comma, with a line break if the neighbour at `offset` begins its own line.
     pub(super) fn flow_separator(&self, offset: usize) -> String {
-        self.indentation(offset)
-            .map_or_else(|| ", ".to_owned(), |indent| format!(",\n{indent}"))
+        self.indentation(offset).map_or_else(|| ", ".to_owned(), |indent| format!(",\n{indent}"))
     }
 }
 

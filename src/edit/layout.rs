@@ -36,9 +36,8 @@ pub(super) fn strip_newline(text: &str) -> &str {
 /// Returns the start of the line after `offset`, or the end of the text.
 pub(super) fn next_line(text: &str, offset: usize) -> usize {
     let rest = text.get(offset..).unwrap_or_default();
-    rest.find(LINE_BREAKS).map_or(text.len(), |end| {
-        offset + end + detect_newline(&rest[end..]).len()
-    })
+    rest.find(LINE_BREAKS)
+        .map_or(text.len(), |end| offset + end + detect_newline(&rest[end..]).len())
 }
 
 /// A parsed document with its source text and style.
@@ -55,12 +54,7 @@ pub(crate) struct SourceLayout<'a> {
 impl<'a> SourceLayout<'a> {
     /// Creates a layout in which list dashes are not indented.
     pub(super) fn new(text: &'a str, tree: &'a Tree<'a>, json: bool) -> Self {
-        Self {
-            text,
-            tree,
-            json,
-            dash_indent: 0,
-        }
+        Self { text, tree, json, dash_indent: 0 }
     }
 
     /// Detects the style of an object from the lists in its `spec`.
@@ -90,10 +84,7 @@ impl<'a> SourceLayout<'a> {
                 column.checked_sub(self.column(self.start(key)))
             })
             .unwrap_or(0);
-        Self {
-            dash_indent: dash,
-            ..self
-        }
+        Self { dash_indent: dash, ..self }
     }
 
     /// Returns the lines of a block scalar, without its header.
@@ -103,10 +94,7 @@ impl<'a> SourceLayout<'a> {
             true => next_line(self.text, start),
             false => self.line_start(start),
         };
-        Span::new(
-            start.min(end),
-            self.after_line(self.slice(0, end).trim_end().len()),
-        )
+        Span::new(start.min(end), self.after_line(self.slice(0, end).trim_end().len()))
     }
 
     /// Returns an entry of a map, unless it is missing or inherited through a merge key.
@@ -164,9 +152,7 @@ impl<'a> SourceLayout<'a> {
 
     /// Whether only spaces and list dashes precede `offset` on its line.
     pub(super) fn begins_line(&self, offset: usize) -> bool {
-        self.slice(self.line_start(offset), offset)
-            .bytes()
-            .all(|byte| matches!(byte, b' ' | b'-'))
+        self.slice(self.line_start(offset), offset).bytes().all(|byte| matches!(byte, b' ' | b'-'))
     }
 
     fn dash_column(&self, item: NodeId) -> Option<usize> {
@@ -177,11 +163,7 @@ impl<'a> SourceLayout<'a> {
     /// Skips to the next line if the rest of the current one is blank.
     pub(super) fn after_line(&self, offset: usize) -> usize {
         let next = next_line(self.text, offset);
-        if self.slice(offset, next).trim().is_empty() {
-            next
-        } else {
-            offset
-        }
+        if self.slice(offset, next).trim().is_empty() { next } else { offset }
     }
 
     /// Returns the end of a block list item, including the comments indented below it.
@@ -207,11 +189,7 @@ impl<'a> SourceLayout<'a> {
     /// Returns the start of a block list item, including its leading comments.
     pub(super) fn before_item(&self, items: &[NodeId], index: usize) -> Option<usize> {
         let start = self.comments_start(*items.get(index)?, true);
-        Some(
-            items[..index]
-                .last()
-                .map_or(start, |previous| start.max(self.after_item(*previous))),
-        )
+        Some(items[..index].last().map_or(start, |previous| start.max(self.after_item(*previous))))
     }
 
     pub(super) fn slice(&self, start: usize, end: usize) -> &str {
@@ -221,10 +199,7 @@ impl<'a> SourceLayout<'a> {
     /// Returns the start of a node, including its anchor and tag.
     pub(crate) fn start(&self, node: NodeId) -> usize {
         let content_start = self.tree.span(node).start;
-        let anchor = self
-            .tree
-            .anchor(node)
-            .map_or(content_start, |anchor| anchor.span.start);
+        let anchor = self.tree.anchor(node).map_or(content_start, |anchor| anchor.span.start);
         self.tree
             .tag(node)
             .map_or(content_start, |tag| tag.span.start)
@@ -244,10 +219,8 @@ impl<'a> SourceLayout<'a> {
     /// Whether a node is a scalar or a flow collection.
     pub(crate) fn is_flow(&self, node: NodeId) -> bool {
         let node = self.tree.target(node);
-        let collection = matches!(
-            self.tree.node(node).kind,
-            NodeKind::Mapping(_) | NodeKind::Sequence(_)
-        );
+        let collection =
+            matches!(self.tree.node(node).kind, NodeKind::Mapping(_) | NodeKind::Sequence(_));
         !collection
             || self
                 .text
@@ -258,11 +231,7 @@ impl<'a> SourceLayout<'a> {
     /// Skips a trailing comment, if there is one.
     pub(crate) fn line_end(&self, offset: usize) -> usize {
         let rest = self.text.get(offset..).unwrap_or_default();
-        let line = rest
-            .split(LINE_BREAKS)
-            .next()
-            .unwrap_or_default()
-            .trim_end();
+        let line = rest.split(LINE_BREAKS).next().unwrap_or_default().trim_end();
         let comment = line.trim_start();
         if comment.is_empty() || (comment.starts_with('#') && comment.len() < line.len()) {
             offset + line.len()

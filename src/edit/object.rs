@@ -146,11 +146,7 @@ impl<'a> ObjectEditor<'a> {
             matches!(layout.tree.node(item).kind, NodeKind::Mapping(_)) && !layout.is_flow(item);
         self.push(layout.replace(
             start,
-            if is_block_map {
-                layout.line_end(end)
-            } else {
-                end
-            },
+            if is_block_map { layout.line_end(end) } else { end },
             &text,
         ));
     }
@@ -191,11 +187,7 @@ impl<'a> ObjectEditor<'a> {
             let column = layout.column(layout.start(key)) + layout.dash_indent;
             let lines = yaml::write(value).ok()?;
             let lines = lines.trim_end().lines().map(|line| {
-                if line.is_empty() {
-                    "\n".to_owned()
-                } else {
-                    format_line_break(column) + line
-                }
+                if line.is_empty() { "\n".to_owned() } else { format_line_break(column) + line }
             });
             format!(":{}", lines.collect::<String>())
         };

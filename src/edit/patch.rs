@@ -19,9 +19,7 @@ impl<'e> Patch<'e> {
         let mut edits: Vec<&Edit> = edits.into_iter().collect();
         edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
         edits.dedup();
-        let are_disjoint = edits
-            .windows(2)
-            .all(|pair| !spans_conflict(pair[0].span, pair[1].span));
+        let are_disjoint = edits.windows(2).all(|pair| !spans_conflict(pair[0].span, pair[1].span));
         let mut shift = 0;
         let shifts = edits.iter().map(|edit| {
             shift += to_signed_length(edit.text.len()) - to_signed_length(edit.span.len());
@@ -72,19 +70,13 @@ impl<'e> Patch<'e> {
 
     /// The edits that change something inside a span.
     pub fn inside(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
-        self.near(span)
-            .filter(move |edit| edit.span.start < span.end && edit.span.end > span.start)
+        self.near(span).filter(move |edit| edit.span.start < span.end && edit.span.end > span.start)
     }
 
     /// The edits that overlap a span or are adjacent to it.
     pub fn near(&self, span: Span) -> impl Iterator<Item = &'e Edit> + '_ {
-        let from = self
-            .edits
-            .partition_point(|edit| edit.span.end < span.start);
-        self.edits[from..]
-            .iter()
-            .copied()
-            .take_while(move |edit| edit.span.start <= span.end)
+        let from = self.edits.partition_point(|edit| edit.span.end < span.start);
+        self.edits[from..].iter().copied().take_while(move |edit| edit.span.start <= span.end)
     }
 
     /// The edits in the order of the text.
@@ -97,10 +89,7 @@ impl<'e> Patch<'e> {
     pub fn written_for(&self, edit: Span) -> (u32, u32) {
         let end = self.moved(edit.end);
         let index = self.edits.partition_point(|other| other.span < edit);
-        let text = self
-            .edits
-            .get(index)
-            .map_or(0, |edit| Span::at(edit.text.len()).start);
+        let text = self.edits.get(index).map_or(0, |edit| Span::at(edit.text.len()).start);
         (end.saturating_sub(text), end)
     }
 
@@ -158,19 +147,11 @@ mod tests {
 
     #[test]
     fn all_edits_are_made_at_once() {
-        let edits = [
-            edit(6, 6, "++"),
-            edit(0, 1, ""),
-            edit(2, 4, "xyz"),
-            edit(0, 1, ""),
-        ];
+        let edits = [edit(6, 6, "++"), edit(0, 1, ""), edit(2, 4, "xyz"), edit(0, 1, "")];
         let patch = Patch::new(&edits).unwrap();
         assert_eq!(patch.apply("abcdefg").unwrap(), "bxyzef++g");
         assert_eq!([1, 4, 5, 6, 7].map(|at| patch.moved(at)), [0, 4, 5, 8, 9]);
-        assert_eq!(
-            patch.written(),
-            [Span::at(0), Span::new(1, 4), Span::new(6, 8)]
-        );
+        assert_eq!(patch.written(), [Span::at(0), Span::new(1, 4), Span::new(6, 8)]);
     }
 
     #[test]

@@ -27,10 +27,7 @@ pub(crate) fn remove_list_item(text: &str, items: &[Span], index: usize) -> Opti
 
 /// Whether text has no anchors or comment lines, which may matter to the rest of the document.
 fn is_self_contained(text: &str) -> bool {
-    !text.contains('&')
-        && !text
-            .split(LINE_BREAKS)
-            .any(|line| line.trim_start().starts_with('#'))
+    !text.contains('&') && !text.split(LINE_BREAKS).any(|line| line.trim_start().starts_with('#'))
 }
 
 fn block_item_span(text: &str, item: Span) -> Option<Span> {
@@ -64,18 +61,12 @@ fn extend_by_comma(
     span_at: &dyn Fn(usize) -> Option<Span>,
 ) -> Option<Span> {
     let member = span_at(index)?;
-    let backward = index.checked_sub(1).and_then(span_at).map(|previous| Span {
-        start: previous.end,
-        ..member
-    });
-    let forward = span_at(index + 1).map(|next| Span {
-        end: next.start,
-        ..member
-    });
-    let is_clean = |span: &Span| {
-        text.get(span.range())
-            .is_some_and(|text| !text.contains('#'))
-    };
+    let backward = index
+        .checked_sub(1)
+        .and_then(span_at)
+        .map(|previous| Span { start: previous.end, ..member });
+    let forward = span_at(index + 1).map(|next| Span { end: next.start, ..member });
+    let is_clean = |span: &Span| text.get(span.range()).is_some_and(|text| !text.contains('#'));
     backward.filter(is_clean).or(forward).or(backward)
 }
 
@@ -85,10 +76,7 @@ impl SourceLayout<'_> {
         let items = self.tree.items(list);
         let index = items.partition_point(|other| self.end(*other) < self.end(item));
         if !self.is_flow(list) {
-            return Some(Span::new(
-                self.before_item(items, index)?,
-                self.after_item(item),
-            ));
+            return Some(Span::new(self.before_item(items, index)?, self.after_item(item)));
         }
         let span_at = |index: usize| {
             let item = items.get(index)?;
@@ -102,9 +90,7 @@ impl SourceLayout<'_> {
         let pairs = self.pairs(map);
         let index = pairs.iter().position(|pair| pair.0 == key)?;
         let span_at = |index: usize| {
-            pairs
-                .get(index)
-                .map(|pair| Span::new(self.start(pair.0), self.entry_end(*pair)))
+            pairs.get(index).map(|pair| Span::new(self.start(pair.0), self.entry_end(*pair)))
         };
         let entry = span_at(index)?;
         if self.is_flow(map) {
@@ -117,10 +103,7 @@ impl SourceLayout<'_> {
                 entry.range().end,
             ),
             // The next entry moves up behind the list dash.
-            None => Some(Span {
-                end: span_at(index + 1)?.start,
-                ..entry
-            }),
+            None => Some(Span { end: span_at(index + 1)?.start, ..entry }),
         }
     }
 }
@@ -155,12 +138,7 @@ pub(crate) fn remove_duplicate_item(
     }
     // Only the neighbours matter.
     let from = index.saturating_sub(1);
-    let spans: Vec<Span> = items
-        .get(from..)?
-        .iter()
-        .take(3)
-        .map(|item| tree.span(*item))
-        .collect();
+    let spans: Vec<Span> = items.get(from..)?.iter().take(3).map(|item| tree.span(*item)).collect();
     remove_list_item(item.text, &spans, index - from)
 }
 
@@ -173,8 +151,7 @@ fn is_same(tree: &Tree<'_>, a: NodeId, b: NodeId) -> bool {
         }
         (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
             let entry = |(key, value): &(NodeId, NodeId)| {
-                tree.get(b, tree.key(*key))
-                    .is_some_and(|entry| is_same(tree, *value, entry.value))
+                tree.get(b, tree.key(*key)).is_some_and(|entry| is_same(tree, *value, entry.value))
             };
             left.len() == right.len() && left.iter().all(entry)
         }
@@ -247,16 +224,9 @@ mod tests {
             without("a:\n  - x: 1\n    y: 2\n  - z", &["x: 1\n    y: 2", "z"], 1).unwrap(),
             "a:\n  - x: 1\n    y: 2"
         );
+        assert_eq!(without("a:\r\n- x\r\n- z", &["x", "z"], 1).unwrap(), "a:\r\n- x");
         assert_eq!(
-            without("a:\r\n- x\r\n- z", &["x", "z"], 1).unwrap(),
-            "a:\r\n- x"
-        );
-        assert_eq!(
-            without(
-                "a:\n- x: 1\n  # why\n  y: 2\n- z\n",
-                &["x: 1\n  # why\n  y: 2", "z"],
-                0
-            ),
+            without("a:\n- x: 1\n  # why\n  y: 2\n- z\n", &["x: 1\n  # why\n  y: 2", "z"], 0),
             None
         );
         let flow = "cri: [{name: docker}, {name: containerd}]";
@@ -273,11 +243,7 @@ mod tests {
     fn without_entry(text: &str, key: &str) -> Option<String> {
         let start = text.find(key).unwrap();
         let documents = crate::base::yaml::read(text);
-        let edit = remove_entry_at(
-            &documents[0].tree,
-            text,
-            Span::new(start, start + key.len()),
-        )?;
+        let edit = remove_entry_at(&documents[0].tree, text, Span::new(start, start + key.len()))?;
         let mut text = text.to_owned();
         text.replace_range(edit.span.range(), &edit.text);
         Some(text)
@@ -286,10 +252,7 @@ mod tests {
     #[test]
     fn removes_one_entry() {
         let block = "- a: [x]\n  b: [y, z] # all\n  c:\n  - v\n  d: []\n  e:\n";
-        assert_eq!(
-            without_entry(block, "b").unwrap(),
-            "- a: [x]\n  c:\n  - v\n  d: []\n  e:\n"
-        );
+        assert_eq!(without_entry(block, "b").unwrap(), "- a: [x]\n  c:\n  - v\n  d: []\n  e:\n");
         assert_eq!(
             without_entry(block, "c").unwrap(),
             "- a: [x]\n  b: [y, z] # all\n  d: []\n  e:\n"
@@ -307,20 +270,14 @@ mod tests {
         assert_eq!(without_entry(flow, "a").unwrap(), "- {b: [y, z], c: null}");
         assert_eq!(without_entry(flow, "b").unwrap(), "- {a: [x], c: null}");
         assert_eq!(without_entry(flow, "c").unwrap(), "- {a: [x], b: [y, z]}");
-        assert_eq!(
-            without_entry("{\n  a: [x],\n  b: [y]\n}", "b").unwrap(),
-            "{\n  a: [x]\n}"
-        );
+        assert_eq!(without_entry("{\n  a: [x],\n  b: [y]\n}", "b").unwrap(), "{\n  a: [x]\n}");
         assert_eq!(without_entry("a: &y [x]\nb: *y\n", "b"), None);
     }
 
     #[test]
     fn lists_with_anchors_or_other_entries_are_left_alone() {
         assert_eq!(without("- name: docker", &["name: docker"], 0), None);
-        assert_eq!(
-            without("- &d name: docker\n- x", &["&d name: docker", "x"], 0),
-            None
-        );
+        assert_eq!(without("- &d name: docker\n- x", &["&d name: docker", "x"], 0), None);
         assert_eq!(without("- - a\n  - b", &["a", "b"], 0), None);
     }
 }

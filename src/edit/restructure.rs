@@ -13,10 +13,8 @@ fn is_scalar(tree: &Tree<'_>, node: NodeId) -> bool {
 
 /// Returns the line starts after `start` and before `end`.
 fn line_starts(text: &str, start: usize, end: usize) -> impl Iterator<Item = usize> {
-    std::iter::successors(Some(next_line(text, start)), move |line| {
-        Some(next_line(text, *line))
-    })
-    .take_while(move |line| *line < end)
+    std::iter::successors(Some(next_line(text, start)), move |line| Some(next_line(text, *line)))
+        .take_while(move |line| *line < end)
 }
 
 /// Renames a key, keeping its quotes.
@@ -29,20 +27,13 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
     let layout = SourceLayout::for_collection(tree, text, map);
     let pairs = layout.pairs(map);
     let last = pairs.last()?.1;
-    if pairs
-        .iter()
-        .any(|(_, value)| tree.value(*value) != NodeValue::Sequence)
-    {
+    if pairs.iter().any(|(_, value)| tree.value(*value) != NodeValue::Sequence) {
         return None;
     }
     if !layout.is_flow(map) {
         let convert = |&(key, value): &(NodeId, NodeId)| {
             let column = layout.column(layout.content_start(key)) + 2;
-            let new = format!(
-                "- name: {}{}values",
-                tree.raw(key, text),
-                format_line_break(column)
-            );
+            let new = format!("- name: {}{}values", tree.raw(key, text), format_line_break(column));
             // A block list must remain nested under `values`, which is indented further.
             (layout.is_flow(value) || layout.column(layout.content_start(value)) >= column)
                 .then(|| layout.replace(layout.content_start(key), layout.end(key), &new))
@@ -138,10 +129,7 @@ pub(crate) fn nest_scalar(
         layout.replace(
             start,
             layout.end(key),
-            &format!(
-                "{parent}:{}{name}",
-                format_line_break(layout.column(start) + 2)
-            ),
+            &format!("{parent}:{}{name}", format_line_break(layout.column(start) + 2)),
         )
     })
 }
@@ -155,21 +143,14 @@ pub(crate) fn nest_entries(
     parent: &str,
 ) -> Option<Vec<Edit>> {
     let layout = SourceLayout::for_collection(tree, text, map);
-    let (start, end) = (
-        layout.start(entries.first()?.0),
-        layout.entry_end(*entries.last()?),
-    );
+    let (start, end) = (layout.start(entries.first()?.0), layout.entry_end(*entries.last()?));
     let key = layout.render_string(parent);
     if layout.is_flow(map) {
-        return Some(vec![
-            layout.insert(start, &format!("{key}: {{")),
-            layout.insert(end, "}"),
-        ]);
+        return Some(vec![layout.insert(start, &format!("{key}: {{")), layout.insert(end, "}")]);
     }
-    let mut edits = vec![layout.insert(
-        start,
-        &format!("{key}:{}", format_line_break(layout.column(start) + 2)),
-    )];
+    let mut edits = vec![
+        layout.insert(start, &format!("{key}:{}", format_line_break(layout.column(start) + 2))),
+    ];
     let lines =
         line_starts(text, start, end).filter(|line| !text[*line..].starts_with(LINE_BREAKS));
     edits.extend(lines.map(|line| layout.insert(line, "  ")));
@@ -185,9 +166,7 @@ pub(crate) fn unnest_entry(
     inner: NodeId,
 ) -> Option<Vec<Edit>> {
     let layout = SourceLayout::for_collection(tree, text, map);
-    let gap = text
-        .get(layout.end(key)..layout.content_start(inner))?
-        .strip_prefix(':')?;
+    let gap = text.get(layout.end(key)..layout.content_start(inner))?.strip_prefix(':')?;
     let has_comments = !gap.trim().is_empty();
     let is_comment = |line: &str| line.is_empty() || line.starts_with('#');
     let can_keep_comments = !layout.is_flow(map)
@@ -201,22 +180,14 @@ pub(crate) fn unnest_entry(
     }
     let start = layout.content_start(if layout.is_flow(map) { map } else { key });
     let kept = layout.content_start(inner)
-        - if has_comments {
-            gap.trim_start_matches(' ').len()
-        } else {
-            0
-        };
+        - if has_comments { gap.trim_start_matches(' ').len() } else { 0 };
     let mut edits = vec![layout.replace(start, kept, "")];
     if !layout.is_flow(inner) {
         let depth = layout
             .column(layout.content_start(inner))
             .checked_sub(layout.column(layout.content_start(key)))?;
         for line in line_starts(text, kept, layout.end(inner)) {
-            let spaces = text[line..]
-                .bytes()
-                .take(depth)
-                .take_while(|byte| *byte == b' ')
-                .count();
+            let spaces = text[line..].bytes().take(depth).take_while(|byte| *byte == b' ').count();
             if spaces > 0 {
                 edits.push(layout.replace(line, line + spaces, ""));
             }
@@ -255,18 +226,13 @@ mod tests {
     #[test]
     fn maps_become_definitions() {
         let list = |text: &str| {
-            rewritten(text, |tree, _, (_, value)| {
-                map_to_definitions(tree, text, value)
-            })
+            rewritten(text, |tree, _, (_, value)| map_to_definitions(tree, text, value))
         };
         assert_eq!(
             list("a: # c\n  x: [y] # d\n").unwrap(),
             "a: # c\n  - name: x\n    values: [y] # d\n"
         );
-        assert_eq!(
-            list("a:\n  x:\n    - y\n").unwrap(),
-            "a:\n  - name: x\n    values:\n    - y\n"
-        );
+        assert_eq!(list("a:\n  x:\n    - y\n").unwrap(), "a:\n  - name: x\n    values:\n    - y\n");
         assert_eq!(
             list("{\"a\": {\"x\": [\"y\"]}}").unwrap(),
             "{\"a\": [{\"name\": \"x\", \"values\": [\"y\"]}]}"
@@ -275,11 +241,7 @@ mod tests {
             list("a: {x: [y], z: []}").unwrap(),
             "a: [{name: x, values: [y]}, {name: z, values: []}]"
         );
-        assert_eq!(
-            list("a:\n  x:\n  - y\n"),
-            None,
-            "the list would end up beside `values`"
-        );
+        assert_eq!(list("a:\n  x:\n  - y\n"), None, "the list would end up beside `values`");
         assert_eq!(list("a: {x: y}"), None);
         assert_eq!(list("a: {}"), None);
     }
@@ -287,19 +249,11 @@ mod tests {
     #[test]
     fn names_become_objects() {
         let objects = |text: &str| {
-            rewritten(text, |tree, _, (_, value)| {
-                names_to_objects(tree, text, value, "name")
-            })
+            rewritten(text, |tree, _, (_, value)| names_to_objects(tree, text, value, "name"))
         };
-        assert_eq!(
-            objects("a:\n- x # c\n- 'y'\n").unwrap(),
-            "a:\n- name: x # c\n- name: 'y'\n"
-        );
+        assert_eq!(objects("a:\n- x # c\n- 'y'\n").unwrap(), "a:\n- name: x # c\n- name: 'y'\n");
         assert_eq!(objects("a: [x, y]").unwrap(), "a: [{name: x}, {name: y}]");
-        assert_eq!(
-            objects("{\"a\": [\"x\"]}").unwrap(),
-            "{\"a\": [{\"name\": \"x\"}]}"
-        );
+        assert_eq!(objects("{\"a\": [\"x\"]}").unwrap(), "{\"a\": [{\"name\": \"x\"}]}");
         assert_eq!(objects("a: [{x: y}]"), None);
         assert_eq!(objects("a: [&x y]"), None);
     }
@@ -318,24 +272,13 @@ mod tests {
         };
         assert_eq!(added("# c\na: 1\n").unwrap(), "# c\nx: 1/y\nz: w\na: 1\n");
         assert_eq!(added("{a: 1}").unwrap(), "{x: 1/y, z: w, a: 1}");
-        assert_eq!(
-            added("{\"a\": 1}").unwrap(),
-            "{\"x\": \"1/y\", \"z\": \"w\", \"a\": 1}"
-        );
+        assert_eq!(added("{\"a\": 1}").unwrap(), "{\"x\": \"1/y\", \"z\": \"w\", \"a\": 1}");
         let inner = |text: &str| {
             rewritten(text, |tree, _, (_, value)| {
-                Some(vec![crate::edit::prepend_entries(
-                    tree,
-                    text,
-                    value,
-                    &[("x", "v")],
-                )?])
+                Some(vec![crate::edit::prepend_entries(tree, text, value, &[("x", "v")])?])
             })
         };
-        assert_eq!(
-            inner("a:\r\n  b: 1\r\n").unwrap(),
-            "a:\r\n  x: v\r\n  b: 1\r\n"
-        );
+        assert_eq!(inner("a:\r\n  b: 1\r\n").unwrap(), "a:\r\n  x: v\r\n  b: 1\r\n");
         assert_eq!(inner("a: {}").unwrap(), "a: {x: v}");
         assert_eq!(inner("a: &n\n  b: 1\n").unwrap(), "a: &n\n  x: v\n  b: 1\n");
     }
@@ -347,10 +290,7 @@ mod tests {
                 Some(vec![nest_scalar(tree, text, map, entry, "p", "n")?])
             })
         };
-        assert_eq!(
-            moved("a: 1 # c\r\nb: 2\r\n").unwrap(),
-            "p:\r\n  n: 1 # c\r\nb: 2\r\n"
-        );
+        assert_eq!(moved("a: 1 # c\r\nb: 2\r\n").unwrap(), "p:\r\n  n: 1 # c\r\nb: 2\r\n");
         assert_eq!(moved("{a: 1}"), None);
         assert_eq!(moved("a:\n  b: 1\n"), None);
         let removed = |text: &str| {

@@ -15,14 +15,11 @@ fn needs_quotes(text: &str) -> bool {
         return true;
     }
     if text.starts_with(|first: char| first.is_ascii_alphabetic()) {
-        return TYPED_WORDS
-            .iter()
-            .any(|word| word.eq_ignore_ascii_case(text));
+        return TYPED_WORDS.iter().any(|word| word.eq_ignore_ascii_case(text));
     }
     !yaml::read(text).first().is_some_and(|document| {
         let tree = &document.tree;
-        tree.root()
-            .is_some_and(|root| tree.value(root) == NodeValue::String(text))
+        tree.root().is_some_and(|root| tree.value(root) == NodeValue::String(text))
     })
 }
 
@@ -40,9 +37,7 @@ pub(crate) fn quote_like(existing: &str, json: bool, text: &str) -> String {
 /// Whether a name consists of letters, digits, `.`, `_` and `-`. Fixes only suggest such names.
 pub(crate) fn is_simple_name(text: &str) -> bool {
     !text.is_empty()
-        && text
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
 /// Replaces a scalar if `new` is a simple name.
@@ -57,9 +52,8 @@ pub(crate) fn content_span(text: &str, value: Spanned<&str>) -> Option<Span> {
     if raw == value.value {
         return Some(value.span);
     }
-    let inner = ['"', '\'']
-        .into_iter()
-        .find_map(|quote| raw.strip_prefix(quote)?.strip_suffix(quote))?;
+    let inner =
+        ['"', '\''].into_iter().find_map(|quote| raw.strip_prefix(quote)?.strip_suffix(quote))?;
     (inner == value.value).then(|| Span::new(range.start + 1, range.end - 1))
 }
 

@@ -72,10 +72,7 @@ impl<'t> Line<'t> {
     }
 
     fn has_value(&self) -> bool {
-        !matches!(
-            self.value,
-            "" | "|" | "|-" | "{" | "}" | "[" | "]" | "{}" | "[]"
-        )
+        !matches!(self.value, "" | "|" | "|-" | "{" | "}" | "[" | "]" | "{}" | "[]")
     }
 
     /// Whether a key anywhere in the line names a secret, as in `{token: x}` or `PASSWORD=x`.
@@ -139,10 +136,7 @@ fn find_secret_objects(lines: &[Line<'_>]) -> Vec<bool> {
         let start = lines[..=index].iter().rposition(is_outside).unwrap_or(0);
         let length = lines[index + 1..].iter().position(is_outside);
         let end = length.map_or(lines.len(), |length| index + 1 + length);
-        if lines[start..end]
-            .iter()
-            .any(|line| matches!(line.key.as_str(), "data" | "stringdata"))
-        {
+        if lines[start..end].iter().any(|line| matches!(line.key.as_str(), "data" | "stringdata")) {
             marks[start..end].fill(true);
         }
     }

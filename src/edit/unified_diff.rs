@@ -30,10 +30,7 @@ pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff
         })
         .collect();
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
-    let mut diff = UnifiedDiff {
-        hunks: String::new(),
-        lacks_context: false,
-    };
+    let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false };
     let (mut inserted, mut deleted) = (0, 0);
     for range in add_context(changed, &is_context) {
         let hunk = &lines[range.clone()];

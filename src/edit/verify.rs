@@ -17,10 +17,7 @@ pub fn is_kept(
 ) -> bool {
     let new = yaml::read(new_text);
     let count_unparsable = |documents: &[YamlDocument<'_>]| {
-        documents
-            .iter()
-            .filter(|document| document.incomplete || !document.readable())
-            .count()
+        documents.iter().filter(|document| document.incomplete || !document.readable()).count()
     };
     if count_unparsable(&new) > count_unparsable(old) {
         return false;
@@ -63,23 +60,17 @@ pub fn is_kept(
 
 fn count_empty_values(documents: &[YamlDocument<'_>]) -> usize {
     let trees = documents.iter().map(|document| &document.tree);
-    trees
-        .flat_map(|tree| tree.ids().filter(|id| tree.span(*id).is_empty()))
-        .count()
+    trees.flat_map(|tree| tree.ids().filter(|id| tree.span(*id).is_empty())).count()
 }
 
 /// Returns the aliases and the scalars that have source text.
 fn find_leaves(tree: &Tree<'_>) -> impl Iterator<Item = NodeId> {
-    tree.ids()
-        .filter(|id| !is_collection(tree, *id) && !tree.span(*id).is_empty())
+    tree.ids().filter(|id| !is_collection(tree, *id) && !tree.span(*id).is_empty())
 }
 
 /// Whether a node is written as a list or a map, rather than as an alias of one.
 fn is_collection(tree: &Tree<'_>, id: NodeId) -> bool {
-    matches!(
-        tree.node(id).kind,
-        NodeKind::Sequence(_) | NodeKind::Mapping(_)
-    )
+    matches!(tree.node(id).kind, NodeKind::Sequence(_) | NodeKind::Mapping(_))
 }
 
 /// Whether all untouched scalars survive. If the old text parsed completely, new scalars must also
@@ -99,10 +90,7 @@ fn leaves_are_preserved(
             let span = document.tree.span(id);
             let untouched = patch.inside(span).next().is_none();
             // Reindenting a multi-line scalar must not change its value.
-            if !patch
-                .inside(span)
-                .all(|edit| is_indentation(edit.span, span, &edit.text))
-            {
+            if !patch.inside(span).all(|edit| is_indentation(edit.span, span, &edit.text)) {
                 continue;
             }
             let moved = if untouched {
@@ -251,10 +239,7 @@ impl TreeComparison<'_, '_, '_, '_> {
         let same = match (old.node(a).kind, new.node(b).kind) {
             (NodeKind::Sequence(left), NodeKind::Sequence(right)) => {
                 left.len() == right.len()
-                    && left
-                        .iter()
-                        .zip(right)
-                        .all(|(a, b)| self.are_equivalent(*a, *b))
+                    && left.iter().zip(right).all(|(a, b)| self.are_equivalent(*a, *b))
             }
             (NodeKind::Mapping(left), NodeKind::Mapping(right)) => {
                 left.len() == right.len()
@@ -302,9 +287,7 @@ impl TreeComparison<'_, '_, '_, '_> {
             }
             return self.old_text.get(span.range()).is_some() && self.are_children_preserved(id);
         }
-        let new_node = self
-            .new_nodes
-            .get(&(self.patch.moved(span.start), kind_tag(self.old, id)));
+        let new_node = self.new_nodes.get(&(self.patch.moved(span.start), kind_tag(self.old, id)));
         new_node.is_some_and(|new_node| self.are_equivalent(id, *new_node))
     }
 }

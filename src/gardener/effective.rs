@@ -30,10 +30,7 @@ pub fn default(profile: &mut CloudProfile<'_>) {
                 version.cri.value.push(containerd);
             }
             if legacy && version.architectures.is_empty() {
-                version
-                    .architectures
-                    .value
-                    .push(Spanned::new(DEFAULT_ARCHITECTURE, at));
+                version.architectures.value.push(Spanned::new(DEFAULT_ARCHITECTURE, at));
             }
         }
     }
@@ -133,10 +130,7 @@ mod tests {
             "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: \
              x}}\nspec:\n{spec}"
         );
-        let input = [InputFile {
-            file: sources.add(Source::new("x.yaml", text)),
-            fault: None,
-        }];
+        let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];
         let files = parse_files(&sources, &input);
         let landscape = Landscape::new(&files);
         let Some(ObjectSpec::CloudProfile(profile)) =
@@ -147,34 +141,18 @@ mod tests {
         let mut profile = profile.as_ref().clone();
         change(&mut profile);
         let values = |values: &[Spanned<&str>]| {
-            values
-                .iter()
-                .map(|value| value.value)
-                .collect::<Vec<_>>()
-                .join(",")
+            values.iter().map(|value| value.value).collect::<Vec<_>>().join(",")
         };
         let map = |map: &[Capability<'_>]| {
-            let entries = map
-                .iter()
-                .map(|entry| format!("{}={}", *entry.name, values(&entry.values)));
+            let entries =
+                map.iter().map(|entry| format!("{}={}", *entry.name, values(&entry.values)));
             entries.collect::<Vec<_>>().join(";")
         };
         let mut lines = Vec::new();
-        for version in profile
-            .machine_images
-            .iter()
-            .flat_map(|image| image.versions.iter())
-        {
-            let flavors: Vec<String> = version
-                .capability_flavors
-                .iter()
-                .map(|flavor| map(&flavor.capabilities))
-                .collect();
-            lines.push(format!(
-                "{}|{}",
-                values(&version.architectures),
-                flavors.join("+")
-            ));
+        for version in profile.machine_images.iter().flat_map(|image| image.versions.iter()) {
+            let flavors: Vec<String> =
+                version.capability_flavors.iter().map(|flavor| map(&flavor.capabilities)).collect();
+            lines.push(format!("{}|{}", values(&version.architectures), flavors.join("+")));
         }
         for machine_type in profile.machine_types.iter() {
             lines.push(format!(
@@ -200,10 +178,7 @@ mod tests {
     #[test]
     fn only_a_legacy_profile_gets_a_default_architecture() {
         assert_eq!(after(LEGACY, default), "arm64,amd64| amd64| arm64| amd64|");
-        assert_eq!(
-            after(&format!("{TWO}{LEGACY}"), default),
-            "arm64,amd64| | arm64| -|"
-        );
+        assert_eq!(after(&format!("{TWO}{LEGACY}"), default), "arm64,amd64| | arm64| -|");
     }
 
     #[test]
@@ -211,9 +186,7 @@ mod tests {
         let migrated = "arm64,amd64|architecture=arm64+architecture=amd64 \
             amd64|architecture=amd64 arm64|architecture=arm64 amd64|architecture=amd64";
         assert_eq!(
-            after(&format!("{TWO}{LEGACY}"), |profile| canonicalise(
-                profile, false
-            )),
+            after(&format!("{TWO}{LEGACY}"), |profile| canonicalise(profile, false)),
             migrated
         );
     }
@@ -221,9 +194,7 @@ mod tests {
     #[test]
     fn a_single_architecture_migrates_nothing_and_fills_in_the_legacy_fields() {
         assert_eq!(
-            after(&format!("{ONE}{LEGACY}"), |profile| canonicalise(
-                profile, false
-            )),
+            after(&format!("{ONE}{LEGACY}"), |profile| canonicalise(profile, false)),
             "arm64,amd64| arm64| arm64| arm64|"
         );
     }
@@ -231,27 +202,20 @@ mod tests {
     #[test]
     fn later_updates_only_fill_in_the_legacy_fields() {
         assert_eq!(
-            after(&format!("{TWO}{LEGACY}"), |profile| canonicalise(
-                profile, true
-            )),
+            after(&format!("{TWO}{LEGACY}"), |profile| canonicalise(profile, true)),
             "arm64,amd64| amd64,arm64| arm64| -|"
         );
         let filled = "arm64,amd64|architecture=arm64+architecture=amd64,arm64 \
             arm64|architecture=arm64 -|disk=x";
         assert_eq!(
-            after(&format!("{TWO}{FLAVORS}"), |profile| canonicalise(
-                profile, true
-            )),
+            after(&format!("{TWO}{FLAVORS}"), |profile| canonicalise(profile, true)),
             filled
         );
     }
 
     #[test]
     fn without_a_vocabulary_capabilities_go_only_where_there_was_one() {
-        assert_eq!(
-            after(FLAVORS, |profile| canonicalise(profile, true)),
-            "| -| -|"
-        );
+        assert_eq!(after(FLAVORS, |profile| canonicalise(profile, true)), "| -| -|");
         let kept = "|architecture=arm64+architecture=amd64,arm64 -|architecture=arm64 -|disk=x";
         assert_eq!(after(FLAVORS, |profile| canonicalise(profile, false)), kept);
     }

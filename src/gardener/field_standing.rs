@@ -26,11 +26,7 @@ pub(crate) struct DecodedSection {
 
 impl DecodedSection {
     pub(crate) fn whole_object(kind: ObjectKind) -> Option<Self> {
-        Some(Self {
-            path: FieldPath::ROOT,
-            schema: schema::root(kind.as_str())?,
-            extension: None,
-        })
+        Some(Self { path: FieldPath::ROOT, schema: schema::root(kind.as_str())?, extension: None })
     }
 
     /// Returns the field if `problem`, whose path starts at the object, is an unknown one.
@@ -77,11 +73,7 @@ impl UnknownField {
     fn list_owners(&self) -> Option<Vec<TypedPath>> {
         let steps = self.path.steps();
         let (mut shape, mut owners) = (Some(Shape::Object(self.section.schema)), Vec::new());
-        for (depth, step) in steps
-            .iter()
-            .enumerate()
-            .skip(self.section.path.steps().len())
-        {
+        for (depth, step) in steps.iter().enumerate().skip(self.section.path.steps().len()) {
             shape = match shape? {
                 Shape::Object(object_type) => {
                     let path = FieldPath::of(&steps[..depth]);
@@ -98,15 +90,12 @@ impl UnknownField {
     /// Whether the field is close enough to take the place of a missing one at `path`.
     pub(crate) fn may_replace(&self, path: &FieldPath) -> bool {
         let parent = self.path.parent().unwrap_or_default();
-        path.below(&parent)
-            .is_some_and(|rest| rest.len() == 1 || parent != self.section.path)
+        path.below(&parent).is_some_and(|rest| rest.len() == 1 || parent != self.section.path)
     }
 
     pub(crate) fn identify(&self, kind: ObjectKind, object: Cursor<'_>) -> ObjectField {
         let metadata = object.field("metadata");
-        let namespace = kind
-            .namespaced()
-            .then(|| *metadata.field("namespace").string());
+        let namespace = kind.namespaced().then(|| *metadata.field("namespace").string());
         ObjectField {
             field: FieldKey {
                 kind: kind.as_str(),
@@ -194,12 +183,9 @@ impl FieldClassifier<'_> {
     pub(crate) fn describe_workaround(&self, field: &UnknownField) -> Option<String> {
         let is_newer = self.release.is_newer_than_known();
         let is_declarable = field.has_plausible_name()
-            && ["spec", "status"].into_iter().any(|root| {
-                field
-                    .path
-                    .after([root])
-                    .is_some_and(|rest| !rest.is_empty())
-            });
+            && ["spec", "status"]
+                .into_iter()
+                .any(|root| field.path.after([root]).is_some_and(|rest| !rest.is_empty()));
         // A newer release may have a field that resembles an older one.
         if !is_declarable || !is_newer && self.is_mistake(field) {
             return None;
@@ -231,10 +217,8 @@ impl FieldClassifier<'_> {
             let ancestors = outer.iter().skip(1).rev();
             let mut known = ancestors.filter_map(|ancestor| ancestor.locate(name));
             known.find(|known| {
-                matches!(
-                    known.field.shape,
-                    Shape::Object(_) | Shape::List(Shape::Object(_))
-                ) && accepts_value(known)
+                matches!(known.field.shape, Shape::Object(_) | Shape::List(Shape::Object(_)))
+                    && accepts_value(known)
             })
         };
         let adjacent = find_adjacent_field(owner, outer.last(), name).filter(accepts_value);
@@ -260,10 +244,7 @@ impl FieldClassifier<'_> {
             return true;
         }
         let (tree, parent) = (self.object.tree(), field.path.parent().unwrap_or_default());
-        let map = self
-            .object
-            .node()
-            .and_then(|root| parent.find_node(tree, root));
+        let map = self.object.node().and_then(|root| parent.find_node(tree, root));
         let Some(map) = map.filter(|_| !field.is_one_of_many) else {
             return false;
         };
@@ -271,9 +252,7 @@ impl FieldClassifier<'_> {
         let is_unwrapped_capability = field.section.extension.is_some()
             && parent.last_name() == "capabilityFlavors"
             && tree.get(map, field.name()).is_some_and(is_list);
-        let absent = field
-            .known_siblings()
-            .filter(|name| tree.get(map, name).is_none());
+        let absent = field.known_siblings().filter(|name| tree.get(map, name).is_none());
         is_unwrapped_capability || near_miss(field.name(), absent).is_some()
     }
 }

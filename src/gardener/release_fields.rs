@@ -34,11 +34,7 @@ pub(crate) fn find_fields(object: Cursor<'_>, pattern: &str) -> Vec<FieldOccurre
             };
             let (path, key) = (parent.path.field(name), entry.key);
             if name == step {
-                level.push(FieldOccurrence {
-                    path,
-                    key,
-                    value: entry.value,
-                });
+                level.push(FieldOccurrence { path, key, value: entry.value });
             } else {
                 let items = tree.items(entry.value).iter().enumerate();
                 level.extend(items.map(|(index, &value)| FieldOccurrence {
@@ -61,10 +57,7 @@ pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static
     let name = path.last_name();
     CHANGES.iter().find(|change| match change.effect {
         AddsField(kinds, pattern) | RemovesField(kinds, pattern, _) => {
-            pattern
-                .strip_suffix("[]")
-                .unwrap_or(pattern)
-                .ends_with(name)
+            pattern.strip_suffix("[]").unwrap_or(pattern).ends_with(name)
                 && kinds.contains(&kind)
                 && field_names(pattern).eq(path.steps().iter().filter_map(|step| step.name()))
         }
@@ -109,15 +102,10 @@ pub(crate) fn adjust_problems(
         }
         let mut names: Vec<&str> = field_names(pattern).collect();
         let name = names.pop().unwrap_or_default();
-        let owner = schema::root(kind)
-            .and_then(|root| root.at(&names))
-            .map_or("", |owner| owner.name);
+        let owner =
+            schema::root(kind).and_then(|root| root.at(&names)).map_or("", |owner| owner.name);
         problems.extend(fields.into_iter().map(|field| ShapeProblem {
-            kind: ShapeKind::UnknownField {
-                name: name.to_owned(),
-                owner,
-                crowd: false,
-            },
+            kind: ShapeKind::UnknownField { name: name.to_owned(), owner, crowd: false },
             field: field.path,
             node: field.value,
             key: Some(field.key),

@@ -31,10 +31,7 @@ pub(crate) enum FieldMigration {
 const EXPIRABLE: &[&str] = &["v1beta1.ExpirableVersion", "v1beta1.MachineImageVersion"];
 const IMAGE_VERSION: &[&str] = &["v1beta1.MachineImageVersion"];
 const MAPPED_VERSION: &[&str] = &["v1alpha1.MachineImageVersion"];
-const WITH_FLAVORS: &[&str] = &[
-    "v1beta1.MachineImageVersion",
-    "v1alpha1.MachineImageVersion",
-];
+const WITH_FLAVORS: &[&str] = &["v1beta1.MachineImageVersion", "v1alpha1.MachineImageVersion"];
 const KUBERNETES: &[&str] = &["v1beta1.Kubernetes"];
 const API_SERVER: &[&str] = &["v1beta1.KubeAPIServerConfig"];
 const WORKER: &[&str] = &["v1beta1.Worker"];
@@ -228,7 +225,5 @@ static RENAMES: &[RenamedField] = &[
 
 /// The rename of a field of a type, if there is one.
 pub(crate) fn find_rename(owner: &str, name: &str) -> Option<&'static RenamedField> {
-    RENAMES
-        .iter()
-        .find(|rename| rename.old == name && rename.owners.contains(&owner))
+    RENAMES.iter().find(|rename| rename.old == name && rename.owners.contains(&owner))
 }

@@ -27,11 +27,7 @@ pub(crate) fn find_unknown_fields(
     };
     let mut fields = Vec::new();
     let mut add = |section: &DecodedSection, problems: &[ShapeProblem]| {
-        fields.extend(
-            problems
-                .iter()
-                .filter_map(|problem| section.to_unknown_field(problem)),
-        );
+        fields.extend(problems.iter().filter_map(|problem| section.to_unknown_field(problem)));
     };
     if let Some(section) = DecodedSection::whole_object(kind) {
         let mut problems = match preview.worker_capabilities {
@@ -121,21 +117,11 @@ fn list_shoot_configs(shoot: Cursor<'_>) -> Vec<DecodedSection> {
     for section in [ConfigSection::Infrastructure, ConfigSection::ControlPlane] {
         add(section, provider, "spec.provider".into(), of_provider);
     }
-    for (index, pool) in provider
-        .field("workers")
-        .list(|pool| pool)
-        .iter()
-        .enumerate()
-    {
+    for (index, pool) in provider.field("workers").list(|pool| pool).iter().enumerate() {
         let path = FieldPath::from("spec.provider.workers").index(index);
         add(ConfigSection::Worker, *pool, path, of_provider);
     }
-    add(
-        ConfigSection::Network,
-        networking,
-        "spec.networking".into(),
-        of_network,
-    );
+    add(ConfigSection::Network, networking, "spec.networking".into(), of_network);
     let entries = spec.field("extensions").list(|entry| entry);
     for (index, entry) in entries.iter().enumerate() {
         // Nothing decodes the configuration of a disabled entry.

@@ -22,9 +22,7 @@ pub(crate) fn describe_io_error(error: &io::Error) -> String {
     let text = error.to_string();
     let text = text.split(" (os error").next().unwrap_or(&text);
     let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| {
-        first.to_lowercase().chain(chars).collect()
-    })
+    chars.next().map_or_else(String::new, |first| first.to_lowercase().chain(chars).collect())
 }
 
 /// Formats the message for a failed write. `name` is the path as the user specified it.
@@ -62,9 +60,7 @@ pub(crate) fn replace_input(path: &Path, old: &[u8], new: &[u8]) -> io::Result<(
         return Ok(());
     }
     if current != old {
-        return Err(io::Error::other(
-            "the file was modified after cpcap read it",
-        ));
+        return Err(io::Error::other("the file was modified after cpcap read it"));
     }
     write_atomically(&path, new, Some(&metadata))
 }
@@ -169,9 +165,7 @@ fn overwrite_in_place(path: &Path, file: &mut File, bytes: &[u8]) -> io::Result<
         // A write-only file cannot be restored.
         drop(File::open(path).and_then(|file| file.take(common as u64).read_to_end(&mut old)));
         // Extend the file first, so that a full disk is detected before anything is overwritten.
-        let extended = file
-            .seek(SeekFrom::Start(common as u64))
-            .and_then(|_| file.write_all(tail));
+        let extended = file.seek(SeekFrom::Start(common as u64)).and_then(|_| file.write_all(tail));
         if extended.is_err() {
             file.set_len(size)?;
             return extended;
@@ -302,9 +296,8 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, F
 
 /// Whether `name` is the name of one of cpcap's temporary files.
 pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
-    let middle = name
-        .to_str()
-        .and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
+    let middle =
+        name.to_str().and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     middle
         .and_then(|middle| middle.split_once('.'))
@@ -315,28 +308,19 @@ pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
 /// startup, because stdout may be a file.
 pub(crate) fn handle_file_size_limit() {
     #[cfg(unix)]
-    drop(flag::register(
-        consts::SIGXFSZ,
-        Arc::new(AtomicBool::new(false)),
-    ));
+    drop(flag::register(consts::SIGXFSZ, Arc::new(AtomicBool::new(false))));
 }
 
 #[cfg(unix)]
-const TERMINATION_SIGNALS: [i32; 4] = [
-    consts::SIGTERM,
-    consts::SIGINT,
-    consts::SIGHUP,
-    consts::SIGQUIT,
-];
+const TERMINATION_SIGNALS: [i32; 4] =
+    [consts::SIGTERM, consts::SIGINT, consts::SIGHUP, consts::SIGQUIT];
 #[cfg(not(unix))]
 const TERMINATION_SIGNALS: [i32; 2] = [consts::SIGTERM, consts::SIGINT];
 
 /// Returns the bit mask of ignored signals, as set by `nohup` or a shell's `&`, if it is available.
 fn ignored_signals() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
-    let bits = status
-        .lines()
-        .find_map(|line| line.strip_prefix("SigIgn:"))?;
+    let bits = status.lines().find_map(|line| line.strip_prefix("SigIgn:"))?;
     u64::from_str_radix(bits.trim(), 16).ok()
 }
 
@@ -360,19 +344,12 @@ struct DeferredSignals {
 impl DeferredSignals {
     /// If a handler cannot be installed, the signal keeps its default behaviour.
     fn new() -> Self {
-        let signals = Self {
-            idle: Arc::new(AtomicBool::new(true)),
-            waiting: Arc::default(),
-        };
+        let signals = Self { idle: Arc::new(AtomicBool::new(true)), waiting: Arc::default() };
         let ignored_signals = ignored_signals();
-        for signal in TERMINATION_SIGNALS
-            .into_iter()
-            .filter(|signal| can_defer(*signal, ignored_signals))
+        for signal in
+            TERMINATION_SIGNALS.into_iter().filter(|signal| can_defer(*signal, ignored_signals))
         {
-            drop(flag::register_conditional_default(
-                signal,
-                Arc::clone(&signals.idle),
-            ));
+            drop(flag::register_conditional_default(signal, Arc::clone(&signals.idle)));
             drop(flag::register_usize(
                 signal,
                 Arc::clone(&signals.waiting),
@@ -425,10 +402,7 @@ mod tests {
     fn messages_omit_the_error_number() {
         for number in 1..200 {
             let reason = describe_io_error(&io::Error::from_raw_os_error(number));
-            assert!(
-                !reason.is_empty() && !reason.contains("os error"),
-                "{reason}"
-            );
+            assert!(!reason.is_empty() && !reason.contains("os error"), "{reason}");
         }
         assert_eq!(describe_io_error(&io::Error::other("It is so")), "it is so");
     }
@@ -462,12 +436,7 @@ mod tests {
     #[test]
     fn temporary_files_are_recognised_by_name() {
         assert!(is_temporary_file(OsStr::new(".cpcap.4711.0.tmp")));
-        for other in [
-            ".cpcap.yaml",
-            ".cpcap.x.0.tmp",
-            ".cpcap.1.tmp",
-            "cpcap.1.0.tmp",
-        ] {
+        for other in [".cpcap.yaml", ".cpcap.x.0.tmp", ".cpcap.1.tmp", "cpcap.1.0.tmp"] {
             assert!(!is_temporary_file(OsStr::new(other)), "{other}");
         }
     }

@@ -19,10 +19,7 @@ pub(crate) enum CliError {
     /// The input does not contain what the command needs.
     Input(String),
     /// Several objects match, and the user has to choose one.
-    Ambiguous {
-        message: String,
-        candidates: Vec<String>,
-    },
+    Ambiguous { message: String, candidates: Vec<String> },
     /// A file or directory could not be written.
     Write { name: String, source: io::Error },
     /// A library operation or a subprocess failed.
@@ -66,18 +63,12 @@ impl fmt::Display for CliError {
             | Self::Input(message)
             | Self::Ambiguous { message, .. } => f.write_str(message),
             Self::Write { name, source } => {
-                write!(
-                    f,
-                    "cannot write {name}: {}",
-                    disk::describe_io_error(source)
-                )
+                write!(f, "cannot write {name}: {}", disk::describe_io_error(source))
             }
             Self::Operation(error) => write!(f, "{error}"),
-            Self::Output(error) => write!(
-                f,
-                "cannot write the output: {}",
-                disk::describe_io_error(error)
-            ),
+            Self::Output(error) => {
+                write!(f, "cannot write the output: {}", disk::describe_io_error(error))
+            }
         }
     }
 }

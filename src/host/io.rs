@@ -46,11 +46,7 @@ impl From<Exit> for ExitCode {
 
 impl Exit {
     pub(crate) fn from_findings(has_findings: bool) -> Self {
-        if has_findings {
-            Self::Findings
-        } else {
-            Self::Success
-        }
+        if has_findings { Self::Findings } else { Self::Success }
     }
 
     /// Returns the exit code of the process.
@@ -109,10 +105,7 @@ impl Io<'_> {
 
     /// Returns the rendering options for stdout.
     pub(crate) fn render_options(&self, color: bool) -> TerminalOptions {
-        TerminalOptions {
-            width: self.columns(),
-            color,
-        }
+        TerminalOptions { width: self.columns(), color }
     }
 
     /// Returns the maximum line width. Without a terminal it is fixed, so that output is
@@ -151,15 +144,7 @@ impl Io<'_> {
             width: self.columns(),
             ..FindingDisplayOptions::default()
         };
-        drop(write_fatal_error(
-            title,
-            message,
-            help,
-            place,
-            sources,
-            options,
-            self.stderr,
-        ));
+        drop(write_fatal_error(title, message, help, place, sources, options, self.stderr));
     }
 
     /// Prints `value` to stdout as JSON.
@@ -195,10 +180,7 @@ struct ClosableStream<'a> {
 
 impl<'a> ClosableStream<'a> {
     fn new(inner: &'a mut dyn Write) -> Self {
-        Self {
-            inner,
-            is_closed: false,
-        }
+        Self { inner, is_closed: false }
     }
 
     /// Returns the result of `operation`, or `discarded` if the pipe is closed.
@@ -240,9 +222,7 @@ pub(crate) fn ignore_closed_pipes(io: &mut Io<'_>, run: impl FnOnce(&mut Io<'_>)
 
 /// Returns the current system time.
 pub(crate) fn system_time() -> Time {
-    let seconds = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |since| since.as_secs());
+    let seconds = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
     Time::from_unix(i64::try_from(seconds).unwrap_or(0))
 }
 

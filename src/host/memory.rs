@@ -45,8 +45,5 @@ pub(crate) fn ensure_available(input_size: u64, factor: u64) -> Result<(), Insuf
         || usize::try_from(required).is_ok_and(|bytes| probe.try_reserve_exact(bytes).is_ok());
     // Keeps the optimiser from removing the unused allocation.
     std::hint::black_box(&probe);
-    available.then_some(()).ok_or(InsufficientMemory {
-        input_size,
-        required,
-    })
+    available.then_some(()).ok_or(InsufficientMemory { input_size, required })
 }

@@ -9,16 +9,12 @@ pub(crate) fn matches_patterns(patterns: &Gitignore, path: &Path) -> bool {
     let path = normalize_path(path);
     !patterns.is_empty()
         && path.starts_with(patterns.path())
-        && patterns
-            .matched_path_or_any_parents(&path, path.is_dir())
-            .is_ignore()
+        && patterns.matched_path_or_any_parents(&path, path.is_dir()).is_ignore()
 }
 
 /// Returns the root of the git checkout that contains `directory`.
 pub(crate) fn find_checkout_root(directory: &Path) -> Option<&Path> {
-    directory
-        .ancestors()
-        .find(|path| path.join(".git").exists())
+    directory.ancestors().find(|path| path.join(".git").exists())
 }
 
 /// Removes `.` and `..` components without resolving symlinks.

@@ -74,10 +74,7 @@ pub(crate) fn capture_output(
     limits: ProcessLimits,
 ) -> Result<Vec<u8>, ProcessError> {
     let started = Instant::now();
-    command
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = ChildGuard(command.spawn()?);
     if let Some(mut stdin) = child.0.stdin.take().filter(|_| !input.is_empty()) {
         // A program that stops reading explains why on standard error.
@@ -134,9 +131,7 @@ fn wait_for_success(
     }
     let message = receive_output(stderr, started, timeout)?;
     let message = String::from_utf8_lossy(&message);
-    Err(ProcessError::Failed(
-        message.split_whitespace().collect::<Vec<_>>().join(" "),
-    ))
+    Err(ProcessError::Failed(message.split_whitespace().collect::<Vec<_>>().join(" ")))
 }
 
 /// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as

@@ -31,13 +31,8 @@ struct StatusLine {
 }
 
 impl StatusLine {
-    const HIDDEN: Self = Self {
-        active: false,
-        paused: false,
-        visible: false,
-        count: (0, 0),
-        objects_read: 0,
-    };
+    const HIDDEN: Self =
+        Self { active: false, paused: false, visible: false, count: (0, 0), objects_read: 0 };
 
     fn draw(&mut self, command: &str, elapsed: Duration, terminal: &mut dyn Write) {
         if self.paused {

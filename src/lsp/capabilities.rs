@@ -14,10 +14,7 @@ use crate::lsp::plain_text;
 
 /// The client capabilities that the server adapts to.
 #[derive(Clone, Copy, Debug, Default)]
-#[allow(
-    clippy::struct_excessive_bools,
-    reason = "each is a capability of the protocol"
-)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a capability of the protocol")]
 pub(super) struct ClientSupport {
     pub encoding: PositionEncoding,
     /// Supports pull diagnostics.
@@ -121,9 +118,7 @@ impl ClientSupport {
             folding_range_provider: Some(true.into()),
             selection_range_provider: Some(true.into()),
             inlay_hint_provider: Some(OneOf::Left(true)),
-            code_lens_provider: Some(CodeLensOptions {
-                resolve_provider: None,
-            }),
+            code_lens_provider: Some(CodeLensOptions { resolve_provider: None }),
             workspace: Some(WorkspaceServerCapabilities {
                 workspace_folders: Some(WorkspaceFoldersServerCapabilities {
                     supported: Some(true),

@@ -35,24 +35,17 @@ pub(super) fn diagnose_config(
             "" => problem.message,
             field => format!("{field}: {}", problem.message),
         };
-        features::ConfigDiagnostic {
-            message,
-            help: problem.help,
-            span: problem.span,
-        }
+        features::ConfigDiagnostic { message, help: problem.help, span: problem.span }
     };
     let mut diagnostics =
         features::config_diagnostics(problems.into_iter().map(convert), source, encoding);
-    let unknown_gates = config
-        .iter()
-        .flat_map(|config| &config.feature_gates)
-        .filter_map(|gate| {
-            Some(features::ConfigDiagnostic {
-                message: known_gate(&gate.value.0).err()?,
-                help: None,
-                span: gate.span,
-            })
-        });
+    let unknown_gates = config.iter().flat_map(|config| &config.feature_gates).filter_map(|gate| {
+        Some(features::ConfigDiagnostic {
+            message: known_gate(&gate.value.0).err()?,
+            help: None,
+            span: gate.span,
+        })
+    });
     for mut warning in features::config_diagnostics(unknown_gates, source, encoding) {
         warning.severity = Some(DiagnosticSeverity::WARNING);
         diagnostics.push(warning);
@@ -71,10 +64,9 @@ fn check_consistency(config: &ConfigFile, dir: &Path) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     let gates = config.feature_gates.iter().map(|gate| &gate.value);
     let minor = config.gardener_minor.as_ref().map(|minor| minor.value);
-    if let Err(reason) = Gates::chosen(
-        minor,
-        gates.map(|(name, enabled)| (name.as_str(), *enabled)),
-    ) && let Some(first) = config.feature_gates.first()
+    if let Err(reason) =
+        Gates::chosen(minor, gates.map(|(name, enabled)| (name.as_str(), *enabled)))
+        && let Some(first) = config.feature_gates.first()
     {
         problems.push(problem("feature-gates", first.span, reason));
     }

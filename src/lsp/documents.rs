@@ -37,13 +37,7 @@ impl LanguageServer<'_> {
         if !copies.contains(&(folder, file)) {
             copies.push((folder, file));
         }
-        let open = OpenDocument {
-            uri,
-            version,
-            folder,
-            file,
-            copies,
-        };
+        let open = OpenDocument { uri, version, folder, file, copies };
         self.set_contents(&open.copies, text);
         self.open.insert(open.uri.as_str().to_owned(), open);
     }
@@ -120,15 +114,11 @@ impl LanguageServer<'_> {
         self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
         let cached = std::mem::take(&mut self.cached_findings).into_iter();
         let cached = cached.filter(|(index, _)| others(index));
-        self.cached_findings = cached
-            .map(|(index, cached)| (moved(index), cached))
-            .collect();
+        self.cached_findings = cached.map(|(index, cached)| (moved(index), cached)).collect();
         for open in self.open.values_mut() {
             open.folder = moved(open.folder);
             open.copies.retain(|(index, _)| others(index));
-            open.copies
-                .iter_mut()
-                .for_each(|(index, _)| *index = moved(*index));
+            open.copies.iter_mut().for_each(|(index, _)| *index = moved(*index));
         }
     }
 
@@ -220,11 +210,7 @@ impl LanguageServer<'_> {
     }
 
     fn publish(&mut self, uri: Uri, version: Option<i32>, diagnostics: Vec<lsp_types::Diagnostic>) {
-        let params = PublishDiagnosticsParams {
-            uri,
-            diagnostics,
-            version,
-        };
+        let params = PublishDiagnosticsParams { uri, diagnostics, version };
         self.notify::<PublishDiagnostics>(params);
     }
 
@@ -251,9 +237,7 @@ impl LanguageServer<'_> {
     pub(super) fn document_uris(&self, folder: usize) -> ClientDocuments<'_> {
         let open = self.documents_in(folder);
         ClientDocuments {
-            open: open
-                .map(|open| (open.file, (&open.uri, open.version)))
-                .collect(),
+            open: open.map(|open| (open.file, (&open.uri, open.version))).collect(),
             versioned: self.client.versioned,
             sources: &self.folders[folder].sources,
         }
@@ -264,10 +248,8 @@ impl LanguageServer<'_> {
         params: &DocumentDiagnosticParams,
     ) -> DocumentDiagnosticReport {
         let mut items = Vec::new();
-        if let Some(folder) = self
-            .open
-            .get(params.text_document.uri.as_str())
-            .map(|open| open.folder)
+        if let Some(folder) =
+            self.open.get(params.text_document.uri.as_str()).map(|open| open.folder)
         {
             self.outcome(folder);
             if let Some(open) = self.open.get(params.text_document.uri.as_str()) {
@@ -289,18 +271,14 @@ impl LanguageServer<'_> {
             return Vec::new();
         };
         self.outcome(folder);
-        let (Some(open), Some(cached)) = (
-            self.open.get(uri.as_str()),
-            self.cached_findings.get(&folder),
-        ) else {
+        let (Some(open), Some(cached)) =
+            (self.open.get(uri.as_str()), self.cached_findings.get(&folder))
+        else {
             return Vec::new();
         };
         let outcome = &cached.outcome;
         let loaded = &self.folders[folder];
-        let findings = outcome
-            .findings
-            .iter()
-            .filter(|finding| finding.place.file == open.file);
+        let findings = outcome.findings.iter().filter(|finding| finding.place.file == open.file);
         let findings: Vec<_> = findings.zip(self.diagnostics(open)).collect();
         let uris = self.document_uris(folder);
         let request = ActionRequest {
@@ -327,11 +305,7 @@ impl LanguageServer<'_> {
 
     /// Opens a rule's documentation in the client.
     pub(super) fn show_page(&mut self, rule: &str) {
-        let Some(uri) = self
-            .rule_docs
-            .uri(rule)
-            .filter(|_| self.client.shows_documents)
-        else {
+        let Some(uri) = self.rule_docs.uri(rule).filter(|_| self.client.shows_documents) else {
             return;
         };
         let external = Some(!uri.as_str().starts_with("file:"));
@@ -357,13 +331,7 @@ impl LanguageServer<'_> {
     ) -> Option<T> {
         let open = self.open.get(uri.as_str())?;
         let folder = &self.folders[open.folder];
-        folder.with_analysis(
-            open.file,
-            whole,
-            self.client.encoding,
-            self.now(open.folder),
-            consume,
-        )
+        folder.with_analysis(open.file, whole, self.client.encoding, self.now(open.folder), consume)
     }
 
     /// Analyses an open document and its folder, and converts a position to an offset.

@@ -132,8 +132,7 @@ impl LoadedFolder {
             (loaded.sources, loaded.primary, loaded.context);
         // Embedded manifests have no URI of their own, so they only resolve references.
         let is_embedded = |input: &mut InputFile| self.sources.get(input.file).embedding.is_some();
-        self.context_inputs
-            .extend(self.inputs.extract_if(.., is_embedded));
+        self.context_inputs.extend(self.inputs.extract_if(.., is_embedded));
         self.on_disk = self.inputs.iter().map(|input| input.file).collect();
     }
 
@@ -159,9 +158,7 @@ impl LoadedFolder {
     pub(crate) fn find_file(&self, path: &Path) -> Option<FileId> {
         let name = absolute_name(path);
         let mut inputs = self.inputs.iter().chain(&self.context_inputs);
-        inputs
-            .find(|input| self.sources.get(input.file).path() == name)
-            .map(|input| input.file)
+        inputs.find(|input| self.sources.get(input.file).path() == name).map(|input| input.file)
     }
 
     /// Whether a file existed on disk when the folder was loaded.
@@ -172,9 +169,7 @@ impl LoadedFolder {
 
     /// Whether manifests were extracted from other files. Only a reload updates them.
     pub(crate) fn has_embedded_manifests(&self) -> bool {
-        self.sources
-            .iter()
-            .any(|(_, source)| source.embedding.is_some())
+        self.sources.iter().any(|(_, source)| source.embedding.is_some())
     }
 
     /// Whether the loaded contents match the file on disk.
@@ -202,10 +197,7 @@ impl LoadedFolder {
         let absolute = absolute_name(path);
         let name = absolute_name(&settings::relative_path(&self.root, path));
         let root = absolute_name(&self.root);
-        let source = Source::new(name, "")
-            .at(absolute)
-            .found(true)
-            .below(Some(root));
+        let source = Source::new(name, "").at(absolute).found(true).below(Some(root));
         let file = match self.unused.pop() {
             Some(file) => {
                 self.sources.reuse(file, source);
@@ -270,13 +262,7 @@ impl LoadedFolder {
     /// Lints all files.
     pub(crate) fn lint_all_files(&self, now: Time) -> LintOutcome {
         let settings = self.settings_at(now);
-        lint_with_context(
-            &self.sources,
-            &self.inputs,
-            &self.context_inputs,
-            &[],
-            &settings,
-        )
+        lint_with_context(&self.sources, &self.inputs, &self.context_inputs, &[], &settings)
     }
 
     /// The folder's files.
@@ -304,17 +290,11 @@ impl LoadedFolder {
     /// fails.
     pub(crate) fn migrated(&self, file: FileId, now: Time) -> Option<String> {
         let (inputs, context) = self.split_inputs(&[file]);
-        let migration_inputs = MigrationInputs {
-            sources: &self.sources,
-            inputs: &inputs,
-            context: &context,
-        };
-        let plan = plan_migration(
-            migration_inputs,
-            MigrationRequest::default(),
-            &self.settings_at(now),
-        )
-        .ok()?;
+        let migration_inputs =
+            MigrationInputs { sources: &self.sources, inputs: &inputs, context: &context };
+        let plan =
+            plan_migration(migration_inputs, MigrationRequest::default(), &self.settings_at(now))
+                .ok()?;
         let is_sound = plan.refused.is_empty() && plan.holds();
         let text = plan.texts.into_iter().next().filter(|_| is_sound)?;
         (text != self.sources.get(file).text()).then_some(text)
@@ -330,28 +310,20 @@ impl LoadedFolder {
         consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
         let own = [InputFile { file, fault: None }];
-        let inputs: [&[InputFile]; 2] = if whole {
-            [&self.inputs, &self.context_inputs]
-        } else {
-            [&own, &[]]
-        };
+        let inputs: [&[InputFile]; 2] =
+            if whole { [&self.inputs, &self.context_inputs] } else { [&own, &[]] };
         let settings = self.settings_at(now);
         analyze_document(&self.sources, inputs, file, encoding, &settings, consume)
     }
 
     fn split_inputs(&self, open: &[FileId]) -> (Vec<InputFile>, Vec<InputFile>) {
-        let (primary, mut context): (Vec<InputFile>, Vec<InputFile>) = self
-            .inputs
-            .iter()
-            .partition(|input| open.contains(&input.file));
+        let (primary, mut context): (Vec<InputFile>, Vec<InputFile>) =
+            self.inputs.iter().partition(|input| open.contains(&input.file));
         context.extend(&self.context_inputs);
         (primary, context)
     }
 
     fn settings_at(&self, now: Time) -> Settings {
-        Settings {
-            now,
-            ..self.settings.clone()
-        }
+        Settings { now, ..self.settings.clone() }
     }
 }

@@ -106,9 +106,7 @@ fn read_headers(reader: &mut impl BufRead) -> io::Result<Option<Result<u64, Head
             line.drain(..line.len() - LENGTH_HEADER_BYTES);
             continue;
         }
-        let text = String::from_utf8_lossy(&line)
-            .trim_end()
-            .to_ascii_lowercase();
+        let text = String::from_utf8_lossy(&line).trim_end().to_ascii_lowercase();
         line.clear();
         if text.is_empty() && !is_empty {
             return Ok(Some(length.unwrap_or(Err(HeaderError::MissingLength))));

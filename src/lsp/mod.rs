@@ -1,10 +1,7 @@
 //! `cpcap lsp`: the language server's main loop. One thread handles all messages, so responses
 //! always reflect the latest edit.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the server reads the files of its workspace"
-)]
+#![allow(clippy::disallowed_methods, reason = "the server reads the files of its workspace")]
 
 pub(crate) mod args;
 mod capabilities;
@@ -51,16 +48,9 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     if args.check {
         return self_check::run(args, io);
     }
-    let Io {
-        stdout, env, cwd, ..
-    } = io;
+    let Io { stdout, env, cwd, .. } = io;
     let clock = || TimeArg::or_now(args.clock.now, system_time());
-    let mut server = LanguageServer::new(ServerEnvironment {
-        args,
-        env: *env,
-        clock: &clock,
-        cwd,
-    });
+    let mut server = LanguageServer::new(ServerEnvironment { args, env: *env, clock: &clock, cwd });
     let (incoming, messages) = mpsc::sync_channel(MAX_QUEUED_MESSAGES);
     // Never joined: a blocking read on stdin cannot be interrupted.
     let reading = thread::Builder::new().spawn(move || {
@@ -97,9 +87,7 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         }
         // Read ahead to detect requests that are already cancelled.
         queue.extend(
-            messages
-                .try_iter()
-                .take(MAX_QUEUED_MESSAGES - queue.len().min(MAX_QUEUED_MESSAGES)),
+            messages.try_iter().take(MAX_QUEUED_MESSAGES - queue.len().min(MAX_QUEUED_MESSAGES)),
         );
         let Some(received) = queue.pop_front() else {
             continue;

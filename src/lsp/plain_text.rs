@@ -16,11 +16,7 @@ pub(super) fn strip_markdown(content: &mut MarkupContent) {
         if line.starts_with("```") {
             in_block = !in_block;
         } else {
-            lines.push(if in_block {
-                line.to_owned()
-            } else {
-                unescape_line(line)
-            });
+            lines.push(if in_block { line.to_owned() } else { unescape_line(line) });
         }
     }
     content.kind = MarkupKind::PlainText;

@@ -24,11 +24,7 @@ impl RuleDocFiles {
         if self.dir.is_none() {
             self.dir = disk::create_private_directory().ok();
         }
-        let path = self
-            .dir
-            .as_ref()?
-            .path()
-            .join(format!("{}.md", rule.replace('/', "-")));
+        let path = self.dir.as_ref()?.path().join(format!("{}.md", rule.replace('/', "-")));
         disk::write_atomically(&path, page.as_bytes(), None).ok()?;
         uris::from_path(&path)
     }

@@ -24,18 +24,10 @@ use crate::sources::values::TimeArg;
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || TimeArg::or_now(args.clock.now, system_time());
     let cwd = io.cwd.clone();
-    let server = LanguageServer::new(ServerEnvironment {
-        args,
-        env: io.env,
-        clock: &clock,
-        cwd: &cwd,
-    });
-    let mut client = ProbeClient {
-        server,
-        request_count: 0,
-        errors: String::new(),
-        published: BTreeSet::new(),
-    };
+    let server =
+        LanguageServer::new(ServerEnvironment { args, env: io.env, clock: &clock, cwd: &cwd });
+    let mut client =
+        ProbeClient { server, request_count: 0, errors: String::new(), published: BTreeSet::new() };
     let root = uris::from_path(&cwd);
     client.request(
         requests::Initialize::METHOD,
@@ -50,10 +42,8 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     for (uri, text) in samples {
         report.opened.all += 1;
         let document = json!({"uri": uri, "languageId": "yaml", "version": 1, "text": text});
-        client.notify(
-            notifications::DidOpenTextDocument::METHOD,
-            json!({"textDocument": document}),
-        );
+        client
+            .notify(notifications::DidOpenTextDocument::METHOD, json!({"textDocument": document}));
     }
     client.server.publish_diagnostics();
     client.receive();
@@ -65,9 +55,7 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         !is_complete || !client.errors.is_empty() || report.opened.with < report.opened.all;
     let page = io.render(report.document(), args.quiet, None);
     io.stdout.write_all(page.as_bytes())?;
-    Ok(Exit::from_findings(
-        report.misses || report.objects.is_empty(),
-    ))
+    Ok(Exit::from_findings(report.misses || report.objects.is_empty()))
 }
 
 /// An in-process LSP client.
@@ -84,15 +72,13 @@ impl ProbeClient<'_> {
     fn request(&mut self, method: &str, params: Json) {
         self.request_count += 1;
         let request = Request::new(self.request_count.into(), method.to_owned(), params);
-        self.server
-            .handle_message(Message::Request(request), |_| false);
+        self.server.handle_message(Message::Request(request), |_| false);
         self.receive();
     }
 
     fn notify(&mut self, method: &str, params: Json) {
         let notification = Notification::new(method.to_owned(), params);
-        self.server
-            .handle_message(Message::Notification(notification), |_| false);
+        self.server.handle_message(Message::Notification(notification), |_| false);
         self.receive();
     }
 
@@ -100,9 +86,9 @@ impl ProbeClient<'_> {
     fn receive(&mut self) {
         for message in self.server.take_outgoing() {
             match message {
-                Message::Response(Response {
-                    error: Some(error), ..
-                }) => self.errors += &format!("cpcap: {}\n", error.message),
+                Message::Response(Response { error: Some(error), .. }) => {
+                    self.errors += &format!("cpcap: {}\n", error.message)
+                }
                 Message::Notification(notification)
                     if notification.method == notifications::LogMessage::METHOD =>
                 {
@@ -142,18 +128,11 @@ fn summarize_folder(
 
     let is_template =
         |file: &&ParsedFile<'_>| file.template.is_some_and(|template| template.broken);
-    let templates: BTreeSet<FileId> = files
-        .iter()
-        .chain(&context_files)
-        .filter(is_template)
-        .map(|file| file.file)
-        .collect();
+    let templates: BTreeSet<FileId> =
+        files.iter().chain(&context_files).filter(is_template).map(|file| file.file).collect();
     let mut unreadable = BTreeSet::new();
     for problem in snapshot.input_problems() {
-        if let Some(place) = problem
-            .place()
-            .filter(|place| !templates.contains(&place.file))
-        {
+        if let Some(place) = problem.place().filter(|place| !templates.contains(&place.file)) {
             io.complain(&describe_uncertainty(&problem, sources));
             unreadable.insert(place.file);
         }
@@ -167,11 +146,7 @@ fn summarize_folder(
     let mut missing = BTreeSet::new();
     let mut count: BTreeMap<_, usize> = BTreeMap::new();
     let mut samples = BTreeMap::new();
-    for item in landscape
-        .items
-        .iter()
-        .filter(|item| item.document.readable())
-    {
+    for item in landscape.items.iter().filter(|item| item.document.readable()) {
         *count.entry(item.object.kind).or_default() += 1;
         samples.entry(item.object.kind).or_insert(item);
         let success = match item.body {
@@ -202,10 +177,7 @@ fn summarize_folder(
         .collect();
     let report = FolderReport {
         folder: folder.root.display().to_string(),
-        configuration: folder
-            .config
-            .as_ref()
-            .map(|config| config.name().to_owned()),
+        configuration: folder.config.as_ref().map(|config| config.name().to_owned()),
         faulty: folder.is_config_invalid,
         files: inputs.len(),
         unreadable,

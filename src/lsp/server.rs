@@ -192,9 +192,7 @@ impl<'a> LanguageServer<'a> {
             Message::Notification(notification)
                 if notification.method == notifications::Exit::METHOD =>
             {
-                LoopControl::End {
-                    in_order: self.phase == ServerPhase::Stopping,
-                }
+                LoopControl::End { in_order: self.phase == ServerPhase::Stopping }
             }
             Message::Notification(notification) => {
                 if self.phase == ServerPhase::Running
@@ -210,9 +208,7 @@ impl<'a> LanguageServer<'a> {
                 if self.settings_request.as_ref() == Some(&response.id) {
                     self.settings_request = None;
                     if let Some(Json::Array(sections)) = response.result {
-                        sections
-                            .iter()
-                            .for_each(|settings| self.configure(settings));
+                        sections.iter().for_each(|settings| self.configure(settings));
                     }
                 }
                 LoopControl::Next
@@ -232,18 +228,15 @@ impl<'a> LanguageServer<'a> {
                 self.phase = ServerPhase::Running;
                 to_response(result)
             }
-            (ServerPhase::Uninitialized, _) => Err((
-                ErrorCode::ServerNotInitialized,
-                "the server is not initialized".to_owned(),
-            )),
-            (ServerPhase::Stopping, _) => Err((
-                ErrorCode::InvalidRequest,
-                "the server is shutting down".to_owned(),
-            )),
-            (ServerPhase::Running, requests::Initialize::METHOD) => Err((
-                ErrorCode::InvalidRequest,
-                "the server is already initialized".to_owned(),
-            )),
+            (ServerPhase::Uninitialized, _) => {
+                Err((ErrorCode::ServerNotInitialized, "the server is not initialized".to_owned()))
+            }
+            (ServerPhase::Stopping, _) => {
+                Err((ErrorCode::InvalidRequest, "the server is shutting down".to_owned()))
+            }
+            (ServerPhase::Running, requests::Initialize::METHOD) => {
+                Err((ErrorCode::InvalidRequest, "the server is already initialized".to_owned()))
+            }
             (ServerPhase::Running, requests::Shutdown::METHOD) => {
                 self.phase = ServerPhase::Stopping;
                 Ok(Json::Null)
@@ -276,9 +269,7 @@ impl<'a> LanguageServer<'a> {
                 let params: HoverParams = parse_params(request.params)?;
                 let position = params.text_document_position_params;
                 let mut hover = self
-                    .at_position(&position, |analysis, byte, _| {
-                        features::hover(analysis, byte)
-                    })
+                    .at_position(&position, |analysis, byte, _| features::hover(analysis, byte))
                     .flatten();
                 if self.client.plain_hovers
                     && let Some(hover) = &mut hover
@@ -392,16 +383,11 @@ impl<'a> LanguageServer<'a> {
             }
             requests::SelectionRangeRequest::METHOD => {
                 let params: SelectionRangeParams = parse_params(request.params)?;
-                to_response(
-                    self.with_analysis(&params.text_document.uri, false, |analysis| {
-                        features::selections(analysis, &params.positions)
-                    }),
-                )
+                to_response(self.with_analysis(&params.text_document.uri, false, |analysis| {
+                    features::selections(analysis, &params.positions)
+                }))
             }
-            method => Err((
-                ErrorCode::MethodNotFound,
-                format!("unsupported method {method}"),
-            )),
+            method => Err((ErrorCode::MethodNotFound, format!("unsupported method {method}"))),
         }
     }
 
@@ -483,20 +469,15 @@ impl<'a> LanguageServer<'a> {
     /// Requests the client's settings, if it supports that.
     fn request_settings(&mut self) {
         if self.client.configures {
-            let item = ConfigurationItem {
-                scope_uri: None,
-                section: Some(features::SECTION.to_owned()),
-            };
+            let item =
+                ConfigurationItem { scope_uri: None, section: Some(features::SECTION.to_owned()) };
             let params = ConfigurationParams { items: vec![item] };
             self.settings_request = Some(self.request::<requests::WorkspaceConfiguration>(&params));
         }
     }
 
     pub(super) fn log(&mut self, typ: MessageType, message: &str) {
-        let params = LogMessageParams {
-            typ,
-            message: message.to_owned(),
-        };
+        let params = LogMessageParams { typ, message: message.to_owned() };
         self.notify::<notifications::LogMessage>(params);
     }
 
@@ -569,8 +550,5 @@ fn to_response(result: impl Serialize) -> RequestResult {
 }
 
 fn to_folder_paths(folders: &[lsp_types::WorkspaceFolder]) -> Vec<PathBuf> {
-    folders
-        .iter()
-        .filter_map(|folder| uris::to_path(&folder.uri))
-        .collect()
+    folders.iter().filter_map(|folder| uris::to_path(&folder.uri)).collect()
 }

@@ -114,9 +114,8 @@ impl LanguageServer<'_> {
             return;
         }
         let folders = self.folders.iter();
-        let paths: BTreeSet<PathBuf> = folders
-            .flat_map(|folder| folder.external_paths.clone())
-            .collect();
+        let paths: BTreeSet<PathBuf> =
+            folders.flat_map(|folder| folder.external_paths.clone()).collect();
         if paths == self.watched {
             return;
         }
@@ -147,10 +146,7 @@ impl LanguageServer<'_> {
     }
 
     fn register_files(&mut self, id: &str, patterns: Vec<GlobPattern>) {
-        let watcher = |glob_pattern| FileSystemWatcher {
-            glob_pattern,
-            kind: None,
-        };
+        let watcher = |glob_pattern| FileSystemWatcher { glob_pattern, kind: None };
         let options = DidChangeWatchedFilesRegistrationOptions {
             watchers: patterns.into_iter().map(watcher).collect(),
         };
@@ -168,11 +164,8 @@ impl LanguageServer<'_> {
     }
 
     fn register(&mut self, id: &str, method: &str, register_options: Option<Json>) {
-        let registration = Registration {
-            id: id.to_owned(),
-            method: method.to_owned(),
-            register_options,
-        };
+        let registration =
+            Registration { id: id.to_owned(), method: method.to_owned(), register_options };
         self.request::<requests::RegisterCapability>(&RegistrationParams {
             registrations: vec![registration],
         });

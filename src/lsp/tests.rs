@@ -36,15 +36,8 @@ impl<'a> TestClient<'a> {
     /// Initialises a server with the working directory as its workspace.
     fn new(environment: ServerEnvironment<'a>) -> Self {
         let root = uris::from_path(environment.cwd);
-        let mut editor = Self {
-            server: LanguageServer::new(environment),
-            asked: 0,
-            edits: 0,
-        };
-        editor.ask(
-            "initialize",
-            json!({"processId": null, "rootUri": root, "capabilities": {}}),
-        );
+        let mut editor = Self { server: LanguageServer::new(environment), asked: 0, edits: 0 };
+        editor.ask("initialize", json!({"processId": null, "rootUri": root, "capabilities": {}}));
         editor
     }
 
@@ -62,20 +55,13 @@ impl<'a> TestClient<'a> {
 
     fn request(&mut self, method: &str, params: Json) -> Response {
         self.asked += 1;
-        let message = Message::Request(Request {
-            id: self.asked.into(),
-            method: method.to_owned(),
-            params,
-        });
+        let message =
+            Message::Request(Request { id: self.asked.into(), method: method.to_owned(), params });
         self.server.handle_message(message, |_| false);
-        let answer = self
-            .server
-            .take_outgoing()
-            .into_iter()
-            .find_map(|message| match message {
-                Message::Response(response) => Some(response),
-                Message::Request(_) | Message::Notification(_) => None,
-            });
+        let answer = self.server.take_outgoing().into_iter().find_map(|message| match message {
+            Message::Response(response) => Some(response),
+            Message::Request(_) | Message::Notification(_) => None,
+        });
         answer.expect("an answer")
     }
 
@@ -86,11 +72,7 @@ impl<'a> TestClient<'a> {
 
     /// Alternately inserts and removes a comment line.
     fn edit(&mut self, uri: &str) {
-        let (end, text) = if self.edits % 2 == 0 {
-            (0, "# x\n")
-        } else {
-            (1, "")
-        };
+        let (end, text) = if self.edits % 2 == 0 { (0, "# x\n") } else { (1, "") };
         let start = json!({"line": 0, "character": 0});
         let range = json!({"start": start, "end": {"line": end, "character": 0}});
         self.edits += 1;
@@ -114,12 +96,7 @@ impl<'a> TestClient<'a> {
             server.outgoing.len(),
             server.folders.len(),
         ];
-        kept.extend(
-            server
-                .folders
-                .iter()
-                .flat_map(super::folder::LoadedFolder::measure_sizes),
-        );
+        kept.extend(server.folders.iter().flat_map(super::folder::LoadedFolder::measure_sizes));
         kept
     }
 }
@@ -152,10 +129,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
     let (uri, _) = &texts[round % texts.len()];
     let position = json!({"line": 3, "character": 4});
     let document = json!({"uri": uri});
-    editor.ask(
-        "textDocument/hover",
-        json!({"textDocument": document, "position": position}),
-    );
+    editor.ask("textDocument/hover", json!({"textDocument": document, "position": position}));
     editor.ask("textDocument/diagnostic", json!({"textDocument": document}));
     if round.is_multiple_of(40) {
         let (old, new) = (dir.join("work/other.yaml"), dir.join("work/renamed.yaml"));
@@ -167,10 +141,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
         }
     }
     for (uri, _) in &texts {
-        editor.tell(
-            "textDocument/didClose",
-            json!({"textDocument": {"uri": uri}}),
-        );
+        editor.tell("textDocument/didClose", json!({"textDocument": {"uri": uri}}));
     }
     editor.server.publish_diagnostics();
     editor.server.take_outgoing();
@@ -224,10 +195,7 @@ fn uri(path: &Path) -> String {
 fn suppression_comments_are_verified_in_one_parse() {
     let head = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: a}\n";
     let types = (0..400).map(|at| format!("  - {{name: m{at}, colour: red}}\n"));
-    let text = format!(
-        "{head}spec:\n  machineTypes:\n{}",
-        types.collect::<String>()
-    );
+    let text = format!("{head}spec:\n  machineTypes:\n{}", types.collect::<String>());
     let dir = create_dir("actions", &[]);
     let line = TestCommandLine::parse_from(["cpcap"]);
     let mut editor = TestClient::new(ServerEnvironment {
@@ -240,11 +208,7 @@ fn suppression_comments_are_verified_in_one_parse() {
     let document = json!({"uri": "untitled:a"});
     let found = editor.request("textDocument/diagnostic", json!({"textDocument": document}));
     let found = found.result.expect("findings");
-    let found: Vec<&Json> = found["items"]
-        .as_array()
-        .expect("findings")
-        .iter()
-        .collect();
+    let found: Vec<&Json> = found["items"].as_array().expect("findings").iter().collect();
     assert!(found.len() >= 400, "{}", found.len());
     let mut actions = |context: Json| {
         let range =
@@ -255,9 +219,7 @@ fn suppression_comments_are_verified_in_one_parse() {
         let all = all.expect("actions");
         let all = all.as_array().expect("actions").iter();
         let silence = |action: &&Json| {
-            action["title"]
-                .as_str()
-                .is_some_and(|title| title.starts_with("suppress"))
+            action["title"].as_str().is_some_and(|title| title.starts_with("suppress"))
         };
         (all.filter(silence).count(), READINGS.get())
     };
@@ -265,9 +227,7 @@ fn suppression_comments_are_verified_in_one_parse() {
     // The requests that an editor sends on save and for a single diagnostic.
     let only = json!({"diagnostics": found, "only": ["source.fixAll.cpcap"]});
     assert_eq!(actions(only), (0, 0));
-    let last = found
-        .iter()
-        .rfind(|diagnostic| diagnostic["code"] == "schema/unknown-field");
+    let last = found.iter().rfind(|diagnostic| diagnostic["code"] == "schema/unknown-field");
     assert_eq!(actions(json!({"diagnostics": [last]})), (1, 1));
     // Bisection isolates an unsafe position without losing the others.
     let broken = text.replacen(
@@ -284,10 +244,7 @@ fn suppression_comments_are_verified_in_one_parse() {
         });
         READINGS.set(0);
         let all = editor.request("textDocument/codeAction", params).result;
-        (
-            all.expect("actions").as_array().map_or(0, Vec::len),
-            READINGS.get(),
-        )
+        (all.expect("actions").as_array().map_or(0, Vec::len), READINGS.get())
     };
     assert!(silenced > 0 && reloads <= 13, "{silenced} {reloads}");
     fs::remove_dir_all(&dir).ok();
@@ -296,10 +253,7 @@ fn suppression_comments_are_verified_in_one_parse() {
 /// Several events cause one reload, and saving an open document causes none.
 #[test]
 fn folders_reload_only_for_external_changes() {
-    let dir = create_dir(
-        "watch",
-        &[("profile.yaml", PROFILE), ("shoots.yaml", SHOOTS)],
-    );
+    let dir = create_dir("watch", &[("profile.yaml", PROFILE), ("shoots.yaml", SHOOTS)]);
     let line = TestCommandLine::parse_from(["cpcap"]);
     let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
@@ -314,15 +268,9 @@ fn folders_reload_only_for_external_changes() {
         let before = editor.server.reloads;
         for (uri, kind) in changes {
             let changes = json!([{"uri": uri, "type": kind}]);
-            editor.tell(
-                "workspace/didChangeWatchedFiles",
-                json!({"changes": changes}),
-            );
+            editor.tell("workspace/didChangeWatchedFiles", json!({"changes": changes}));
         }
-        editor.ask(
-            "textDocument/diagnostic",
-            json!({"textDocument": {"uri": profile}}),
-        );
+        editor.ask("textDocument/diagnostic", json!({"textDocument": {"uri": profile}}));
         editor.server.publish_diagnostics();
         assert_eq!(editor.server.reloads - before, expected, "{changes:?}");
     };
@@ -360,26 +308,15 @@ fn findings_are_cached_until_the_date_changes() {
     });
     editor.open("untitled:a", PROFILE);
     let mut answers = Vec::new();
-    for now in [
-        "2027-02-28T10:00:00Z",
-        "2027-02-28T20:00:00Z",
-        "2027-03-01T00:00:01Z",
-    ] {
+    for now in ["2027-02-28T10:00:00Z", "2027-02-28T20:00:00Z", "2027-03-01T00:00:01Z"] {
         time.set(now);
         let document = json!({"uri": "untitled:a"});
         let found = editor.request("textDocument/diagnostic", json!({"textDocument": document}));
         let range =
             json!({"start": {"line": 0, "character": 0}, "end": {"line": 999, "character": 0}});
-        let hints = editor.request(
-            "textDocument/inlayHint",
-            json!({"textDocument": document, "range": range}),
-        );
-        let at = editor
-            .server
-            .cached_findings
-            .values()
-            .map(|known| known.computed_at)
-            .max();
+        let hints = editor
+            .request("textDocument/inlayHint", json!({"textDocument": document, "range": range}));
+        let at = editor.server.cached_findings.values().map(|known| known.computed_at).max();
         assert!(hints.error.is_none());
         answers.push((found.result, at, editor.server.now(1)));
     }
@@ -388,10 +325,7 @@ fn findings_are_cached_until_the_date_changes() {
     assert_eq!(answers[2].1, Some(answers[2].2));
     // Push clients get new diagnostics without an edit.
     time.set("2027-03-02T00:00:01Z");
-    editor.ask(
-        "textDocument/documentSymbol",
-        json!({"textDocument": {"uri": "untitled:a"}}),
-    );
+    editor.ask("textDocument/documentSymbol", json!({"textDocument": {"uri": "untitled:a"}}));
     assert!(editor.server.has_pending_diagnostics());
     fs::remove_dir_all(&dir).ok();
 }
@@ -467,10 +401,7 @@ fn a_panic_fails_only_one_request() {
         editor.server.publish_diagnostics();
         let warnings = editor.server.take_outgoing();
         let logs = |message: &Message| matches!(message, Message::Notification(message) if message.method == "window/logMessage");
-        assert!(
-            !warnings.is_empty() && warnings.iter().all(logs),
-            "{warnings:?}"
-        );
+        assert!(!warnings.is_empty() && warnings.iter().all(logs), "{warnings:?}");
         // A document that fails to load must not affect the others.
         editor.open("untitled:b", PROFILE);
         editor.tell("workspace/didChangeWatchedFiles", json!({"changes": []}));

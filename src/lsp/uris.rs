@@ -6,12 +6,8 @@ use lsp_types::Uri;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// Everything except `/` and the unreserved characters is percent-encoded.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'/')
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+const ESCAPED: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
 /// The path of a `file:` URI. `None` for other schemes and, except on Windows, for other hosts.
 pub(super) fn to_path(uri: &Uri) -> Option<PathBuf> {
@@ -47,10 +43,7 @@ fn encode_path(path: &str, windows: bool) -> String {
     let mut path = path.to_owned();
     if windows {
         // Canonical paths have a verbatim prefix, which URIs do not use.
-        path = path
-            .replace('\\', "/")
-            .replace("//?/UNC/", "//")
-            .replace("//?/", "");
+        path = path.replace('\\', "/").replace("//?/UNC/", "//").replace("//?/", "");
     }
     let slashes = match path.as_bytes() {
         [b'/', b'/', ..] if windows => "",

@@ -20,9 +20,8 @@ impl LanguageServer<'_> {
         params: &WorkspaceDiagnosticParams,
     ) -> WorkspaceDiagnosticReport {
         let previous_ids = params.previous_result_ids.iter();
-        let mut previous_ids: BTreeMap<&str, &str> = previous_ids
-            .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
-            .collect();
+        let mut previous_ids: BTreeMap<&str, &str> =
+            previous_ids.map(|previous| (previous.uri.as_str(), previous.value.as_str())).collect();
         let mut items = Vec::new();
         for (uri, version, diagnostics) in self.all_diagnostics() {
             let before = previous_ids.remove(uri.as_str());

@@ -156,9 +156,7 @@ impl Duplicates {
                     && (is_identical || !previous.iter().any(|other| other.is_equivalent(item)))
             });
             let Some(item) = edited.max_by_key(|item| {
-                previous
-                    .iter()
-                    .all(|other| other.source.path() != item.source.path())
+                previous.iter().all(|other| other.source.path() != item.source.path())
             }) else {
                 continue;
             };
@@ -217,10 +215,8 @@ impl Duplicates {
             return;
         }
         let exports = own.shared_exports(other);
-        let detail = format!(
-            "here and in the landscape `{}`, which has the same export",
-            other.name
-        );
+        let detail =
+            format!("here and in the landscape `{}`, which has the same export", other.name);
         added.retain(|key, items| {
             let item = items[0];
             let is_separate = |original: &&&DecodedObject<'_>| {
@@ -334,20 +330,15 @@ fn parse_mentioning<'s>(
 fn list_inputs<'s>(manifest: &'s Source, sources: &'s Sources) -> Vec<&'s str> {
     match manifest.rendered_from() {
         None | Some([]) => vec![manifest.path()],
-        Some(inputs) => inputs
-            .iter()
-            .map(|file| sources.get(*file).path())
-            .collect(),
+        Some(inputs) => inputs.iter().map(|file| sources.get(*file).path()).collect(),
     }
 }
 
 /// Whether two objects are one definition, which a second source includes without patching it.
 fn is_read_twice(left: &DecodedObject<'_>, right: &DecodedObject<'_>, sources: &Sources) -> bool {
     let includes = |outer: &DecodedObject<'_>, inner: &DecodedObject<'_>| {
-        let (outer, inner) = (
-            list_inputs(outer.source, sources),
-            list_inputs(inner.source, sources),
-        );
+        let (outer, inner) =
+            (list_inputs(outer.source, sources), list_inputs(inner.source, sources));
         outer.len() > inner.len()
             && (inner.len() == 1 || inner.first() == outer.first())
             && inner.iter().all(|path| outer.contains(path))
@@ -370,18 +361,13 @@ fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> Def
     let (mut groups, mut exports) = (DefinitionsByKey::new(), ExportFiles::default());
     for item in landscape.all() {
         let (_, namespace, name) = item.key();
-        let is_templated = [namespace, name]
-            .iter()
-            .any(|text| text.contains(['{', '$', '<']));
+        let is_templated = [namespace, name].iter().any(|text| text.contains(['{', '$', '<']));
         if !(name.is_empty()
             || is_templated
             || exports.is_stored(item)
             || item.hides_key()
             || item.source.embedding.is_some()
-            || sources
-                .deployment()
-                .create_only_files
-                .contains(&item.file.0))
+            || sources.deployment().create_only_files.contains(&item.file.0))
         {
             groups.entry(item.key()).or_default().push(item);
         }

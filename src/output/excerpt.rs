@@ -50,14 +50,7 @@ pub(crate) struct Excerpt<'e> {
 impl<'e> Excerpt<'e> {
     /// Creates an excerpt without a title or help, for a related location.
     pub(crate) fn note(message: &'e str, place: Place, labels: &'e [(Span, &'e str)]) -> Self {
-        Self {
-            message,
-            title: None,
-            severity: Severity::Note,
-            help: None,
-            place,
-            labels,
-        }
+        Self { message, title: None, severity: Severity::Note, help: None, place, labels }
     }
 }
 
@@ -99,11 +92,7 @@ impl<'a> ExcerptRenderer<'a> {
     pub(crate) fn new(sources: &'a Sources, options: TerminalOptions) -> Self {
         let theme = GraphicalTheme {
             characters: ThemeCharacters::unicode(),
-            styles: if options.color {
-                ThemeStyles::ansi()
-            } else {
-                ThemeStyles::none()
-            },
+            styles: if options.color { ThemeStyles::ansi() } else { ThemeStyles::none() },
         };
         let handler = GraphicalReportHandler::new_themed(theme)
             .with_width(options.width)
@@ -114,12 +103,7 @@ impl<'a> ExcerptRenderer<'a> {
             .with_word_separator(WordSeparator::AsciiSpace)
             .with_word_splitter(WordSplitter::NoHyphenation)
             .without_cause_chain();
-        Self {
-            sources,
-            handler,
-            width: options.width,
-            texts: HashMap::new(),
-        }
+        Self { sources, handler, width: options.width, texts: HashMap::new() }
     }
 
     /// Appends a rendered excerpt to `out`.
@@ -153,27 +137,16 @@ impl<'a> ExcerptRenderer<'a> {
             message: sanitize::escape_text(excerpt.message).into_owned(),
             code: excerpt.title.map(|title| title.text(self.width)),
             severity: excerpt.severity,
-            help: excerpt
-                .help
-                .map(|help| sanitize::escape_text(help).into_owned()),
-            source: IndexedSource {
-                source,
-                text,
-                window,
-            },
-            labels: std::iter::once(first)
-                .chain(excerpt.labels.iter().map(label))
-                .collect(),
+            help: excerpt.help.map(|help| sanitize::escape_text(help).into_owned()),
+            source: IndexedSource { source, text, window },
+            labels: std::iter::once(first).chain(excerpt.labels.iter().map(label)).collect(),
         };
         let start = out.len();
         self.handler
             .render_report(out, &diagnostic)
             .map_err(|_| io::Error::other("an excerpt could not be drawn"))?;
         // Remove miette's blank line after the title, to keep long reports compact.
-        if let Some(blank) = out[start..]
-            .find("\n\n")
-            .filter(|_| excerpt.title.is_some())
-        {
+        if let Some(blank) = out[start..].find("\n\n").filter(|_| excerpt.title.is_some()) {
             out.remove(start + blank);
         }
         let drawn = escape_runner_commands(out.split_off(start));
@@ -220,9 +193,7 @@ impl std::error::Error for ExcerptDiagnostic<'_> {}
 
 impl Diagnostic for ExcerptDiagnostic<'_> {
     fn code<'a>(&'a self) -> Option<Box<dyn fmt::Display + 'a>> {
-        self.code
-            .as_ref()
-            .map(|code| Box::new(code) as Box<dyn fmt::Display>)
+        self.code.as_ref().map(|code| Box::new(code) as Box<dyn fmt::Display>)
     }
 
     fn severity(&self) -> Option<MietteSeverity> {
@@ -234,9 +205,7 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
     }
 
     fn help<'a>(&'a self) -> Option<Box<dyn fmt::Display + 'a>> {
-        self.help
-            .as_ref()
-            .map(|help| Box::new(help) as Box<dyn fmt::Display>)
+        self.help.as_ref().map(|help| Box::new(help) as Box<dyn fmt::Display>)
     }
 
     fn source_code(&self) -> Option<&dyn SourceCode> {
@@ -254,14 +223,9 @@ fn is_in_secret(source: &Source, span: Span) -> bool {
     let text = |line: usize| source.slice(source.line_span(line));
     let in_document = |line: &&str| !line.starts_with("---");
     let above = (0..index).rev().map(text).take_while(in_document);
-    let below = (index..source.line_starts().len())
-        .map(text)
-        .take_while(in_document);
+    let below = (index..source.line_starts().len()).map(text).take_while(in_document);
     let mut has_secret_key = false;
-    for line in above
-        .take(SECRET_SEARCH_LINES)
-        .chain(below.take(SECRET_SEARCH_LINES))
-    {
+    for line in above.take(SECRET_SEARCH_LINES).chain(below.take(SECRET_SEARCH_LINES)) {
         let (key, value) = line.split_once(':').unwrap_or_default();
         if key == "kind" {
             return value.trim().trim_matches(['"', '\'']) == "Secret";
@@ -295,11 +259,7 @@ fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String 
                 continue;
             }
             let is_key = after_key == ":" || after_key.starts_with(": ");
-            let hidden = if is_key {
-                after_key[1..].trim_start()
-            } else {
-                value
-            };
+            let hidden = if is_key { after_key[1..].trim_start() } else { value };
             bytes[range.end - hidden.len()..range.end].fill(b'*');
         }
     }
@@ -355,11 +315,7 @@ impl SourceCode for IndexedSource<'_> {
             .last();
         let mut line = above;
         // Without context miette asks for the position of the span itself.
-        let mut start = if before == 0 {
-            from
-        } else {
-            bounds(above).start
-        };
+        let mut start = if before == 0 { from } else { bounds(above).start };
         let mut end = bounds(below.unwrap_or(last)).end;
         // A line that is too long is shown as a window around the span.
         if let Some(cut) =

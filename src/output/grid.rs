@@ -42,9 +42,8 @@ struct GridLayout {
 
 impl Grid {
     pub(super) fn write(&self, options: TerminalOptions, out: &mut String) {
-        let shown: Vec<bool> = (0..self.heading.len())
-            .map(|column| self.is_shown(column))
-            .collect();
+        let shown: Vec<bool> =
+            (0..self.heading.len()).map(|column| self.is_shown(column)).collect();
         let mut columns = Some(self.compute_layout(&shown, options.width));
         if self.folds && columns.as_ref().is_some_and(|columns| !columns.fits) {
             let mut without_names = shown.clone();
@@ -87,16 +86,9 @@ impl Grid {
     /// Starts from the content widths and shrinks the widest columns, splitting short words only as
     /// a last resort.
     fn compute_layout(&self, shown: &[bool], limit: usize) -> GridLayout {
-        let mut widths: Vec<usize> = self
-            .heading
-            .iter()
-            .map(|text| display_width(text))
-            .collect();
-        let mut minimums: Vec<usize> = self
-            .heading
-            .iter()
-            .map(|text| min_wrap_width(text, false))
-            .collect();
+        let mut widths: Vec<usize> = self.heading.iter().map(|text| display_width(text)).collect();
+        let mut minimums: Vec<usize> =
+            self.heading.iter().map(|text| min_wrap_width(text, false)).collect();
         for cells in self.cells() {
             for (column, cell) in cells.iter().enumerate() {
                 widths[column] = widths[column].max(display_width(&cell.text));
@@ -136,11 +128,8 @@ impl Grid {
         let wrapped: Vec<Vec<String>> = cells.iter().zip(&columns.widths).map(shown).collect();
         for line_index in 0..wrapped.iter().map(Vec::len).max().unwrap_or(0) {
             let mut line = " ".repeat(self.indent);
-            for ((lines, cell), limit) in wrapped
-                .iter()
-                .zip(cells)
-                .zip(&columns.widths)
-                .filter(|(_, limit)| **limit > 0)
+            for ((lines, cell), limit) in
+                wrapped.iter().zip(cells).zip(&columns.widths).filter(|(_, limit)| **limit > 0)
             {
                 let text = lines.get(line_index).map_or("", String::as_str);
                 line.push_str(&apply_style(text, cell.style, options));
@@ -166,11 +155,8 @@ impl Grid {
         for (column, ((heading, cell), _)) in
             lines.filter(|(_, ((_, cell), shown))| **shown && !cell.text.is_empty())
         {
-            let (first, label_width) = if column == 0 {
-                (self.indent, 0)
-            } else {
-                (2 * self.indent, LABEL_WIDTH)
-            };
+            let (first, label_width) =
+                if column == 0 { (self.indent, 0) } else { (2 * self.indent, LABEL_WIDTH) };
             let available = options.width.saturating_sub(first + label_width);
             if column == self.names && display_width(&cell.text) > available {
                 write_paragraph(first, format!("{heading}: {}", cell.text), options, out);
@@ -180,11 +166,7 @@ impl Grid {
                 .iter()
                 .enumerate()
             {
-                let label = if column > 0 && index == 0 {
-                    *heading
-                } else {
-                    ""
-                };
+                let label = if column > 0 && index == 0 { *heading } else { "" };
                 out.push_str(&format!(
                     "{:first$}{label:label_width$}{}\n",
                     "",
@@ -196,19 +178,14 @@ impl Grid {
 }
 
 fn write_paragraph(indent: usize, text: String, options: TerminalOptions, out: &mut String) {
-    let paragraph = Paragraph {
-        breaks: true,
-        ..Paragraph::new(indent, text)
-    };
+    let paragraph = Paragraph { breaks: true, ..Paragraph::new(indent, text) };
     terminal::write_block(&DocumentBlock::Paragraph(paragraph), options, out);
 }
 
 fn shrink_columns(widths: &mut [usize], minimums: &[usize], available: usize) {
     while widths.iter().sum::<usize>() > available {
-        let shrinkable = widths
-            .iter_mut()
-            .zip(minimums)
-            .filter(|(width, minimums)| **width > **minimums);
+        let shrinkable =
+            widths.iter_mut().zip(minimums).filter(|(width, minimums)| **width > **minimums);
         match shrinkable.max_by_key(|(width, _)| **width) {
             Some((widest, _)) => *widest -= 1,
             None => break,

@@ -124,9 +124,8 @@ fn render_with_timestamps(text: &str) -> Markup {
 }
 
 fn render_grid(grid: &Grid) -> Markup {
-    let shown: Vec<usize> = (0..grid.heading.len())
-        .filter(|column| grid.is_shown(*column))
-        .collect();
+    let shown: Vec<usize> =
+        (0..grid.heading.len()).filter(|column| grid.is_shown(*column)).collect();
     html! {
         div.scroll tabindex="0" {
             table.plain {
@@ -182,15 +181,8 @@ fn style_classes(style: TextStyle) -> Option<String> {
         Color::Cyan => "cyan",
         Color::Grey => "grey",
     });
-    let emphasis = [
-        (style.bold, "bold"),
-        (style.dimmed, "dim"),
-        (style.underlined, "under"),
-    ];
-    let emphasis = emphasis
-        .iter()
-        .filter(|(set, _)| *set)
-        .map(|(_, name)| *name);
+    let emphasis = [(style.bold, "bold"), (style.dimmed, "dim"), (style.underlined, "under")];
+    let emphasis = emphasis.iter().filter(|(set, _)| *set).map(|(_, name)| *name);
     let classes: Vec<&str> = color.into_iter().chain(emphasis).collect();
     (!classes.is_empty()).then(|| classes.join(" "))
 }
@@ -232,10 +224,7 @@ pub(crate) struct ValueInterner<T> {
 
 impl<T> Default for ValueInterner<T> {
     fn default() -> Self {
-        Self {
-            values: Vec::new(),
-            indexes: BTreeMap::new(),
-        }
+        Self { values: Vec::new(), indexes: BTreeMap::new() }
     }
 }
 
@@ -281,10 +270,7 @@ impl DocumentInterner {
     }
 
     fn intern_blocks(&mut self, blocks: &[DocumentBlock]) -> Vec<usize> {
-        blocks
-            .iter()
-            .flat_map(|block| self.intern_block(block))
-            .collect()
+        blocks.iter().flat_map(|block| self.intern_block(block)).collect()
     }
 
     fn intern_block(&mut self, block: &DocumentBlock) -> Vec<usize> {
@@ -304,9 +290,7 @@ impl DocumentInterner {
             DocumentBlock::Table(content) => {
                 let rows = std::iter::once(&content.header).chain(&content.rows);
                 let rows = rows.map(|row| {
-                    let cells = row
-                        .iter()
-                        .map(|cell| self.intern_text(&cell.lines, cell.style));
+                    let cells = row.iter().map(|cell| self.intern_text(&cell.lines, cell.style));
                     let cells = cells.collect();
                     self.lines.add(cells)
                 });
@@ -331,11 +315,8 @@ impl DocumentInterner {
 
     /// Interns a grid as several tables, split at the blocks between its rows.
     fn intern_grid(&mut self, grid: &Grid) -> Vec<usize> {
-        let heading: Vec<usize> = grid
-            .heading
-            .iter()
-            .map(|text| self.intern_text(text, TextStyle::default()))
-            .collect();
+        let heading: Vec<usize> =
+            grid.heading.iter().map(|text| self.intern_text(text, TextStyle::default())).collect();
         let heading = self.lines.add(heading);
         let (mut parts, mut rows) = (Vec::new(), vec![heading]);
         for row in &grid.rows {
@@ -376,14 +357,10 @@ mod tests {
     fn every_block_is_shared_with_all_its_texts() {
         let mut document = Document::default();
         document.list([DefinitionEntry::name("term", "meaning")]);
-        document
-            .blocks
-            .push(DocumentBlock::Heading("heading".into()));
-        document
-            .blocks
-            .push(DocumentBlock::Remark(vec![DocumentBlock::Flow(vec![
-                StyledText::new("remark", TextStyle::default()),
-            ])]));
+        document.blocks.push(DocumentBlock::Heading("heading".into()));
+        document.blocks.push(DocumentBlock::Remark(vec![DocumentBlock::Flow(vec![
+            StyledText::new("remark", TextStyle::default()),
+        ])]));
         let cell = |text: &str| StyledText::new(text, TextStyle::default());
         document.blocks.push(DocumentBlock::Grid(Grid {
             heading: &["column"],
@@ -401,9 +378,8 @@ mod tests {
         shared.add(&document);
         let data = serde_json::to_value(shared.into_documents()).unwrap();
         let texts = data["texts"].to_string();
-        for text in [
-            "term", "meaning", "heading", "remark", "column", "first", "between", "second",
-        ] {
+        for text in ["term", "meaning", "heading", "remark", "column", "first", "between", "second"]
+        {
             assert!(texts.contains(text), "{text}: {data}");
         }
         // The grid becomes three blocks: a table, the note and another table.

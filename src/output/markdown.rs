@@ -61,10 +61,7 @@ pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
 
 fn write_table(source: &DocumentTable, out: &mut String) {
     let cells = |cells: &[TableCell]| {
-        cells
-            .iter()
-            .map(|cell| escape_cell(&cell.lines.replace('\n', " ")))
-            .collect::<Vec<_>>()
+        cells.iter().map(|cell| escape_cell(&cell.lines.replace('\n', " "))).collect::<Vec<_>>()
     };
     if source.aligned {
         let mut table = comfy_table::Table::new();
@@ -99,8 +96,7 @@ fn escape_markup(text: &str, code: &[Range<usize>], is_cell: bool) -> String {
     let (text, code) = quote_references(text, code);
     let text = text.as_str();
     let mut plain = vec![true; text.len()];
-    code.iter()
-        .for_each(|range| plain[range.clone()].fill(false));
+    code.iter().for_each(|range| plain[range.clone()].fill(false));
     let flanks = emphasis_delimiters(text);
     let count = |c: char| {
         text.char_indices()
@@ -110,11 +106,7 @@ fn escape_markup(text: &str, code: &[Range<usize>], is_cell: bool) -> String {
     // Emphasis needs at least two delimiters.
     let pairs = ['*', '_', '~'].map(|c| (c, count(c).is_some()));
     let backticks = !code.is_empty() || text.matches('`').nth(1).is_some();
-    let first = if is_cell {
-        None
-    } else {
-        block_marker_offset(text)
-    };
+    let first = if is_cell { None } else { block_marker_offset(text) };
     let mut out = String::with_capacity(text.len());
     for (offset, c) in text.char_indices() {
         let next = text[offset + c.len_utf8()..].chars().next();
@@ -169,9 +161,7 @@ fn block_marker_offset(text: &str) -> Option<usize> {
                 || text.chars().all(|other| other == c || other == ' ')
                 || text.starts_with("~~~")
         }
-        '[' => ["[ ]", "[x]", "[X]"]
-            .iter()
-            .any(|task| text.starts_with(task)),
+        '[' => ["[ ]", "[x]", "[X]"].iter().any(|task| text.starts_with(task)),
         _ if digits > 0 && after.starts_with(['.', ')']) && is_end(&after[1..]) => {
             return Some(digits);
         }
@@ -211,11 +201,7 @@ fn quote_references(text: &str, code: &[Range<usize>]) -> (String, Vec<Range<usi
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"@#!_-./:".contains(c);
     let (mut out, mut spans) = (String::with_capacity(text.len()), Vec::new());
     let mut position = 0;
-    for span in code
-        .iter()
-        .cloned()
-        .chain(std::iter::once(text.len()..text.len()))
-    {
+    for span in code.iter().cloned().chain(std::iter::once(text.len()..text.len())) {
         for piece in text[position..span.start].split_inclusive(is_separator) {
             let word = piece.trim_end_matches(|c| is_separator(c) || matches!(c, '.' | ':'));
             if is_reference(word) {
@@ -265,11 +251,7 @@ pub(super) fn find_code_spans(text: &str) -> Vec<Range<usize>> {
     while let Some(start) = text[offset..].find('`').map(|start| offset + start) {
         let run = text[start..].len() - text[start..].trim_start_matches('`').len();
         offset = start + run;
-        let end = if run == 1 {
-            find_lone_backtick(&text[offset..])
-        } else {
-            None
-        };
+        let end = if run == 1 { find_lone_backtick(&text[offset..]) } else { None };
         if let Some(end) = end.filter(|end| !text[offset..offset + end].contains('\n')) {
             offset += end + 1;
             spans.push(start..offset);
@@ -361,9 +343,8 @@ mod tests {
         let mut random = fastrand::Rng::with_seed(7);
         let characters: Vec<char> = " ab1*_`<>[]()!&;#~-+|\\.:=^/x".chars().collect();
         for _ in 0..50_000 {
-            let text: String = (0..random.usize(1..12))
-                .filter_map(|_| random.choice(&characters))
-                .collect();
+            let text: String =
+                (0..random.usize(1..12)).filter_map(|_| random.choice(&characters)).collect();
             let text = text.trim();
             let seen = |text: &str| text.replace(['`', ' '], "");
             let block = escape_paragraph(text);
@@ -373,11 +354,8 @@ mod tests {
                 ("cell", format!("| h |\n| --- |\n| {} |", escape_cell(text))),
             ] {
                 let (found, is_markup) = rendered(&markdown);
-                let found = if form == "cell" {
-                    found.strip_prefix('h').unwrap_or(&found)
-                } else {
-                    &found
-                };
+                let found =
+                    if form == "cell" { found.strip_prefix('h').unwrap_or(&found) } else { &found };
                 assert!(
                     !is_markup && seen(found) == seen(text),
                     "{form}: {text:?} {markdown:?} {found:?}"
@@ -389,14 +367,8 @@ mod tests {
     #[test]
     fn code_is_kept_and_all_else_is_escaped() {
         for (text, escaped) in [
-            (
-                "image `Standard_D4s_v5`: a_b",
-                "image `Standard_D4s_v5`: a\\_b",
-            ),
-            (
-                "constraint `>= 1.33`, a < b",
-                "constraint `>= 1.33`, a &lt; b",
-            ),
+            ("image `Standard_D4s_v5`: a_b", "image `Standard_D4s_v5`: a\\_b"),
+            ("constraint `>= 1.33`, a < b", "constraint `>= 1.33`, a &lt; b"),
             ("`a` and `b`", "`a` and `b`"),
             ("an open `<img>", "an open \\`&lt;img&gt;"),
             ("two ``<b>`` of them", "two \\`\\`&lt;b&gt;\\`\\` of them"),

@@ -60,30 +60,14 @@ pub(crate) struct TextStyle {
 }
 
 impl TextStyle {
-    pub(crate) const PLAIN: Self = Self {
-        color: None,
-        bold: false,
-        dimmed: false,
-        underlined: false,
-    };
-    pub(crate) const BOLD: Self = Self {
-        bold: true,
-        ..Self::PLAIN
-    };
-    pub(crate) const DIMMED: Self = Self {
-        dimmed: true,
-        ..Self::PLAIN
-    };
-    pub(crate) const UNDERLINED: Self = Self {
-        underlined: true,
-        ..Self::PLAIN
-    };
+    pub(crate) const PLAIN: Self =
+        Self { color: None, bold: false, dimmed: false, underlined: false };
+    pub(crate) const BOLD: Self = Self { bold: true, ..Self::PLAIN };
+    pub(crate) const DIMMED: Self = Self { dimmed: true, ..Self::PLAIN };
+    pub(crate) const UNDERLINED: Self = Self { underlined: true, ..Self::PLAIN };
 
     pub(crate) const fn new(color: Color) -> Self {
-        Self {
-            color: Some(color),
-            ..Self::PLAIN
-        }
+        Self { color: Some(color), ..Self::PLAIN }
     }
 
     pub(crate) const fn bold(self) -> Self {
@@ -109,10 +93,7 @@ pub(crate) struct StyledText {
 
 impl StyledText {
     pub(crate) fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
-        Self {
-            text: sanitize::escape_line(text.as_ref()).into_owned(),
-            style,
-        }
+        Self { text: sanitize::escape_line(text.as_ref()).into_owned(), style }
     }
 
     /// Returns the display width in columns.
@@ -122,10 +103,7 @@ impl StyledText {
 
     /// Creates a plain span, replacing line breaks with spaces.
     pub(crate) fn prose(text: &str) -> Self {
-        Self {
-            text: sanitize::escape_prose(text).into_owned(),
-            style: TextStyle::PLAIN,
-        }
+        Self { text: sanitize::escape_prose(text).into_owned(), style: TextStyle::PLAIN }
     }
 }
 
@@ -141,10 +119,7 @@ impl From<String> for StyledText {
             Cow::Borrowed(_) => text,
             Cow::Owned(escaped) => escaped,
         };
-        Self {
-            text,
-            style: TextStyle::PLAIN,
-        }
+        Self { text, style: TextStyle::PLAIN }
     }
 }
 
@@ -166,12 +141,7 @@ pub(crate) struct Paragraph {
 impl Paragraph {
     /// Creates a paragraph whose lines all have the same indentation.
     pub(crate) fn new(indent: usize, text: impl Into<StyledText>) -> Self {
-        Self {
-            text: text.into(),
-            first: indent,
-            rest: indent,
-            ..Self::default()
-        }
+        Self { text: text.into(), first: indent, rest: indent, ..Self::default() }
     }
 }
 
@@ -234,10 +204,7 @@ pub(crate) struct TableCell {
 
 impl TableCell {
     pub(crate) fn new(text: impl AsRef<str>, style: TextStyle) -> Self {
-        Self {
-            lines: sanitize::escape_line(text.as_ref()).into_owned(),
-            style,
-        }
+        Self { lines: sanitize::escape_line(text.as_ref()).into_owned(), style }
     }
 
     /// Creates a multi-line cell.
@@ -249,10 +216,7 @@ impl TableCell {
             .into_iter()
             .map(|line| sanitize::escape_line(line.as_ref()).into_owned())
             .collect();
-        Self {
-            lines: lines.join("\n"),
-            style,
-        }
+        Self { lines: lines.join("\n"), style }
     }
 }
 
@@ -275,18 +239,11 @@ impl DefinitionEntry {
     pub(crate) fn name(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
         let [term, text] =
             [term.as_ref(), text.as_ref()].map(|text| sanitize::escape_line(text).into_owned());
-        Self {
-            term,
-            text,
-            is_symbol: false,
-        }
+        Self { term, text, is_symbol: false }
     }
 
     pub(crate) fn symbol(term: impl AsRef<str>, text: impl AsRef<str>) -> Self {
-        Self {
-            is_symbol: true,
-            ..Self::name(term, text)
-        }
+        Self { is_symbol: true, ..Self::name(term, text) }
     }
 }
 
@@ -389,10 +346,7 @@ impl Document {
     pub(crate) fn in_landscape(mut self, sources: &Sources) -> Self {
         for name in sources.deployment().landscapes.iter().rev() {
             let text = StyledText::new(format!("Landscape {name}"), TextStyle::BOLD);
-            self.blocks.splice(
-                0..0,
-                [DocumentBlock::Flow(vec![text]), DocumentBlock::Blank],
-            );
+            self.blocks.splice(0..0, [DocumentBlock::Flow(vec![text]), DocumentBlock::Blank]);
         }
         self
     }
@@ -402,16 +356,12 @@ impl Document {
     }
 
     pub(crate) fn heading(&mut self, text: impl AsRef<str>) {
-        self.push(DocumentBlock::Heading(
-            sanitize::escape_line(text.as_ref()).into_owned(),
-        ));
+        self.push(DocumentBlock::Heading(sanitize::escape_line(text.as_ref()).into_owned()));
     }
 
     /// Adds a line that wraps with a hanging indent.
     pub(crate) fn line(&mut self, spans: impl IntoIterator<Item = impl Into<StyledText>>) {
-        self.push(DocumentBlock::Line(
-            spans.into_iter().map(Into::into).collect(),
-        ));
+        self.push(DocumentBlock::Line(spans.into_iter().map(Into::into).collect()));
     }
 
     /// Adds wrapped text with mixed styles.
@@ -453,11 +403,7 @@ impl Document {
         write(&mut item);
         let blocks = item.blocks.into_iter();
         self.blocks.extend(blocks.enumerate().map(|(index, block)| {
-            let marker = if index == 0 {
-                marker
-            } else {
-                ListMarker::Below
-            };
+            let marker = if index == 0 { marker } else { ListMarker::Below };
             DocumentBlock::Item(marker, Box::new(block))
         }));
     }

@@ -17,14 +17,7 @@ pub(crate) struct Kinship<'t> {
 impl<'t> From<ProfileName<'t>> for Kinship<'t> {
     fn from(profile: ProfileName<'t>) -> Self {
         let is_child = profile.kind != ObjectKind::CloudProfile;
-        Self {
-            family: if is_child {
-                profile.parent
-            } else {
-                Some(profile.name)
-            },
-            is_child,
-        }
+        Self { family: if is_child { profile.parent } else { Some(profile.name) }, is_child }
     }
 }
 

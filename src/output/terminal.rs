@@ -45,16 +45,8 @@ pub(super) fn write_block(block: &DocumentBlock, options: TerminalOptions, out: 
 }
 
 fn write_paragraph(paragraph: &Paragraph, options: TerminalOptions, out: &mut String) {
-    let lead: usize = paragraph
-        .lead
-        .iter()
-        .map(|span| display_width(&span.text))
-        .sum();
-    let long = if paragraph.breaks {
-        LongWordPolicy::Split
-    } else {
-        LongWordPolicy::Overflow
-    };
+    let lead: usize = paragraph.lead.iter().map(|span| display_width(&span.text)).sum();
+    let long = if paragraph.breaks { LongWordPolicy::Split } else { LongWordPolicy::Overflow };
     let first = options.width.saturating_sub(paragraph.first + lead);
     let rest = options.width.saturating_sub(paragraph.rest);
     let lines = wrap_text(&paragraph.text.text, first, rest, long);
@@ -88,9 +80,8 @@ fn write_wrapped(spans: &[StyledText], hanging: usize, options: TerminalOptions,
     let indent = text.len() - text.trim_start().len() + hanging;
     let rest = options.width.saturating_sub(indent);
     let mut offset = 0;
-    for (line_index, part) in wrap_text(&text, options.width, rest, LongWordPolicy::Overflow)
-        .iter()
-        .enumerate()
+    for (line_index, part) in
+        wrap_text(&text, options.width, rest, LongWordPolicy::Overflow).iter().enumerate()
     {
         // Wrapping only removes whitespace, so each part occurs in the text.
         offset += text[offset..].find(part.as_str()).unwrap_or(0);
@@ -113,9 +104,8 @@ fn render_range(spans: &[StyledText], from: usize, to: usize, options: TerminalO
     let mut out = String::new();
     for span in spans {
         let range = from.max(start)..to.min(start + span.text.len());
-        if let Some(text) = span
-            .text
-            .get(range.start.saturating_sub(start)..range.end.saturating_sub(start))
+        if let Some(text) =
+            span.text.get(range.start.saturating_sub(start)..range.end.saturating_sub(start))
         {
             out.push_str(&apply_style(text, span.style, options));
         }
@@ -125,10 +115,7 @@ fn render_range(spans: &[StyledText], from: usize, to: usize, options: TerminalO
 }
 
 fn render_spans(spans: &[StyledText], options: TerminalOptions) -> String {
-    spans
-        .iter()
-        .map(|span| apply_style(&span.text, span.style, options))
-        .collect()
+    spans.iter().map(|span| apply_style(&span.text, span.style, options)).collect()
 }
 
 /// Applies a style to text that is already sanitized.
@@ -155,21 +142,13 @@ fn ansi_style(style: TextStyle) -> owo_colors::Style {
     if style.dimmed {
         escapes = escapes.dimmed();
     }
-    if style.underlined {
-        escapes.underline()
-    } else {
-        escapes
-    }
+    if style.underlined { escapes.underline() } else { escapes }
 }
 
 /// Writes a definition list in two columns.
 fn write_list(entries: &[DefinitionEntry], limit: usize, out: &mut String) {
-    let longest = entries
-        .iter()
-        .map(|entry| display_width(&entry.term))
-        .max()
-        .unwrap_or(0)
-        .min(limit / 2);
+    let longest =
+        entries.iter().map(|entry| display_width(&entry.term)).max().unwrap_or(0).min(limit / 2);
     let available = limit.saturating_sub(longest + 3);
     for entry in entries {
         let mut terms = wrap_text(&entry.term, longest, longest, LongWordPolicy::Split).into_iter();
@@ -191,32 +170,20 @@ fn measure_columns(table: &DocumentTable, text: impl Fn(&str) -> usize) -> Vec<u
     let padding = usize::from(table.padding.0 + table.padding.1);
     let rows = || std::iter::once(&table.header).chain(&table.rows);
     let needed = |index: usize| {
-        rows()
-            .filter_map(|row| row.get(index))
-            .flat_map(|cell| cell.lines.lines())
-            .map(&text)
-            .max()
+        rows().filter_map(|row| row.get(index)).flat_map(|cell| cell.lines.lines()).map(&text).max()
     };
-    (0..table.header.len())
-        .map(|index| needed(index).unwrap_or(0) + padding)
-        .collect()
+    (0..table.header.len()).map(|index| needed(index).unwrap_or(0) + padding).collect()
 }
 
 /// Returns the width that each column needs for its longest word.
 fn measure_words(table: &DocumentTable) -> Vec<usize> {
-    measure_columns(table, |line| {
-        line.split(' ').map(display_width).max().unwrap_or(0)
-    })
+    measure_columns(table, |line| line.split(' ').map(display_width).max().unwrap_or(0))
 }
 
 /// Gives tables with the same columns one layout, so that either all are stacked or none.
 pub(crate) fn share_layout(tables: &mut [DocumentTable]) {
     let widths = tables.iter().map(measure_words).reduce(|widest, widths| {
-        widest
-            .into_iter()
-            .zip(widths)
-            .map(|(left, right)| left.max(right))
-            .collect()
+        widest.into_iter().zip(widths).map(|(left, right)| left.max(right)).collect()
     });
     for table in tables {
         table.widths = ColumnWidths::Shared(widths.clone().unwrap_or_default());
@@ -226,12 +193,7 @@ pub(crate) fn share_layout(tables: &mut [DocumentTable]) {
 /// Writes each row as `heading  value` lines, for terminals that are too narrow for the table.
 fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut String) {
     let indent = table.indent + usize::from(table.padding.0);
-    let labels = table
-        .header
-        .iter()
-        .skip(1)
-        .map(|cell| display_width(&cell.lines))
-        .max();
+    let labels = table.header.iter().skip(1).map(|cell| display_width(&cell.lines)).max();
     let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
     for row in &table.rows {
         let texts = |cell: &TableCell, available: usize| -> Vec<String> {
@@ -243,17 +205,12 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
         };
         for (index, cell) in row.iter().enumerate() {
             let offset = if index == 0 { indent } else { first + rest };
-            for (line_index, text) in texts(cell, options.width.saturating_sub(offset))
-                .iter()
-                .enumerate()
+            for (line_index, text) in
+                texts(cell, options.width.saturating_sub(offset)).iter().enumerate()
             {
                 match table.header.get(index).filter(|_| index > 0) {
                     Some(heading) => {
-                        let label = if line_index == 0 {
-                            heading.lines.as_str()
-                        } else {
-                            ""
-                        };
+                        let label = if line_index == 0 { heading.lines.as_str() } else { "" };
                         write_line(first, &(pad_to_width(label, rest) + text), out);
                     }
                     None => write_line(offset, text, out),
@@ -274,10 +231,8 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
     if !fits(&words) {
         return write_stacked(source, options, out);
     }
-    let wraps = matches!(
-        source.widths,
-        ColumnWidths::Within | ColumnWidths::Shared(_)
-    ) || !fits(&measure_columns(source, display_width));
+    let wraps = matches!(source.widths, ColumnWidths::Within | ColumnWidths::Shared(_))
+        || !fits(&measure_columns(source, display_width));
     let mut table = comfy_table::Table::new();
     table.load_style(match source.rule {
         Some(fill) => TableStyle::new().header_separator(LineStyle::none().fill(fill)),
@@ -289,19 +244,14 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
         table.force_no_tty();
     }
     if is_fixed || wraps {
-        table
-            .set_content_arrangement(ContentArrangement::Dynamic)
-            .set_width(if is_fixed {
-                u16::MAX
-            } else {
-                clamp_width(available)
-            });
+        table.set_content_arrangement(ContentArrangement::Dynamic).set_width(if is_fixed {
+            u16::MAX
+        } else {
+            clamp_width(available)
+        });
     }
     let cells = |cells: &[TableCell]| {
-        cells
-            .iter()
-            .map(|content| convert_cell(content, options))
-            .collect::<Vec<_>>()
+        cells.iter().map(|content| convert_cell(content, options)).collect::<Vec<_>>()
     };
     table.set_header(cells(&source.header));
     table.add_rows(source.rows.iter().map(|row| cells(row)));
@@ -318,10 +268,7 @@ fn write_table(source: &DocumentTable, options: TerminalOptions, out: &mut Strin
             column.set_constraint(ColumnConstraint::LowerBoundary(minimum));
         }
     }
-    table
-        .trim_fmt()
-        .lines()
-        .for_each(|line| write_line(source.indent, line, out));
+    table.trim_fmt().lines().for_each(|line| write_line(source.indent, line, out));
 }
 
 fn clamp_width(width: usize) -> u16 {
@@ -341,9 +288,5 @@ fn convert_cell(content: &TableCell, options: TerminalOptions) -> comfy_table::C
         Some(Color::Cyan) => cell.fg(CellColor::Cyan),
         Some(Color::Grey) => cell.fg(CellColor::DarkGrey),
     };
-    if content.style.bold {
-        cell.add_attribute(Attribute::Bold)
-    } else {
-        cell
-    }
+    if content.style.bold { cell.add_attribute(Attribute::Bold) } else { cell }
 }

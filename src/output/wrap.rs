@@ -4,19 +4,12 @@ use unicode_width::UnicodeWidthStr;
 
 /// Returns the display width in columns.
 pub(crate) fn display_width(text: &str) -> usize {
-    if text.is_ascii() {
-        text.len()
-    } else {
-        text.width()
-    }
+    if text.is_ascii() { text.len() } else { text.width() }
 }
 
 /// Pads text with spaces to the given display width.
 pub(crate) fn pad_to_width(text: &str, columns: usize) -> String {
-    format!(
-        "{text}{}",
-        " ".repeat(columns.saturating_sub(display_width(text)))
-    )
+    format!("{text}{}", " ".repeat(columns.saturating_sub(display_width(text))))
 }
 
 /// The characters after which a long word may break.
@@ -29,11 +22,8 @@ const MAX_UNBROKEN_WIDTH: usize = 24;
 pub(crate) fn min_wrap_width(text: &str, names: bool) -> usize {
     let pieces = text.split(' ').flat_map(|word| {
         let is_long = |text: &str| display_width(text) > MAX_UNBROKEN_WIDTH;
-        let parts: Vec<&str> = if is_long(word) {
-            word.split_inclusive('/').collect()
-        } else {
-            vec![word]
-        };
+        let parts: Vec<&str> =
+            if is_long(word) { word.split_inclusive('/').collect() } else { vec![word] };
         parts.into_iter().flat_map(move |part| {
             if is_long(part) && !names {
                 part.split_inclusive(PUNCTUATION).collect()
@@ -78,8 +68,7 @@ pub(crate) fn wrap_text(
             if display_width(part.trim_end()) <= lines.rest {
                 lines.add(part);
             } else {
-                part.split_inclusive(PUNCTUATION)
-                    .for_each(|piece| lines.add(piece));
+                part.split_inclusive(PUNCTUATION).for_each(|piece| lines.add(piece));
             }
         }
     }
@@ -99,11 +88,7 @@ struct LineWrapper {
 
 impl LineWrapper {
     fn available(&self) -> usize {
-        if self.done.is_empty() {
-            self.first
-        } else {
-            self.rest
-        }
+        if self.done.is_empty() { self.first } else { self.rest }
     }
 
     fn add(&mut self, piece: &str) {
@@ -154,12 +139,7 @@ mod tests {
     #[test]
     fn lines_break_at_blanks_and_slashes() {
         assert_eq!(
-            wrap_text(
-                "m5.large, m5.xlarge, and more",
-                12,
-                12,
-                LongWordPolicy::Split
-            ),
+            wrap_text("m5.large, m5.xlarge, and more", 12, 12, LongWordPolicy::Split),
             ["m5.large,", "m5.xlarge,", "and more"]
         );
         assert_eq!(
@@ -171,27 +151,13 @@ mod tests {
             ["memoryone-", "gardenlinux"]
         );
         assert_eq!(
-            wrap_text(
-                "projects/a-b/global/images/x-y-1.2",
-                14,
-                14,
-                LongWordPolicy::Split
-            ),
+            wrap_text("projects/a-b/global/images/x-y-1.2", 14, 14, LongWordPolicy::Split),
             ["projects/a-b/", "global/images/", "x-y-1.2"]
         );
-        assert_eq!(
-            wrap_text("abcdefghij", 4, 4, LongWordPolicy::Split),
-            ["abcd", "efgh", "ij"]
-        );
+        assert_eq!(wrap_text("abcdefghij", 4, 4, LongWordPolicy::Split), ["abcd", "efgh", "ij"]);
         assert_eq!(wrap_text("", 4, 4, LongWordPolicy::Split), [""]);
-        assert_eq!(
-            wrap_text("größe", 3, 3, LongWordPolicy::Split),
-            ["grö", "ße"]
-        );
-        assert_eq!(
-            wrap_text("漢字漢字", 5, 5, LongWordPolicy::Split),
-            ["漢字", "漢字"]
-        );
+        assert_eq!(wrap_text("größe", 3, 3, LongWordPolicy::Split), ["grö", "ße"]);
+        assert_eq!(wrap_text("漢字漢字", 5, 5, LongWordPolicy::Split), ["漢字", "漢字"]);
         assert_eq!(wrap_text("漢字", 1, 1, LongWordPolicy::Split), ["漢", "字"]);
     }
 
@@ -208,12 +174,7 @@ mod tests {
     #[test]
     fn long_words_run_over_where_they_are_to_be_copied() {
         assert_eq!(
-            wrap_text(
-                "a-word-that-is-wider and more",
-                8,
-                12,
-                LongWordPolicy::Overflow
-            ),
+            wrap_text("a-word-that-is-wider and more", 8, 12, LongWordPolicy::Overflow),
             ["a-word-that-is-wider", "and more"]
         );
         assert_eq!(
@@ -231,10 +192,7 @@ mod tests {
     #[test]
     fn short_words_stay_whole() {
         assert_eq!(min_wrap_width("gardenlinux (expired)", false), 11);
-        assert_eq!(
-            min_wrap_width("projects/gardener/images/gardenlinux-gcp-amd64-1592", true),
-            26
-        );
+        assert_eq!(min_wrap_width("projects/gardener/images/gardenlinux-gcp-amd64-1592", true), 26);
         assert_eq!(
             min_wrap_width("projects/gardener/images/gardenlinux-gcp-amd64-1592", false),
             12

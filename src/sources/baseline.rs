@@ -34,42 +34,24 @@ pub(crate) fn load_baseline(
     io: &mut Io<'_>,
 ) -> CliResult<Baseline> {
     let absolute = io.cwd.join(path);
-    Confinement::new(&io.cwd)
-        .check(&absolute)
-        .map_err(|error| {
-            CliError::Config(format!(
-                "cannot read the baseline {}: {error}",
-                path.display()
-            ))
-        })?;
+    Confinement::new(&io.cwd).check(&absolute).map_err(|error| {
+        CliError::Config(format!("cannot read the baseline {}: {error}", path.display()))
+    })?;
     let input = inputs::read_file(&absolute, path, limit, sources).map_err(|reason| {
         let help = if absolute.symlink_metadata().is_ok() {
             ""
         } else {
             "; create it with `--write-baseline`"
         };
-        CliError::Config(format!(
-            "cannot read the baseline {}: {reason}{help}",
-            path.display()
-        ))
+        CliError::Config(format!("cannot read the baseline {}: {reason}{help}", path.display()))
     })?;
     let names = relative_input_names(path, inputs, sources, &io.cwd);
     match read(&yaml::read(sources.get(input.file).text())) {
-        Ok(accepted) => Ok(Baseline {
-            file: input.file,
-            accepted,
-            names,
-        }),
+        Ok(accepted) => Ok(Baseline { file: input.file, accepted, names }),
         Err((span, message)) => {
-            let place = Place {
-                file: input.file,
-                span,
-            };
+            let place = Place { file: input.file, span };
             io.print_excerpt("error", &message, None, place, sources);
-            Err(CliError::Config(format!(
-                "invalid baseline {}",
-                path.display()
-            )))
+            Err(CliError::Config(format!("invalid baseline {}", path.display())))
         }
     }
 }
@@ -84,9 +66,7 @@ pub(crate) fn save_baseline(
 ) -> std::io::Result<()> {
     let written = accept(findings, &relative_input_names(path, inputs, sources, cwd));
     let text = serde_json::to_string_pretty(&written)? + "\n";
-    Confinement::new(cwd)
-        .check(&cwd.join(path))
-        .map_err(std::io::Error::other)?;
+    Confinement::new(cwd).check(&cwd.join(path)).map_err(std::io::Error::other)?;
     disk::write_output(&cwd.join(path), text.as_bytes())
 }
 
@@ -100,9 +80,8 @@ fn relative_input_names(
     let absolute = normalize_path(&cwd.join(baseline));
     let dir = absolute.parent().unwrap_or(cwd);
     let name = |input: &InputFile| {
-        let path = relative_path(dir, &cwd.join(sources.get(input.file).name()))
-            .display()
-            .to_string();
+        let path =
+            relative_path(dir, &cwd.join(sources.get(input.file).name())).display().to_string();
         (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))
     };
     inputs.iter().map(name).collect()

@@ -101,9 +101,8 @@ impl ExportPlan {
         let request = ExportRequest {
             origin: ExportOrigin::Path(config.resolve_path(path, cwd)),
             landscape: landscape.map(str::to_owned),
-            precedence: landscape.map_or(Precedence::TopLevelSetting, |_| {
-                Precedence::LandscapeSetting
-            }),
+            precedence: landscape
+                .map_or(Precedence::TopLevelSetting, |_| Precedence::LandscapeSetting),
             setting: Some(config.format_location(path.span)),
         };
         self.add(request, cwd);
@@ -116,12 +115,7 @@ impl ExportPlan {
         precedence: Precedence,
         cwd: &Path,
     ) {
-        let request = ExportRequest {
-            origin,
-            landscape,
-            precedence,
-            setting: None,
-        };
+        let request = ExportRequest { origin, landscape, precedence, setting: None };
         self.add(request, cwd);
     }
 
@@ -134,20 +128,14 @@ impl ExportPlan {
             self.paths.extend(paths.map(|path| normalize_path(&path)));
         }
         self.requests.push(request);
-        self.requests
-            .stable_sort_by_key(|request| request.precedence);
+        self.requests.stable_sort_by_key(|request| request.precedence);
     }
 
     /// Moves the exports above `min_size` from the `arguments` to the plan.
     pub(crate) fn take_exports(&mut self, arguments: &mut Vec<PathBuf>, min_size: u64, cwd: &Path) {
         for path in arguments.extract_if(.., |path| is_export_file(&cwd.join(path), min_size, cwd))
         {
-            self.add_argument(
-                ExportOrigin::Path(path),
-                None,
-                Precedence::OtherArgument,
-                cwd,
-            );
+            self.add_argument(ExportOrigin::Path(path), None, Precedence::OtherArgument, cwd);
         }
     }
 
@@ -191,20 +179,14 @@ impl ExportSample {
                 continue;
             };
             let owner = request.landscape.as_deref();
-            if owner
-                .zip(landscape)
-                .is_some_and(|(owner, selected)| owner != selected)
-            {
+            if owner.zip(landscape).is_some_and(|(owner, selected)| owner != selected) {
                 continue;
             }
             for (name, path) in find_files(path, cwd).unwrap_or_default() {
                 let Some(export) = read_start(&path, limit, cwd) else {
                     continue;
                 };
-                let mut add = |source| InputFile {
-                    file: sample.sources.add(source),
-                    fault: None,
-                };
+                let mut add = |source| InputFile { file: sample.sources.add(source), fault: None };
                 let profiles = add(export.profiles.into_source(&name, false));
                 let shoots = add(export.shoots.into_source(&name, true));
                 sample.profiles.push(profiles);
@@ -243,8 +225,7 @@ pub(crate) fn split_landscape<'v>(value: &'v Path, cwd: &Path) -> (Option<&'v st
 
 /// Whether a file describes the exports beside it. It may well quote objects or errors.
 pub(crate) fn is_documentation(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| extension.eq_ignore_ascii_case("md"))
+    path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"))
 }
 
 /// Whether a regular file starts like an export, and is compressed or larger than `min_size`.
@@ -257,8 +238,6 @@ pub(super) fn is_export_file(path: &Path, min_size: u64, cwd: &Path) -> bool {
     let mut head = Vec::new();
     (is_large || has_gzip_name)
         && Confinement::new(cwd).check(path).is_ok()
-        && File::open(path)
-            .and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head))
-            .is_ok()
+        && File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head)).is_ok()
         && (is_compressed_export(&head) || is_large && is_export(&decode_head(&head)))
 }

@@ -95,12 +95,7 @@ pub(crate) struct LandscapeArgs {
     #[arg(long, help_heading = "Input")]
     pub allow_remote: bool,
     /// Time limit for each renderer [default: 120].
-    #[arg(
-        long,
-        value_name = "SECONDS",
-        hide_short_help = true,
-        help_heading = "Input"
-    )]
+    #[arg(long, value_name = "SECONDS", hide_short_help = true, help_heading = "Input")]
     pub render_timeout: Option<u32>,
 }
 
@@ -117,12 +112,7 @@ pub(crate) struct ConfigFileArgs {
     /// Configuration file to use.
     ///
     /// Defaults to the nearest .cpcap.yaml in the current directory or its parents.
-    #[arg(
-        long,
-        value_name = "FILE",
-        conflicts_with = "no_config",
-        help_heading = "Input"
-    )]
+    #[arg(long, value_name = "FILE", conflicts_with = "no_config", help_heading = "Input")]
     pub config: Option<PathBuf>,
     /// Ignore the configuration file.
     #[arg(long, help_heading = "Input")]
@@ -150,13 +140,7 @@ impl ProviderArgs {
 #[derive(Debug, Args)]
 pub(crate) struct PreviewArgs {
     /// Enable a proposed Gardener feature.
-    #[arg(
-        long,
-        value_enum,
-        value_name = "NAME",
-        value_delimiter = ',',
-        help_heading = "Server"
-    )]
+    #[arg(long, value_enum, value_name = "NAME", value_delimiter = ',', help_heading = "Server")]
     preview: Vec<PreviewName>,
 }
 
@@ -170,9 +154,7 @@ pub(crate) enum PreviewName {
 impl PreviewArgs {
     /// Returns the enabled previews.
     pub(crate) fn enabled(&self) -> Preview {
-        Preview {
-            worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities),
-        }
+        Preview { worker_capabilities: self.preview.contains(&PreviewName::WorkerCapabilities) }
     }
 }
 
@@ -211,12 +193,7 @@ pub(crate) struct ProfileArgs {
     /// Takes a path (a file, a directory, a glob, or `-` for stdin) or a name (NAME or
     /// NAMESPACE/NAME). A name is looked up in the input paths or below the current directory. Can
     /// be repeated.
-    #[arg(
-        long = "profile",
-        short = 'p',
-        value_name = "PROFILE",
-        help_heading = "Input"
-    )]
+    #[arg(long = "profile", short = 'p', value_name = "PROFILE", help_heading = "Input")]
     pub profiles: Vec<PathBuf>,
 }
 

@@ -46,21 +46,14 @@ pub(crate) fn print_syntax_problems(
 /// The files with an unparsable document or a missing separator.
 pub(crate) fn files_with_syntax_problems(landscapes: &[&Landscape<'_>]) -> Vec<FileId> {
     let files = landscapes.iter().flat_map(|landscape| landscape.files());
-    files
-        .filter(|file| !file.syntax_problems().is_empty())
-        .map(|file| file.file)
-        .collect()
+    files.filter(|file| !file.syntax_problems().is_empty()).map(|file| file.file).collect()
 }
 
 /// Reports that the input has no NamespacedCloudProfile, and what it has instead.
 pub(crate) fn print_missing_namespaced_profile(landscape: &Landscape<'_>, io: &mut Io<'_>) {
     let mut others = Vec::new();
     for kind in [ObjectKind::CloudProfile, ObjectKind::Shoot] {
-        let count = landscape
-            .items
-            .iter()
-            .filter(|item| item.object.kind == kind)
-            .count();
+        let count = landscape.items.iter().filter(|item| item.object.kind == kind).count();
         if count > 0 {
             others.push(messages::pluralize(count, kind.as_str()));
         }
@@ -104,20 +97,13 @@ pub(crate) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, 
     };
     let source = sources.get(item.file);
     let name = source.name();
-    let more = if rest.is_empty() {
-        String::new()
-    } else {
-        format!(" (and {} more)", rest.len())
-    };
+    let more = if rest.is_empty() { String::new() } else { format!(" (and {} more)", rest.len()) };
     io.complain(&format!(
         "{}: {}: the API server cannot decode this field{more}",
         source.place_of(first.span.start),
         first.field
     ));
-    io.complain(&format!(
-        "{name}: using only the readable fields; {}",
-        lint_hint(name)
-    ));
+    io.complain(&format!("{name}: using only the readable fields; {}", lint_hint(name)));
 }
 
 /// Explains why a profile cannot be shown as a table: it or its parent is undecodable or unreadable.
@@ -139,10 +125,7 @@ pub(crate) fn explain_unusable(
         }
     }
     let (item, path) = profile.unread(SHOOT_RELEVANT_FIELDS)?;
-    Some(describe_uncertainty(
-        &Uncertainty::UnreadableField(item, path),
-        sources,
-    ))
+    Some(describe_uncertainty(&Uncertainty::UnreadableField(item, path), sources))
 }
 
 /// Prints the first syntax and decoding errors of each file in `only` (default: all files), and
@@ -177,11 +160,7 @@ pub(crate) fn print_decoding_errors(
             0 => String::new(),
             count => format!("{}; ", messages::pluralize(count, "more error")),
         };
-        let partial = if has_result {
-            "using only the readable fields; "
-        } else {
-            ""
-        };
+        let partial = if has_result { "using only the readable fields; " } else { "" };
         let name = sources.get(errors[0].place.file).name();
         io.complain(&format!("{name}: {more}{partial}{}", lint_hint(name)));
     }

@@ -33,10 +33,7 @@ pub(crate) struct UnreadablePath {
 
 impl UnreadablePath {
     fn new(path: impl Into<String>, reason: impl fmt::Display) -> Self {
-        Self {
-            path: path.into(),
-            reason: reason.to_string(),
-        }
+        Self { path: path.into(), reason: reason.to_string() }
     }
 }
 
@@ -79,9 +76,7 @@ pub(crate) fn collect_inputs(
     });
     let mut inputs = Vec::new();
     let stdin = stdin.then(|| read_limited(&mut *io.stdin, options.max_file_size, 0));
-    let stdin_size = stdin
-        .as_ref()
-        .and_then(|bytes| Some(bytes.as_ref().ok()?.len() as u64));
+    let stdin_size = stdin.as_ref().and_then(|bytes| Some(bytes.as_ref().ok()?.len() as u64));
     if let Some(failure) = check_memory(&files, stdin_size, options.max_file_size) {
         failures.push(failure);
         return (inputs, failures);
@@ -104,10 +99,7 @@ pub(crate) fn collect_inputs(
     read_files(files, options, sources, &mut inputs, &mut failures);
     for wrapper in inputs.clone() {
         for manifest in extract_manifests(wrapper, sources) {
-            inputs.push(InputFile {
-                file: sources.add(manifest),
-                fault: None,
-            });
+            inputs.push(InputFile { file: sources.add(manifest), fault: None });
         }
     }
     (inputs, failures)
@@ -144,10 +136,7 @@ pub(crate) fn search_directories(
     exclude: &Gitignore,
     cwd: &Path,
 ) -> Vec<(String, PathBuf)> {
-    let mut search = FileSearch {
-        is_wanted,
-        ..FileSearch::new(options.no_ignore, exclude)
-    };
+    let mut search = FileSearch { is_wanted, ..FileSearch::new(options.no_ignore, exclude) };
     for path in paths.iter().filter(|path| cwd.join(path).is_dir()) {
         search.add_directory(&cwd.join(path), path);
     }
@@ -181,10 +170,7 @@ fn read_files(
             continue;
         }
         let searched = root.is_some();
-        if path
-            .extension()
-            .is_some_and(|extension| extension == "tf" || extension == "tofu")
-        {
+        if path.extension().is_some_and(|extension| extension == "tf" || extension == "tofu") {
             if !options.skip_unrelated {
                 failures.push(UnreadablePath::new(name, TERRAFORM_HINT));
             }
@@ -196,11 +182,7 @@ fn read_files(
                 .found(searched || options.skip_unrelated)
                 .escaped(is_escaped)
                 .below(root);
-            source.patch_of(if searched {
-                None
-            } else {
-                patches::find_kustomization(&path)
-            })
+            source.patch_of(if searched { None } else { patches::find_kustomization(&path) })
         };
         match read_path(&path, options.max_file_size) {
             Ok(bytes) => inputs.push(add_source(bytes, source, sources)),
@@ -229,11 +211,7 @@ fn check_memory(
     limit: u64,
 ) -> Option<UnreadablePath> {
     let size = |path: &Path| path.metadata().map_or(0, |metadata| metadata.len());
-    let total: u64 = files
-        .keys()
-        .map(|(_, path)| size(path).min(limit))
-        .chain(stdin_size)
-        .sum();
+    let total: u64 = files.keys().map(|(_, path)| size(path).min(limit)).chain(stdin_size).sum();
     let error = memory::ensure_available(total, memory::LINT_FACTOR).err()?;
     let count = files.len() + usize::from(stdin_size.is_some());
     let path = if files.is_empty() {
@@ -292,11 +270,7 @@ pub(crate) fn add(
     searched: bool,
     sources: &mut Sources,
 ) -> InputFile {
-    add_source(
-        bytes,
-        |text| Source::new(name, text).found(searched),
-        sources,
-    )
+    add_source(bytes, |text| Source::new(name, text).found(searched), sources)
 }
 
 /// Decodes `bytes` and adds the result to `sources`.
@@ -306,14 +280,10 @@ pub(crate) fn add_source(
     sources: &mut Sources,
 ) -> InputFile {
     match yaml::decode_with_encoding(bytes) {
-        Ok((text, encoding)) => InputFile {
-            file: sources.add(source(text).with_encoding(encoding)),
-            fault: None,
-        },
-        Err((fault, text)) => InputFile {
-            file: sources.add(source(text)),
-            fault: Some(fault),
-        },
+        Ok((text, encoding)) => {
+            InputFile { file: sources.add(source(text).with_encoding(encoding)), fault: None }
+        }
+        Err((fault, text)) => InputFile { file: sources.add(source(text)), fault: Some(fault) },
     }
 }
 
@@ -353,10 +323,7 @@ impl<'a> FileSearch<'a> {
                 self.add_failure(path, self.explain_empty_directory(&absolute));
             }
         } else if absolute.symlink_metadata().is_ok() {
-            let file = DiscoveredFile {
-                is_escaped: is_escaped(path),
-                root: None,
-            };
+            let file = DiscoveredFile { is_escaped: is_escaped(path), root: None };
             self.files.insert((format_path(path), absolute), file);
         } else if is_glob(&text) {
             self.add_glob(path, cwd);
@@ -420,8 +387,7 @@ impl<'a> FileSearch<'a> {
                     visited.insert(entry.into_path());
                 }
                 Err(error) => {
-                    self.failures
-                        .push(convert_search_error(&error, absolute, display_path));
+                    self.failures.push(convert_search_error(&error, absolute, display_path));
                 }
             }
         }
@@ -476,9 +442,7 @@ fn is_glob(text: &str) -> bool {
 
 /// Returns the absolute directory that precedes the first wildcard.
 fn find_glob_root(glob: &Path, cwd: &Path) -> PathBuf {
-    let parts = glob
-        .components()
-        .take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()));
+    let parts = glob.components().take_while(|part| !is_glob(&part.as_os_str().to_string_lossy()));
     cwd.join(parts.collect::<PathBuf>())
 }
 
@@ -501,18 +465,12 @@ fn expand_glob(
     // Like a directory search, `**` does not follow symlinks to directories, which may form cycles.
     let pattern = glob::Pattern::new(&pattern)?;
     let root = find_glob_root(glob, cwd);
-    let options = glob::MatchOptions {
-        require_literal_separator: true,
-        ..glob::MatchOptions::new()
-    };
+    let options =
+        glob::MatchOptions { require_literal_separator: true, ..glob::MatchOptions::new() };
     // A trailing `**` matches directories, which are then searched.
     let only_directories = glob.ends_with("**");
     let mut matches = Vec::new();
-    for entry in WalkBuilder::new(&root)
-        .standard_filters(false)
-        .follow_links(false)
-        .build()
-    {
+    for entry in WalkBuilder::new(&root).standard_filters(false).follow_links(false).build() {
         match entry {
             Ok(entry) if entry.depth() > 0 && pattern.matches_path_with(entry.path(), options) => {
                 let is_directory = entry.file_type().is_some_and(|kind| kind.is_dir());
@@ -533,17 +491,14 @@ fn expand_glob(
 pub(crate) fn has_manifest_extension(path: &Path) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
     extension.is_some_and(|extension| {
-        ["yaml", "yml", "json"]
-            .iter()
-            .any(|known| extension.eq_ignore_ascii_case(known))
+        ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
     })
 }
 
 /// Searches include broken symlinks in order to report them. They skip pipes and devices, which
 /// could block forever.
 fn is_file_or_broken_link(path: &Path) -> bool {
-    path.metadata()
-        .map_or_else(|_| path.is_symlink(), |metadata| metadata.is_file())
+    path.metadata().map_or_else(|_| path.is_symlink(), |metadata| metadata.is_file())
 }
 
 fn convert_search_error(
@@ -556,9 +511,7 @@ fn convert_search_error(
             let path = path
                 .strip_prefix(absolute)
                 .map_or_else(|_| path.clone(), |below| display_path.join(below));
-            let reason = err
-                .io_error()
-                .map_or_else(|| err.to_string(), describe_search_error);
+            let reason = err.io_error().map_or_else(|| err.to_string(), describe_search_error);
             UnreadablePath::new(format_path(&path), reason)
         }
         ignore::Error::WithDepth { err, .. } => convert_search_error(err, absolute, display_path),
@@ -609,10 +562,7 @@ fn read_limited(reader: &mut dyn Read, limit: u64, size: usize) -> Result<Vec<u8
     bytes
         .try_reserve_exact(size)
         .map_err(|_| FileReadError::Io(std::io::ErrorKind::OutOfMemory.into()))?;
-    reader
-        .take(limit + 1)
-        .read_to_end(&mut bytes)
-        .map_err(FileReadError::Io)?;
+    reader.take(limit + 1).read_to_end(&mut bytes).map_err(FileReadError::Io)?;
     if bytes.len() as u64 > limit {
         return Err(FileReadError::TooLarge { limit });
     }

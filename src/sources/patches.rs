@@ -38,11 +38,7 @@ fn relative_name(file: &Path, patch: &Path) -> String {
     let (Some(from), Some(to)) = (patch.parent(), file.parent()) else {
         return String::new();
     };
-    let up = from
-        .strip_prefix(to)
-        .map_or(0, |below| below.components().count());
+    let up = from.strip_prefix(to).map_or(0, |below| below.components().count());
     let path: PathBuf = std::iter::repeat_n("..", up).collect();
-    path.join(file.file_name().unwrap_or_default())
-        .display()
-        .to_string()
+    path.join(file.file_name().unwrap_or_default()).display().to_string()
 }

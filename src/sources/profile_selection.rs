@@ -28,19 +28,12 @@ pub(crate) struct ProfileSelection {
 
 impl ProfileSelection {
     pub(crate) fn new(values: &[PathBuf], is_context: bool) -> Self {
-        Self {
-            values: values.to_vec(),
-            is_context,
-            ..Self::default()
-        }
+        Self { values: values.to_vec(), is_context, ..Self::default() }
     }
 
     /// Selects profiles among files that are already loaded.
     pub(crate) fn by_name(names: Vec<String>) -> Self {
-        Self {
-            names,
-            ..Self::default()
-        }
+        Self { names, ..Self::default() }
     }
 
     /// Whether a profile in the primary files is selected. Without names, all of them are.
@@ -59,9 +52,7 @@ impl ProfileSelection {
     /// For commands that report on whole files: warns if that includes unselected profiles.
     pub(crate) fn warn_about_shared_file(&self, io: &mut Io<'_>) {
         if let Some(file) = &self.shared_file {
-            io.complain(&format!(
-                "warning: the other profiles in {file} are included too"
-            ));
+            io.complain(&format!("warning: the other profiles in {file} are included too"));
         }
     }
 
@@ -96,17 +87,12 @@ impl ProfileSelection {
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let (mut files, names) = split_paths_and_names(&self.values, &io.cwd);
-        self.paths = files
-            .iter()
-            .map(|path| inputs::absolute_name(&io.cwd.join(path)).into())
-            .collect();
+        self.paths =
+            files.iter().map(|path| inputs::absolute_name(&io.cwd.join(path)).into()).collect();
         if !names.is_empty() && (self.is_context || paths.is_empty()) {
             let mut sources = Sources::default();
-            let scope: Vec<PathBuf> = with
-                .iter()
-                .filter(|path| path.as_os_str() != "-")
-                .cloned()
-                .collect();
+            let scope: Vec<PathBuf> =
+                with.iter().filter(|path| path.as_os_str() != "-").cloned().collect();
             let (mut inputs, context, _) =
                 reader.read_with_context(&[".".into()], &scope, &mut sources, io);
             inputs.extend(context);
@@ -120,10 +106,8 @@ impl ProfileSelection {
                 };
                 files.push(profile.source.name().into());
                 if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
-                    let parents = landscape
-                        .items
-                        .iter()
-                        .filter(|item| has_name(item, *child.parent.name));
+                    let parents =
+                        landscape.items.iter().filter(|item| has_name(item, *child.parent.name));
                     with.extend(parents.map(|parent| PathBuf::from(parent.source.name())));
                 }
             }
@@ -172,10 +156,8 @@ impl ProfileSelection {
 
 /// Separates the values of `--profile` that are paths from those that are names.
 pub(crate) fn split_paths_and_names(values: &[PathBuf], cwd: &Path) -> (Vec<PathBuf>, Vec<String>) {
-    let (paths, names): (Vec<_>, Vec<_>) = values
-        .iter()
-        .cloned()
-        .partition(|value| is_path(value, cwd));
+    let (paths, names): (Vec<_>, Vec<_>) =
+        values.iter().cloned().partition(|value| is_path(value, cwd));
     let names = names.iter().map(|name| name.display().to_string());
     (paths, names.collect())
 }
@@ -184,9 +166,7 @@ pub(crate) fn split_paths_and_names(values: &[PathBuf], cwd: &Path) -> (Vec<Path
 fn is_path(value: &Path, cwd: &Path) -> bool {
     let is_name = |part: &str| {
         part.starts_with(|c: char| c.is_ascii_alphanumeric())
-            && part
-                .chars()
-                .all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'))
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'))
     };
     cwd.join(value).symlink_metadata().is_ok()
         || inputs::has_manifest_extension(value)
@@ -215,18 +195,13 @@ fn find_by_name<'a>(
     let Some(first) = matches.first().copied() else {
         let profiles = items.iter().filter(|item| item.body.profile().is_some());
         let hint = values::format_suggestion(name, profiles.map(|item| *item.object.meta.name));
-        return Err(CliError::input(format!(
-            "no file or profile named `{name}`{hint}"
-        )));
+        return Err(CliError::input(format!("no file or profile named `{name}`{hint}")));
     };
     if matches.iter().all(|item| item.file == first.file) {
         return Ok(first);
     }
     Err(CliError::Ambiguous {
-        message: format!(
-            "{} profiles are named `{name}`; select one by path:",
-            matches.len()
-        ),
+        message: format!("{} profiles are named `{name}`; select one by path:", matches.len()),
         candidates: matches
             .iter()
             .map(|item| format!("--profile {}", item.source.name()))

@@ -68,10 +68,7 @@ impl<'a> InputReader<'a> {
     }
 
     pub(crate) fn declare_landscapes(&mut self, names: Vec<String>) {
-        let declare = |name| LandscapeConfig {
-            name,
-            ..LandscapeConfig::default()
-        };
+        let declare = |name| LandscapeConfig { name, ..LandscapeConfig::default() };
         self.declared = names.into_iter().map(declare).collect();
     }
 
@@ -83,29 +80,22 @@ impl<'a> InputReader<'a> {
     /// Returns a reader that uses the Gardener version and feature gates of a landscape.
     pub(crate) fn for_landscape(&self, name: Option<&str>) -> Self {
         let mut reader = self.clone();
-        let landscape = self
-            .landscapes()
-            .iter()
-            .find(|landscape| name == Some(landscape.name.as_str()));
+        let landscape =
+            self.landscapes().iter().find(|landscape| name == Some(landscape.name.as_str()));
         if let (Some(config), Some(landscape)) = (&mut reader.config, landscape) {
             let general = &mut config.file.general;
             if let Some(release) = landscape.gardener_release {
                 general.gardener_minor = Some(Spanned::new(release.minor(), release.span));
                 config.file.gardener_release = Some(release.value);
             }
-            general
-                .feature_gates
-                .extend_from_slice(&landscape.feature_gates);
+            general.feature_gates.extend_from_slice(&landscape.feature_gates);
         }
         reader
     }
 
     /// Returns a reader with other flags.
     pub(crate) fn with_options(&self, options: &'a InputArgs) -> Self {
-        Self {
-            options,
-            ..self.clone()
-        }
+        Self { options, ..self.clone() }
     }
 
     /// Returns a reader that uses another revision of the configuration file.
@@ -140,14 +130,8 @@ impl<'a> InputReader<'a> {
             return Vec::new();
         };
         let exports = self.exports.paths();
-        let paths = config
-            .file
-            .with
-            .iter()
-            .map(|path| config.resolve_path(path, cwd));
-        paths
-            .filter(|path| !exports.contains(&normalize_path(&cwd.join(path))))
-            .collect()
+        let paths = config.file.with.iter().map(|path| config.resolve_path(path, cwd));
+        paths.filter(|path| !exports.contains(&normalize_path(&cwd.join(path)))).collect()
     }
 
     /// Reads primary input files.

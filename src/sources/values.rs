@@ -24,33 +24,20 @@ use crate::output::views::verbs::RbacSubject;
 #[derive(Debug)]
 pub(crate) enum ValueError {
     /// The value does not have the expected syntax.
-    Syntax {
-        problem: Option<String>,
-        expected: &'static str,
-    },
+    Syntax { problem: Option<String>, expected: &'static str },
     /// The value is not one of the known names. `hint` continues the sentence.
-    UnknownName {
-        kind: &'static str,
-        name: String,
-        hint: String,
-    },
+    UnknownName { kind: &'static str, name: String, hint: String },
     /// The value is invalid for another reason.
     Rejected(String),
 }
 
 impl ValueError {
     fn expected(expected: &'static str) -> Self {
-        Self::Syntax {
-            problem: None,
-            expected,
-        }
+        Self::Syntax { problem: None, expected }
     }
 
     fn syntax(problem: impl fmt::Display, expected: &'static str) -> Self {
-        Self::Syntax {
-            problem: Some(problem.to_string()),
-            expected,
-        }
+        Self::Syntax { problem: Some(problem.to_string()), expected }
     }
 
     /// Suggests the closest of the `known` names, or lists all of them.
@@ -64,11 +51,7 @@ impl ValueError {
             Some(closest) => format!("; did you mean `{closest}`?"),
             None => format!(" (available: {})", known.join(", ")),
         };
-        Self::UnknownName {
-            kind,
-            name: name.to_owned(),
-            hint,
-        }
+        Self::UnknownName { kind, name: name.to_owned(), hint }
     }
 }
 
@@ -127,10 +110,7 @@ pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
         return Err(ValueError::expected(expected));
     }
     if unit.is_empty() && (1..4).contains(&digits) {
-        return Err(ValueError::syntax(
-            format!("missing time unit, as in `{number}d`"),
-            expected,
-        ));
+        return Err(ValueError::syntax(format!("missing time unit, as in `{number}d`"), expected));
     }
     if number.is_empty() || unit.len() != 1 || !unit.starts_with(is_letter) {
         return Time::parse_now(text)
@@ -142,10 +122,7 @@ pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
         "d" => 24,
         "w" => 7 * 24,
         _ => {
-            return Err(ValueError::syntax(
-                format!("unknown time unit `{unit}`"),
-                expected,
-            ));
+            return Err(ValueError::syntax(format!("unknown time unit `{unit}`"), expected));
         }
     };
     number
@@ -163,10 +140,8 @@ pub(crate) fn parse_time(text: &str) -> Result<TimeArg, ValueError> {
 pub(crate) fn parse_severity_override(text: &str) -> Result<(String, Severity), ValueError> {
     let expected = "RULE=LEVEL such as lifecycle/dropped-on-create=error";
     let (rule, level) = text.split_once('=').ok_or(ValueError::expected(expected))?;
-    let level = Severity::ALL
-        .into_iter()
-        .find(|severity| severity.as_str() == level)
-        .ok_or_else(|| {
+    let level =
+        Severity::ALL.into_iter().find(|severity| severity.as_str() == level).ok_or_else(|| {
             ValueError::unknown("severity", level, Severity::ALL.map(Severity::as_str))
         })?;
     Ok((parse_rule_selector(rule)?, level))
@@ -206,10 +181,7 @@ pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueErro
         "true" => true,
         "false" => false,
         _ => {
-            return Err(ValueError::syntax(
-                format!("`{value}` is not a boolean"),
-                expected,
-            ));
+            return Err(ValueError::syntax(format!("`{value}` is not a boolean"), expected));
         }
     };
     Ok((name.to_owned(), value))
@@ -219,10 +191,9 @@ pub(crate) fn parse_feature_gate(text: &str) -> Result<(String, bool), ValueErro
 pub(crate) fn parse_path_pattern(text: &str) -> Result<String, ValueError> {
     let mut builder = ignore::gitignore::GitignoreBuilder::new("");
     match builder.add_line(None, text) {
-        Ok(_) if text.starts_with('#') => Err(ValueError::syntax(
-            "a leading `#` starts a comment",
-            "`\\#`",
-        )),
+        Ok(_) if text.starts_with('#') => {
+            Err(ValueError::syntax("a leading `#` starts a comment", "`\\#`"))
+        }
         Ok(_) => Ok(text.to_owned()),
         Err(error) => Err(ValueError::syntax(
             format!("invalid pattern: {error}"),
@@ -258,10 +229,7 @@ pub(crate) fn parse_size(text: &str) -> Result<u64, ValueError> {
         .and_then(|number| number.checked_mul(factor))
         .ok_or_else(expected)?;
     if bytes > u64::from(LONGEST) {
-        Err(ValueError::syntax(
-            format!("`{text}` is too large"),
-            "less than 2GiB",
-        ))
+        Err(ValueError::syntax(format!("`{text}` is too large"), "less than 2GiB"))
     } else {
         Ok(bytes)
     }
@@ -289,21 +257,18 @@ pub(crate) fn parse_entry<'a>(
     let mut words = words.iter().map(String::as_str);
     let first = words.next().unwrap_or_default();
     let (image, name) = match kind {
-        EntryKind::ImageVersion => first
-            .split_once(':')
-            .or_else(|| Some((first, words.next()?)))
-            .ok_or_else(|| {
+        EntryKind::ImageVersion => {
+            first.split_once(':').or_else(|| Some((first, words.next()?))).ok_or_else(|| {
                 CliError::usage(format!("specify both the image and the version: `{usage}`"))
-            })?,
+            })?
+        }
         _ => ("", first),
     };
     // Catch a second version or machine type before the first one is edited.
     let is_path = |word: &str| {
         word == "-"
             || word.contains(['/', '*', '?', '['])
-            || [".yaml", ".yml", ".json"]
-                .iter()
-                .any(|extension| word.ends_with(*extension))
+            || [".yaml", ".yml", ".json"].iter().any(|extension| word.ends_with(*extension))
             || cwd.join(word).exists()
     };
     if let Some(word) = words.clone().find(|word| !is_path(word)) {
@@ -311,14 +276,7 @@ pub(crate) fn parse_entry<'a>(
             "`{word}` is not a file or directory; specify one entry at a time"
         )));
     }
-    Ok((
-        EntryKey {
-            what: kind,
-            image,
-            name,
-        },
-        words.map(PathBuf::from).collect(),
-    ))
+    Ok((EntryKey { what: kind, image, name }, words.map(PathBuf::from).collect()))
 }
 
 /// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
@@ -329,10 +287,7 @@ pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a 
     match spelling::near(text, names.iter().copied()) {
         Some(name) => format!("; did you mean `{name}`?"),
         None if names.is_empty() => String::new(),
-        None => format!(
-            " (available: {})",
-            join_truncated(names, MAX_LISTED / 2, MAX_LISTED)
-        ),
+        None => format!(" (available: {})", join_truncated(names, MAX_LISTED / 2, MAX_LISTED)),
     }
 }
 
@@ -366,9 +321,7 @@ pub(crate) fn parse_service_account(text: &str) -> Result<RbacSubject, ValueErro
                 name: name.to_owned(),
             })
         }
-        _ => Err(ValueError::expected(
-            "NAMESPACE:NAME such as garden-project:deployer",
-        )),
+        _ => Err(ValueError::expected("NAMESPACE:NAME such as garden-project:deployer")),
     }
 }
 
@@ -403,9 +356,7 @@ impl ImageSelector {
     pub(crate) fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
         let mut versions = shared.to_vec();
         if images.iter().any(|image| image.version.is_some()) {
-            let any_version = VersionPattern::parse("*")
-                .ok()
-                .filter(|_| shared.is_empty());
+            let any_version = VersionPattern::parse("*").ok().filter(|_| shared.is_empty());
             versions.extend(images.iter().filter_map(|image| {
                 let version = image.version.as_ref().or(any_version.as_ref())?;
                 Some(version.clone().for_image(image.name.clone()))
@@ -419,10 +370,7 @@ impl ImageSelector {
 pub(crate) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
     let supported = GardenerRelease::LAST_DESCRIBED.kubernetes_minors();
     let newest = supported.map_or(0, |minors| *minors.end());
-    config::gardener_minor(text)
-        .ok()
-        .filter(|minor| *minor <= newest)
-        .ok_or_else(|| {
-            ValueError::Rejected(format!("expected a Kubernetes version up to 1.{newest}"))
-        })
+    config::gardener_minor(text).ok().filter(|minor| *minor <= newest).ok_or_else(|| {
+        ValueError::Rejected(format!("expected a Kubernetes version up to 1.{newest}"))
+    })
 }

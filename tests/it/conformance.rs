@@ -26,43 +26,23 @@ const AREAS: &[(&str, &str, Comparison)] = &[
     ("values", "values", values::agrees),
     ("versions", "versions", versions::agrees),
     ("cloudprofile", "cloudprofile", compare_cloudprofile),
-    (
-        "cloudprofile-update",
-        "cloudprofile-update",
-        compare_cloudprofile_update,
-    ),
+    ("cloudprofile-update", "cloudprofile-update", compare_cloudprofile_update),
     ("namespaced", "namespaced", namespaced::agrees),
     ("selection", "selection", selection::agrees),
     ("maintenance", "maintenance", maintenance::agrees),
     ("shoot", "shoot", shoot::agrees),
     ("shoot-whole", "shoot-whole", shoot_validation::agrees),
-    (
-        "shoot-whole-update",
-        "shoot-whole",
-        shoot_validation::agrees,
-    ),
+    ("shoot-whole-update", "shoot-whole", shoot_validation::agrees),
     ("provider-shoot", "provider-shoot", shoot_validation::agrees),
-    (
-        "provider-shoot",
-        "extension-configs",
-        shoot_validation::agrees,
-    ),
-    (
-        "provider-shoot",
-        "addon-configs",
-        shoot_validation::agrees_on_addon,
-    ),
+    ("provider-shoot", "extension-configs", shoot_validation::agrees),
+    ("provider-shoot", "addon-configs", shoot_validation::agrees_on_addon),
     ("references", "references", references::agrees),
     ("bastion", "bastion", bastion::agrees),
     ("documents", "real", compare_documents),
     ("nodes", "nodes", nodes::agrees),
     ("reading", "reading", reading::agrees),
     ("apply", "apply", apply::agrees),
-    (
-        "apply-webhooks",
-        "apply-webhooks",
-        apply::agrees_with_export,
-    ),
+    ("apply-webhooks", "apply-webhooks", apply::agrees_with_export),
 ];
 
 /// The core areas that also have randomly mutated inputs (`mutated/`).
@@ -82,10 +62,7 @@ const PROVIDER_AREAS: &[(&str, Comparison)] = &[
     ("provider-validator", provider::validator),
     ("provider-image", provider::image),
     ("provider-namespaced", provider::namespaced),
-    (
-        "provider-namespaced-validator",
-        provider::namespaced_validator,
-    ),
+    ("provider-namespaced-validator", provider::namespaced_validator),
 ];
 
 /// The providers that have many recordings in every area. Recordings for the others are optional.
@@ -98,20 +75,14 @@ type Area = (String, String, &'static str, Comparison);
 fn has_optional_recordings(file: &str) -> bool {
     file.rsplit("provider-").next() != Some(file)
         && file != "provider-shoot"
-        && PROVIDERS
-            .iter()
-            .all(|provider| !file.ends_with(&format!("provider-{provider}")))
+        && PROVIDERS.iter().all(|provider| !file.ends_with(&format!("provider-{provider}")))
 }
 
 /// All areas with written or generated inputs.
 fn areas() -> Vec<Area> {
     let core = AREAS.iter().map(|(area, file, agrees)| {
         // Several files hold cases of this area.
-        let name = if *area == "provider-shoot" {
-            file
-        } else {
-            area
-        };
+        let name = if *area == "provider-shoot" { file } else { area };
         ((*name).to_owned(), (*file).to_owned(), *area, *agrees)
     });
     let item = |provider: &'static str| {
@@ -121,12 +92,8 @@ fn areas() -> Vec<Area> {
         };
         PROVIDER_AREAS.iter().map(area)
     };
-    core.chain(
-        cpcap::gardener::provider::ALL
-            .iter()
-            .flat_map(|provider| item(provider.name)),
-    )
-    .collect()
+    core.chain(cpcap::gardener::provider::ALL.iter().flat_map(|provider| item(provider.name)))
+        .collect()
 }
 
 /// All areas with randomly mutated inputs.
@@ -150,60 +117,23 @@ fn mutated_areas() -> Vec<Area> {
 #[ignore = "slow sweep"]
 fn deferred_findings_match_the_recorded_ones() {
     type CompareDeferred = fn(&Value) -> Option<Result<(), String>>;
-    let provider_parts: Vec<String> = PROVIDERS
-        .iter()
-        .map(|provider| format!("provider-{provider}"))
-        .collect();
+    let provider_parts: Vec<String> =
+        PROVIDERS.iter().map(|provider| format!("provider-{provider}")).collect();
     let core = |file: &str| vec![file.to_owned()];
     for (label, files, compare_deferred) in [
-        (
-            "shoot",
-            core("shoot"),
-            shoot::compare_deferred as CompareDeferred,
-        ),
-        (
-            "shoot, machine type",
-            core("shoot"),
-            shoot::compare_deferred_on_machine_type,
-        ),
-        (
-            "namespaced",
-            core("namespaced"),
-            namespaced::compare_deferred,
-        ),
-        (
-            "profile, provider",
-            provider_parts.clone(),
-            provider::compare_deferred_on_profile,
-        ),
-        (
-            "namespaced, provider",
-            provider_parts.clone(),
-            provider::compare_deferred_on_child,
-        ),
-        (
-            "admission, provider",
-            provider_parts,
-            provider::compare_deferred_on_admission,
-        ),
+        ("shoot", core("shoot"), shoot::compare_deferred as CompareDeferred),
+        ("shoot, machine type", core("shoot"), shoot::compare_deferred_on_machine_type),
+        ("namespaced", core("namespaced"), namespaced::compare_deferred),
+        ("profile, provider", provider_parts.clone(), provider::compare_deferred_on_profile),
+        ("namespaced, provider", provider_parts.clone(), provider::compare_deferred_on_child),
+        ("admission, provider", provider_parts, provider::compare_deferred_on_admission),
     ] {
-        let cases: Vec<Value> = files
-            .iter()
-            .flat_map(|file| recorded::cases(file))
-            .collect();
-        let answers: Vec<(&Value, Result<(), String>)> = cases
-            .iter()
-            .filter_map(|case| Some((&case["id"], compare_deferred(case)?)))
-            .collect();
-        let wrong: Vec<_> = answers
-            .iter()
-            .filter_map(|(id, answer)| Some((id, answer.as_ref().err()?)))
-            .collect();
-        println!(
-            "{label}: {} of {}",
-            answers.len() - wrong.len(),
-            answers.len()
-        );
+        let cases: Vec<Value> = files.iter().flat_map(|file| recorded::cases(file)).collect();
+        let answers: Vec<(&Value, Result<(), String>)> =
+            cases.iter().filter_map(|case| Some((&case["id"], compare_deferred(case)?))).collect();
+        let wrong: Vec<_> =
+            answers.iter().filter_map(|(id, answer)| Some((id, answer.as_ref().err()?))).collect();
+        println!("{label}: {} of {}", answers.len() - wrong.len(), answers.len());
         assert!(wrong.is_empty(), "{label}: {wrong:#?}");
         assert!(answers.len() >= 5, "{label}: only {} cases", answers.len());
     }
@@ -218,24 +148,15 @@ fn every_recorded_case_has_a_known_area_and_a_unique_id() {
         .map(|(area, ..)| *area)
         .chain(PROVIDER_AREAS.iter().map(|(area, _)| *area))
         .collect();
-    let compared: BTreeSet<String> = areas()
-        .into_iter()
-        .chain(mutated_areas())
-        .map(|(_, file, ..)| file)
-        .collect();
+    let compared: BTreeSet<String> =
+        areas().into_iter().chain(mutated_areas()).map(|(_, file, ..)| file).collect();
     let mut ids = BTreeSet::new();
-    for name in recorded::names()
-        .into_iter()
-        .chain(recorded::mutated_names())
-    {
+    for name in recorded::names().into_iter().chain(recorded::mutated_names()) {
         assert!(compared.contains(&name), "{name} is never compared");
         for case in recorded::cases(&name) {
             let id = case["id"].as_str().unwrap().to_owned();
             let area = case["area"].as_str().unwrap();
-            assert!(
-                known.contains(area),
-                "{name}: {id} has an unknown area: {area}"
-            );
+            assert!(known.contains(area), "{name}: {id} has an unknown area: {area}");
             assert!(ids.insert(id.clone()), "{name}: {id} is a duplicate");
         }
     }
@@ -331,10 +252,8 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
             cases.retain(|case| !provider::repeats_a_name(case));
         }
         let sample = recorded::sample(&cases);
-        let disagreements: Vec<(&Value, String)> = sample
-            .iter()
-            .filter_map(|case| Some((&case["id"], agrees(case).err()?)))
-            .collect();
+        let disagreements: Vec<(&Value, String)> =
+            sample.iter().filter_map(|case| Some((&case["id"], agrees(case).err()?))).collect();
         let least = match name.contains("provider-") {
             true if is_optional => 1,
             true => 10,
@@ -401,33 +320,19 @@ struct CaseFiles {
 
 fn load_case_files(object: &str, old: Option<&str>) -> CaseFiles {
     let mut sources = Sources::default();
-    let validated = vec![InputFile {
-        file: sources.add(Source::new("object.yaml", object)),
-        fault: None,
-    }];
+    let validated =
+        vec![InputFile { file: sources.add(Source::new("object.yaml", object)), fault: None }];
     let old = old
-        .map(|old| InputFile {
-            file: sources.add(Source::new("old.yaml", old)),
-            fault: None,
-        })
+        .map(|old| InputFile { file: sources.add(Source::new("old.yaml", old)), fault: None })
         .into_iter()
         .collect();
-    CaseFiles {
-        sources,
-        inputs: validated,
-        old,
-    }
+    CaseFiles { sources, inputs: validated, old }
 }
 
 fn compare_cloudprofile(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
     let texts = load_case_files(case["input"]["object"].as_str().unwrap(), None);
-    let outcome = lint(
-        &texts.sources,
-        &texts.inputs,
-        &[],
-        &settings(case, Operation::Update),
-    );
+    let outcome = lint(&texts.sources, &texts.inputs, &[], &settings(case, Operation::Update));
     if let Some(decode) = expect.get("decode") {
         return compare_decode(decode, &outcome.findings);
     }
@@ -470,26 +375,17 @@ fn compare_cloudprofile(case: &Value) -> Result<(), String> {
 
 fn compare_cloudprofile_update(case: &Value) -> Result<(), String> {
     let expect = &case["expect"];
-    let texts = load_case_files(
-        case["input"]["object"].as_str().unwrap(),
-        case["input"]["old"].as_str(),
-    );
-    let outcome = lint(
-        &texts.sources,
-        &texts.inputs,
-        &texts.old,
-        &settings(case, Operation::Update),
-    );
+    let texts =
+        load_case_files(case["input"]["object"].as_str().unwrap(), case["input"]["old"].as_str());
+    let outcome =
+        lint(&texts.sources, &texts.inputs, &texts.old, &settings(case, Operation::Update));
     if let Some(decode) = expect.get("decode") {
         return compare_decode(decode, &outcome.findings);
     }
     ensure_decoded(&outcome.findings)?;
     // A running API server clears the namespace, so it cannot change either.
     let errors = expect["errors"].as_array().unwrap().iter();
-    let errors = errors
-        .filter(|error| error["field"] != "metadata.namespace")
-        .cloned()
-        .collect();
+    let errors = errors.filter(|error| error["field"] != "metadata.namespace").cloned().collect();
     compare(&errors, &server_errors(&outcome.findings), true)?;
     if let Some(wanted) = expect.get("canonical") {
         let files = parse_files(&texts.sources, &texts.inputs);
@@ -520,28 +416,18 @@ fn canonical_json(profile: &CloudProfile<'_>) -> Value {
         let entry = |capability: &cpcap::base::model::cloudprofile::Capability<'_>| {
             (
                 (*capability.name).to_owned(),
-                capability
-                    .values
-                    .iter()
-                    .map(|value| json!(value.value))
-                    .collect(),
+                capability.values.iter().map(|value| json!(value.value)).collect(),
             )
         };
         Value::Object(capabilities.iter().map(entry).collect())
     };
     let images = profile.machine_images.iter().map(|image| {
         let versions = image.versions.iter().map(|version| {
-            let mut architectures: Vec<&str> = version
-                .architectures
-                .iter()
-                .map(|value| value.value)
-                .collect();
+            let mut architectures: Vec<&str> =
+                version.architectures.iter().map(|value| value.value).collect();
             architectures.sort_unstable();
-            let flavors: Vec<Value> = version
-                .capability_flavors
-                .iter()
-                .map(|flavor| map(&flavor.capabilities))
-                .collect();
+            let flavors: Vec<Value> =
+                version.capability_flavors.iter().map(|flavor| map(&flavor.capabilities)).collect();
             json!({
                 "version": *version.version(),
                 "architectures": architectures,
@@ -572,20 +458,14 @@ fn compare_canonical(wanted: &Value, got: &Value) -> Result<(), String> {
             Value::Array(items) if items.is_empty() => Value::Null,
             Value::Array(items) => Value::Array(items.iter().map(normal).collect()),
             Value::Object(map) if map.is_empty() => Value::Null,
-            Value::Object(map) => Value::Object(
-                map.iter()
-                    .map(|(key, value)| (key.clone(), normal(value)))
-                    .collect(),
-            ),
+            Value::Object(map) => {
+                Value::Object(map.iter().map(|(key, value)| (key.clone(), normal(value))).collect())
+            }
             other => other.clone(),
         }
     }
     let (wanted, got) = (normal(wanted), normal(got));
-    if wanted == got {
-        Ok(())
-    } else {
-        Err(format!("canonical: expected {wanted}, got {got}"))
-    }
+    if wanted == got { Ok(()) } else { Err(format!("canonical: expected {wanted}, got {got}")) }
 }
 
 /// Whether a finding means that the server could not decode the object.
@@ -602,10 +482,9 @@ fn is_unknown_field(finding: &Finding) -> bool {
 fn ensure_decoded(findings: &[Finding]) -> Result<(), String> {
     match findings.iter().find(|finding| is_decode(finding)) {
         None => Ok(()),
-        Some(finding) => Err(format!(
-            "it decodes on the server, but {}: {}",
-            finding.rule, finding.message
-        )),
+        Some(finding) => {
+            Err(format!("it decodes on the server, but {}: {}", finding.rule, finding.message))
+        }
     }
 }
 
@@ -630,17 +509,12 @@ fn compare_decode(decode: &Value, findings: &[Finding]) -> Result<(), String> {
     let other = decode["other"].as_u64().unwrap();
     // The server stops at the first other error, and then names no unknown field.
     if other == 0 && unknown != wanted {
-        return Err(format!(
-            "unknown fields: expected {wanted:?}, got {unknown:?}"
-        ));
+        return Err(format!("unknown fields: expected {wanted:?}, got {unknown:?}"));
     }
     if (other > 0) == others.is_empty() {
         return Err(format!(
             "expected {other} other decode errors, got {:?}",
-            others
-                .iter()
-                .map(|finding| &finding.message)
-                .collect::<Vec<_>>()
+            others.iter().map(|finding| &finding.message).collect::<Vec<_>>()
         ));
     }
     Ok(())
@@ -648,60 +522,35 @@ fn compare_decode(decode: &Value, findings: &[Finding]) -> Result<(), String> {
 
 fn compare_documents(case: &Value) -> Result<(), String> {
     let file = case["input"]["file"].as_str().unwrap();
-    let path = recorded::real_files()
-        .unwrap()
-        .join(file.strip_prefix("real/").unwrap());
+    let path = recorded::real_files().unwrap().join(file.strip_prefix("real/").unwrap());
     let text =
         std::fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("file.yaml", text)),
-        fault: None,
-    }];
+    let input = [InputFile { file: sources.add(Source::new("file.yaml", text)), fault: None }];
     let outcome = lint(&sources, &input, &[], &settings(case, Operation::Update));
     let mut by_document: BTreeMap<usize, Vec<Finding>> = BTreeMap::new();
     for finding in outcome.findings {
-        by_document
-            .entry(finding.subject.document)
-            .or_default()
-            .push(finding);
+        by_document.entry(finding.subject.document).or_default().push(finding);
     }
     let files = parse_files(&sources, &input);
     let documents = &files[0].documents;
     let wanted = case["expect"]["documents"].as_array().unwrap();
     for (index, wanted) in wanted.iter().enumerate() {
-        let document = documents
-            .get(index)
-            .ok_or(format!("document {index} is missing"))?;
+        let document = documents.get(index).ok_or(format!("document {index} is missing"))?;
         if wanted.get("error").is_some() {
             if document.readable() {
-                return Err(format!(
-                    "document {index} is no YAML for kubectl, but was read"
-                ));
+                return Err(format!("document {index} is no YAML for kubectl, but was read"));
             }
             return Ok(());
         }
         if !document.readable() {
-            return Err(format!(
-                "document {index} was not read: {:?}",
-                document.problems
-            ));
+            return Err(format!("document {index} was not read: {:?}", document.problems));
         }
         let object = document.tree.to_json(document.tree.root().unwrap());
-        let text = |name: &str| {
-            object
-                .get(name)
-                .and_then(Value::as_str)
-                .unwrap_or_default()
-                .to_owned()
-        };
-        let expected = |name: &str| {
-            wanted
-                .get(name)
-                .and_then(Value::as_str)
-                .unwrap_or_default()
-                .to_owned()
-        };
+        let text =
+            |name: &str| object.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
+        let expected =
+            |name: &str| wanted.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
         if (text("apiVersion"), text("kind")) != (expected("apiVersion"), expected("kind")) {
             return Err(format!(
                 "document {index} is {} {}, not {} {}",
@@ -724,11 +573,7 @@ fn compare_documents(case: &Value) -> Result<(), String> {
         }
     }
     if documents.len() != wanted.len() {
-        return Err(format!(
-            "{} documents, not {}",
-            documents.len(),
-            wanted.len()
-        ));
+        return Err(format!("{} documents, not {}", documents.len(), wanted.len()));
     }
     Ok(())
 }

@@ -69,12 +69,7 @@ impl Dir {
         let (path, contents) = (self.path().join(name), contents.as_ref());
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         let mut options = fs::OpenOptions::new();
-        let mut file = options
-            .write(true)
-            .create(true)
-            .truncate(false)
-            .open(path)
-            .unwrap();
+        let mut file = options.write(true).create(true).truncate(false).open(path).unwrap();
         file.write_all(contents).unwrap();
         file.set_len(contents.len() as u64).unwrap();
     }
@@ -95,9 +90,7 @@ impl Dir {
 
     /// Runs a command line returned by [`parse_args`].
     pub fn run_parsed(&self, cli: &cpcap::cli::Cli) -> Ran {
-        ran(self.path(), &[], &|_| None, None, |io| {
-            cpcap::cli::run_parsed(cli, io)
-        })
+        ran(self.path(), &[], &|_| None, None, |io| cpcap::cli::run_parsed(cli, io))
     }
 }
 
@@ -119,15 +112,10 @@ pub fn run_at(
     env: &[(&str, &str)],
     width: Option<usize>,
 ) -> Ran {
-    let lookup = |name: &str| {
-        env.iter()
-            .find(|(key, _)| *key == name)
-            .map(|(_, value)| (*value).to_owned())
-    };
+    let lookup =
+        |name: &str| env.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned());
     let args = with_program_name(args).map(Into::into);
-    ran(cwd, stdin.as_bytes(), &lookup, width, |io| {
-        cpcap::cli::run(args, io)
-    })
+    ran(cwd, stdin.as_bytes(), &lookup, width, |io| cpcap::cli::run(args, io))
 }
 
 /// Prepends the program name to the arguments.

@@ -42,11 +42,7 @@ fn find_transcripts(directories: &[&str]) -> impl Iterator<Item = PathBuf> {
     files.filter(|path| {
         let has_command = path.extension().is_some_and(|extension| extension == "md")
             && fs::read_to_string(path).unwrap().contains("console\n$ ");
-        assert!(
-            has_command || !path.ends_with("case.md"),
-            "{} has no command",
-            path.display()
-        );
+        assert!(has_command || !path.ends_with("case.md"), "{} has no command", path.display());
         has_command
     })
 }

@@ -60,10 +60,7 @@ fn replay(transcript: &str, dir: &Dir) -> String {
             for command in block.iter().filter_map(|line| line.strip_prefix("$ ")) {
                 let output = execute(command, &mut cwd);
                 writeln!(replayed, "$ {command}").unwrap();
-                for line in output
-                    .replace(dir.path().to_str().unwrap(), "[CWD]")
-                    .lines()
-                {
+                for line in output.replace(dir.path().to_str().unwrap(), "[CWD]").lines() {
                     writeln!(replayed, "{line}").unwrap();
                 }
             }
@@ -82,10 +79,7 @@ fn replay(transcript: &str, dir: &Dir) -> String {
 fn execute(command: &str, cwd: &mut PathBuf) -> String {
     let words = shlex::split(command).expect(command);
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    let env: Vec<_> = words
-        .iter()
-        .map_while(|word| word.split_once('='))
-        .collect();
+    let env: Vec<_> = words.iter().map_while(|word| word.split_once('=')).collect();
     let read = |file: &str| fs::read_to_string(cwd.join(file)).expect(command);
     match &words[env.len()..] {
         ["cpcap", args @ .., "<", file] => return cpcap(cwd, args, &read(file), &env),

@@ -41,11 +41,7 @@ struct Played {
 /// files, `repeat=N` repeats each line containing `{n}` N times, numbered from 1.
 fn play(page: &str) -> Played {
     let dir = Dir::new();
-    let mut played = Played {
-        text: String::new(),
-        bad: Vec::new(),
-        good: Vec::new(),
-    };
+    let mut played = Played { text: String::new(), bad: Vec::new(), good: Vec::new() };
     let mut heading = String::new();
     let mut lines = page.lines();
     while let Some(line) = lines.next() {
@@ -64,18 +60,9 @@ fn play(page: &str) -> Played {
         {
             let args: Vec<&str> = command.split_whitespace().collect();
             let ran = dir.run(&args);
-            writeln!(
-                played.text,
-                "$ cpcap {command}\n{}{}```",
-                ran.stdout, ran.stderr
-            )
-            .unwrap();
-            if heading.starts_with("bad") {
-                &mut played.bad
-            } else {
-                &mut played.good
-            }
-            .push(ran.stdout);
+            writeln!(played.text, "$ cpcap {command}\n{}{}```", ran.stdout, ran.stderr).unwrap();
+            if heading.starts_with("bad") { &mut played.bad } else { &mut played.good }
+                .push(ran.stdout);
             continue;
         }
         for line in &block {

@@ -43,11 +43,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         forecaster: &'s Forecaster<'s, 'a>,
         subject: ForecastSubject<'s, 'a>,
     ) -> Self {
-        Self {
-            forecaster,
-            subject,
-            manifest_errors: OnceCell::new(),
-        }
+        Self { forecaster, subject, manifest_errors: OnceCell::new() }
     }
 
     /// Validates an update that changes no field of the spec, such as a new label.
@@ -59,16 +55,12 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         rejections.retain(|rejection| !is_operation(rejection));
         // A template may stand for a type that the profile lists.
         let is_unreadable = |pool: usize| {
-            let machine = FieldPath::from("spec.provider.workers")
-                .index(pool)
-                .field("machine");
+            let machine = FieldPath::from("spec.provider.workers").index(pool).field("machine");
             item.unread.hides(&machine.field("type"))
         };
         rejections.retain(|rejection| {
-            !matches!(
-                rejection.cause,
-                RejectionCause::UnknownType(TypeName::Machine(_))
-            ) || !rejection.pool.is_some_and(is_unreadable)
+            !matches!(rejection.cause, RejectionCause::UnknownType(TypeName::Machine(_)))
+                || !rejection.pool.is_some_and(is_unreadable)
         });
         rejections
     }
@@ -88,11 +80,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let manifest = cleaned
             .as_ref()
             .and_then(|document| {
-                Some(Cursor::new(
-                    &document.tree,
-                    item.text,
-                    document.tree.root()?,
-                ))
+                Some(Cursor::new(&document.tree, item.text, document.tree.root()?))
             })
             .unwrap_or_else(|| item.cursor());
 
@@ -120,12 +108,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
     /// Whether the controller's request contains an operation. The scheduled operation replaces the
     /// immediate one, unless the Shoot has failed. Without a status, `lint` reports the annotation.
     fn sends_operation(&self, is_scheduled: bool) -> bool {
-        let last = self
-            .subject
-            .item
-            .cursor()
-            .field("status")
-            .field("lastOperation");
+        let last = self.subject.item.cursor().field("status").field("lastOperation");
         last.is_set() && (is_scheduled || *last.field("state").string() == "Failed")
     }
 
@@ -155,19 +138,12 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let (forecaster, item) = (self.forecaster, self.subject.item);
         let profile = forecaster.profile;
         let mut extension = ExtensionInputs {
-            provider: profile
-                .artifacts
-                .as_ref()
-                .map(|artifacts| artifacts.provider.name),
+            provider: profile.artifacts.as_ref().map(|artifacts| artifacts.provider.name),
             ..ExtensionInputs::default()
         };
         if catalog.is_some() {
-            let build = || {
-                forecaster
-                    .image_lookup
-                    .get_or_init(|| build_image_lookup(profile))
-                    .as_ref()
-            };
+            let build =
+                || forecaster.image_lookup.get_or_init(|| build_image_lookup(profile)).as_ref();
             extension.images = forecaster.shared_lookup.or_else(build);
             extension.profile = profile.terms();
         }
@@ -176,17 +152,11 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             manifest: item.cursor(),
             shoot: old,
             unknown: gaps.if_any(),
-            profile: catalog.map_or(
-                ProfileAvailability::Absent { family: None },
-                ProfileAvailability::Offer,
-            ),
+            profile: catalog
+                .map_or(ProfileAvailability::Absent { family: None }, ProfileAvailability::Offer),
         };
         let decision = decide_admission(AdmissionRequest {
-            new: SubmittedShoot {
-                manifest,
-                shoot: new,
-                ..previous
-            },
+            new: SubmittedShoot { manifest, shoot: new, ..previous },
             previous: PreviousShoot::Replaced(previous),
             is_create: false,
             project: None,

@@ -44,10 +44,7 @@ pub(crate) fn compare_forecasts<'a>(
     let mut after = forecaster.forecast(new, checks_state, &is_unchanged);
     let comparison = ForecastComparison::new(forecasters, &best, &after);
     // The change may unblock an update that was already due.
-    let mut next = after
-        .windows
-        .iter()
-        .filter(|window| window.simulated.date.is_none());
+    let mut next = after.windows.iter().filter(|window| window.simulated.date.is_none());
     let may_unblock = comparison.shares_next_update()
         && (checks_state
             || next.any(|window| {
@@ -87,9 +84,7 @@ pub(crate) fn find_update_changes<'a>(
         return Vec::new();
     }
     let windows = forecasters.map(|forecaster| forecaster.forecast_next_window(subject));
-    windows
-        .transpose()
-        .map_or_else(Vec::new, |Revisions { old, new }| new.compare_all(&old))
+    windows.transpose().map_or_else(Vec::new, |Revisions { old, new }| new.compare_all(&old))
 }
 
 /// Whether a profile change certainly leaves the next window of an unchanged Shoot as it is, and
@@ -115,10 +110,7 @@ pub(crate) fn is_unaffected<'a>(
             })
     };
     let mut pools = cluster.pools.iter().filter(|pool| {
-        pool.kubernetes.is_some()
-            || pool
-                .image
-                .is_some_and(|image| edits.affects_image(image.name))
+        pool.kubernetes.is_some() || pool.image.is_some_and(|image| edits.affects_image(image.name))
     });
     !edits.affects(shoot, &cluster)
         && keeps_schedule(Vec::new())
@@ -170,9 +162,6 @@ impl<'a> Forecaster<'_, 'a> {
             && old.cluster.pools == *pools
             && UpdateSummary::list_pools(&old.plan).eq(UpdateSummary::list_pools(&new.plan))
             && is_alike(old.cluster.kubernetes, new.cluster.kubernetes)
-            && is_alike(
-                before.target.unwrap_or_default(),
-                after.target.unwrap_or_default(),
-            )
+            && is_alike(before.target.unwrap_or_default(), after.target.unwrap_or_default())
     }
 }

@@ -42,10 +42,7 @@ impl<'a> ProfileEditsCache<'a> {
         old: &EffectiveProfile<'a>,
         new: &EffectiveProfile<'a>,
     ) -> ProfileEdits<'a> {
-        let (old_root, new_root) = (
-            old.parent.unwrap_or(old.item),
-            new.parent.unwrap_or(new.item),
-        );
+        let (old_root, new_root) = (old.parent.unwrap_or(old.item), new.parent.unwrap_or(new.item));
         let key = Revisions::new(old_root, new_root).map(DecodedObject::object_id);
         let compare_roots = || ProfileEdits::between(old_root, new_root);
         let mut edits = self.0.entry(key).or_insert_with(compare_roots).clone();
@@ -95,9 +92,7 @@ impl<'a> ProfileEdits<'a> {
 
     /// Whether any version of an image is edited, which can change the plan of any window.
     pub(super) fn affects_image(&self, name: &str) -> bool {
-        self.images
-            .iter()
-            .any(|image| image.eq_ignore_ascii_case(name))
+        self.images.iter().any(|image| image.eq_ignore_ascii_case(name))
     }
 
     /// Whether the edits can change the admission or the images of a Shoot with these versions.
@@ -129,14 +124,9 @@ impl<'a> ProfileEdits<'a> {
     fn affects_settings(&self, shoot: &Shoot<'_>) -> bool {
         let types = shoot.workers.iter().flat_map(|worker| {
             let volumes = worker.volume.iter().chain(worker.data_volumes.iter());
-            volumes
-                .filter_map(|volume| *volume.volume_type)
-                .chain([*worker.machine_type])
+            volumes.filter_map(|volume| *volume.volume_type).chain([*worker.machine_type])
         });
-        self.is_global
-            || types
-                .chain([*shoot.region])
-                .any(|name| self.names.contains(name))
+        self.is_global || types.chain([*shoot.region]).any(|name| self.names.contains(name))
     }
 
     fn compare_specs(&mut self, specs: Revisions<Cursor<'a>>) {
@@ -202,10 +192,8 @@ impl<'a> ProfileEdits<'a> {
 }
 
 fn list_edited_fields(maps: Revisions<Cursor<'_>>) -> Vec<&str> {
-    let names: BTreeSet<&str> = maps
-        .iter()
-        .flat_map(|map| map.map(|name, _| *name).value)
-        .collect();
+    let names: BTreeSet<&str> =
+        maps.iter().flat_map(|map| map.map(|name, _| *name).value).collect();
     let is_edited = |name: &&str| !is_equal(maps.old.field(name), maps.new.field(name));
     names.into_iter().filter(is_edited).collect()
 }
@@ -239,10 +227,7 @@ fn is_equal(old: Cursor<'_>, new: Cursor<'_>) -> bool {
         (NodeValue::Sequence, NodeValue::Sequence) => {
             let (before, after) = (old_tree.items(old_node), new_tree.items(new_node));
             before.len() == after.len()
-                && before
-                    .iter()
-                    .zip(after)
-                    .all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
+                && before.iter().zip(after).all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
         }
         (NodeValue::Mapping, NodeValue::Mapping) => {
             let (before, after) = (old_tree.entries(old_node), new_tree.entries(new_node));

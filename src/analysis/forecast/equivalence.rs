@@ -43,12 +43,8 @@ const IGNORED_VALUES: Ignored = Below(&[
     ("status", IGNORED_IN_STATUS),
 ]);
 
-const IGNORED_IN_POOL: Ignored = Below(&[
-    ("annotations", Value),
-    ("labels", Value),
-    ("maximum", Value),
-    ("taints", Value),
-]);
+const IGNORED_IN_POOL: Ignored =
+    Below(&[("annotations", Value), ("labels", Value), ("maximum", Value), ("taints", Value)]);
 
 const IGNORED_IN_STATUS: Ignored = Below(&[
     ("advertisedAddresses", Value),
@@ -61,11 +57,7 @@ const IGNORED_IN_STATUS: Ignored = Below(&[
     ("lastMaintenance", Value),
     (
         "lastOperation",
-        Below(&[
-            ("description", Value),
-            ("lastUpdateTime", Value),
-            ("progress", Value),
-        ]),
+        Below(&[("description", Value), ("lastUpdateTime", Value), ("progress", Value)]),
     ),
     ("networking", Below(&[("egressCIDRs", Value)])),
     ("observedGeneration", Value),
@@ -85,12 +77,7 @@ enum Ignored {
 /// Encodes everything that the forecast of a Shoot depends on, apart from its profile.
 pub(crate) fn equivalence_key(shoot: &DecodedObject<'_>) -> Vec<u8> {
     let mut key = Vec::with_capacity(1024);
-    encode_value(
-        &shoot.document.tree,
-        shoot.object.node,
-        IGNORED_VALUES,
-        &mut key,
-    );
+    encode_value(&shoot.document.tree, shoot.object.node, IGNORED_VALUES, &mut key);
     key
 }
 

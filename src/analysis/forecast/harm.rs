@@ -52,11 +52,7 @@ pub(crate) enum Harm<'a> {
     /// The old and the new flavors of a version.
     FlavorChanged(ImageVersion<'a>, Revisions<Vec<FlavorValues<'a>>>),
     /// The old and, if it is known, the new provider image of a version.
-    ArtifactChanged(
-        ImageVersion<'a>,
-        ArtifactFields<'a>,
-        Option<ArtifactFields<'a>>,
-    ),
+    ArtifactChanged(ImageVersion<'a>, ArtifactFields<'a>, Option<ArtifactFields<'a>>),
     /// The old and the new provider image of an update's target, which have changed places.
     ArtifactSwapped(VersionMove<'a>, Revisions<ArtifactFields<'a>>),
 }
@@ -82,9 +78,5 @@ impl Harm<'_> {
 }
 
 pub(super) fn describe_step<'a>(component: Component, step: UpdateStep<'_, 'a>) -> VersionMove<'a> {
-    VersionMove {
-        component,
-        from: step.from,
-        to: step.target(),
-    }
+    VersionMove { component, from: step.from, to: step.target() }
 }

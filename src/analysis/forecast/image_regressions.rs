@@ -32,34 +32,25 @@ impl<'a> PoolComparison<'_, 'a> {
         steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) -> Vec<(Option<Time>, Harm<'a>)> {
         let (previous, pool) = (self.previous, self.pool);
-        let mut harms: Vec<_> = self
-            .compare_current_image()
-            .into_iter()
-            .map(|harm| (None, harm))
-            .collect();
+        let mut harms: Vec<_> =
+            self.compare_current_image().into_iter().map(|harm| (None, harm)).collect();
         // A pool's images after the first are the targets of its updates, in order.
-        let [old, new] = [
-            (self.old, previous, &steps.old),
-            (self.new, pool, &steps.new),
-        ]
-        .map(|(forecast, pool, steps)| {
-            let updates = steps.iter().copied().filter(|step| step.target().is_some());
-            let targets = forecast.images.get(pool).into_iter().flatten().skip(1);
-            updates.zip(targets).collect::<Vec<_>>()
-        });
+        let [old, new] = [(self.old, previous, &steps.old), (self.new, pool, &steps.new)].map(
+            |(forecast, pool, steps)| {
+                let updates = steps.iter().copied().filter(|step| step.target().is_some());
+                let targets = forecast.images.get(pool).into_iter().flatten().skip(1);
+                updates.zip(targets).collect::<Vec<_>>()
+            },
+        );
         let describe = |step| describe_step(Component::Image(pool), step);
         let date = |step: UpdateStep<'_, '_>| step.window.simulated.date;
         let earlier = |time: Time| old.iter().filter(move |(step, _)| step.time() <= time);
 
-        if let Some((step, missing)) = new
-            .iter()
-            .find_map(|(step, image)| Some((*step, image.missing()?)))
+        if let Some((step, missing)) =
+            new.iter().find_map(|(step, image)| Some((*step, image.missing()?)))
             && earlier(step.time()).all(|(_, image)| image.missing().is_none())
         {
-            harms.push((
-                date(step),
-                Harm::NoArtifact(describe(step), missing.clone()),
-            ));
+            harms.push((date(step), Harm::NoArtifact(describe(step), missing.clone())));
         }
         for (step, image) in new.iter().filter(|(step, _)| !step.fails()) {
             let update = describe(*step);
@@ -87,10 +78,9 @@ impl<'a> PoolComparison<'_, 'a> {
 
     fn compare_current_image(&self) -> Vec<Harm<'a>> {
         let (previous, pool) = (self.previous, self.pool);
-        let (Some(old), Some(new)) = (
-            self.old.images[previous].first(),
-            self.new.images[pool].first(),
-        ) else {
+        let (Some(old), Some(new)) =
+            (self.old.images[previous].first(), self.new.images[pool].first())
+        else {
             return Vec::new();
         };
         // Another risk describes a pool that the profile no longer has an image for at all.
@@ -106,11 +96,8 @@ impl<'a> PoolComparison<'_, 'a> {
         if is_withdrawn {
             return Vec::new();
         }
-        let current = VersionMove {
-            component: Component::Image(pool),
-            from: new.version,
-            to: None,
-        };
+        let current =
+            VersionMove { component: Component::Image(pool), from: new.version, to: None };
         if let Some(missing) = new.missing() {
             // If a webhook insists on the image, all updates are blocked instead.
             let is_new = old.missing().is_none() && missing.webhook.is_none();
@@ -127,11 +114,7 @@ impl<'a> PoolComparison<'_, 'a> {
         }
         let is_replaced = match (old.fields(), new.fields()) {
             (Some(before), after) if new.artifact.is_some() && Some(before) != after => {
-                harms.push(Harm::ArtifactChanged(
-                    new.version,
-                    before.clone(),
-                    after.cloned(),
-                ));
+                harms.push(Harm::ArtifactChanged(new.version, before.clone(), after.cloned()));
                 true
             }
             (Some(_), Some(_)) => false,
@@ -159,11 +142,9 @@ impl<'a> PoolComparison<'_, 'a> {
         new: &SelectedImage<'a>,
     ) -> Option<Harm<'a>> {
         let (before, after) = (old.fields()?, new.fields()?);
-        let [old_pool, pool] = [
-            self.old.cluster.pools.get(self.previous)?,
-            self.new.cluster.pools.get(self.pool)?,
-        ]
-        .map(|pool| (pool.machine_type, pool.architecture, pool.demand));
+        let [old_pool, pool] =
+            [self.old.cluster.pools.get(self.previous)?, self.new.cluster.pools.get(self.pool)?]
+                .map(|pool| (pool.machine_type, pool.architecture, pool.demand));
         if before == after || old_pool != pool || old.flavors != new.flavors {
             return None;
         }
@@ -183,19 +164,11 @@ impl<'a> PoolComparison<'_, 'a> {
         image: &SelectedImage<'a>,
     ) -> Option<Harm<'a>> {
         let fields = image.fields()?;
-        if self
-            .old
-            .images
-            .get(self.previous)?
-            .iter()
-            .any(|known| known.fields() == Some(fields))
-        {
+        if self.old.images.get(self.previous)?.iter().any(|known| known.fields() == Some(fields)) {
             return None;
         }
         let own = self.new.cluster.pools.get(self.pool)?.architecture;
-        let named = fields
-            .iter()
-            .find_map(|(_, reference)| find_named_architecture(reference));
+        let named = fields.iter().find_map(|(_, reference)| find_named_architecture(reference));
         let architecture = named.or_else(|| {
             let other = self
                 .forecasters
@@ -224,12 +197,8 @@ fn is_other_flavor<'a>(
         flavor.iter().any(|(other, values)| {
             other == name
                 && !values.iter().any(|value| old_values.contains(value))
-                && (old_values
-                    .iter()
-                    .any(|value| forecasters.new.defines_value(name, value))
-                    || values
-                        .iter()
-                        .any(|value| forecasters.old.defines_value(name, value)))
+                && (old_values.iter().any(|value| forecasters.new.defines_value(name, value))
+                    || values.iter().any(|value| forecasters.old.defines_value(name, value)))
         })
     };
     forecasters.new.list_flavors(new.version).contains(before)

@@ -57,8 +57,7 @@ impl<'a> Forecaster<'_, 'a> {
                 artifact: self.find_artifact(pool, version, region),
             })
         };
-        self.selections
-            .get_or_compute((version, names, pool.demand), select)
+        self.selections.get_or_compute((version, names, pool.demand), select)
     }
 
     fn select_flavors(
@@ -73,11 +72,7 @@ impl<'a> Forecaster<'_, 'a> {
         let (selected, tied) = compatibility.selected.parts();
         let flavors = self.list_flavors((image, version));
         let indexes = selected.iter().chain(tied);
-        Some(
-            indexes
-                .filter_map(|index| flavors.get(*index).cloned())
-                .collect(),
-        )
+        Some(indexes.filter_map(|index| flavors.get(*index).cloned()).collect())
     }
 
     /// The flavors of an image version, with capabilities and values in sorted order.
@@ -95,12 +90,7 @@ impl<'a> Forecaster<'_, 'a> {
         let definitions = self.profile.profile.machine_capabilities.iter();
         definitions
             .filter(|definition| *definition.name == capability)
-            .any(|definition| {
-                definition
-                    .values
-                    .iter()
-                    .any(|defined| defined.value == value)
-            })
+            .any(|definition| definition.values.iter().any(|defined| defined.value == value))
     }
 
     fn find_artifact(
@@ -110,10 +100,7 @@ impl<'a> Forecaster<'_, 'a> {
         region: &'a str,
     ) -> Option<Result<ArtifactFields<'a>, MissingArtifact>> {
         let profile = self.profile;
-        let catalog = self
-            .artifacts
-            .get_or_init(|| profile.decoded_catalog())
-            .as_ref()?;
+        let catalog = self.artifacts.get_or_init(|| profile.decoded_catalog()).as_ref()?;
         let (machine_type, architecture) = (pool.machine_type, pool.architecture);
         let artifact = catalog.find_for(version, region, machine_type, architecture, pool.demand);
         let machine = self.maintenance.machine(machine_type);
@@ -127,10 +114,8 @@ impl<'a> Forecaster<'_, 'a> {
             let Some(artifacts) = &self.profile.artifacts else {
                 return Vec::new();
             };
-            let (names, vocabulary) = (
-                &artifacts.provider.fields,
-                self.catalog.matcher.vocabulary(),
-            );
+            let (names, vocabulary) =
+                (&artifacts.provider.fields, self.catalog.matcher.vocabulary());
             let images = artifacts.config.images.iter();
             images
                 .flat_map(|image| image.versions.iter())
@@ -139,10 +124,7 @@ impl<'a> Forecaster<'_, 'a> {
         });
         let is_use =
             |entry: &&ArchitectureUse<'a>| fields.contains(&(entry.field, *entry.artifact));
-        uses.iter()
-            .filter(is_use)
-            .map(|entry| entry.architecture)
-            .collect()
+        uses.iter().filter(is_use).map(|entry| entry.architecture).collect()
     }
 }
 

@@ -106,10 +106,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             profile,
             maintenance,
             catalog,
-            deployment: Deployment {
-                release: profile.item.release(),
-                ..Deployment::default()
-            },
+            deployment: Deployment { release: profile.item.release(), ..Deployment::default() },
             start,
             until,
             shared_lookup: None,
@@ -141,11 +138,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
     ) -> Forecast<'a> {
         let simulator = UpdateSimulator::new(self, subject);
         let check = |window: &SimulatedWindow<'a>| {
-            if is_admitted(window) {
-                Vec::new()
-            } else {
-                simulator.check_window(window)
-            }
+            if is_admitted(window) { Vec::new() } else { simulator.check_window(window) }
         };
         let windows = self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &check);
         let mut forecast = self.select_images(subject.shoot, windows);
@@ -176,12 +169,6 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             let select = |version| self.select_image(pool, (image.name, version), *shoot.region);
             selected.extend(std::iter::once(image.version).chain(targets).map(select));
         }
-        Forecast {
-            cluster,
-            blockers: Vec::new(),
-            unavailable: Vec::new(),
-            images,
-            windows,
-        }
+        Forecast { cluster, blockers: Vec::new(), unavailable: Vec::new(), images, windows }
     }
 }

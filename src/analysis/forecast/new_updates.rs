@@ -82,10 +82,7 @@ impl<'a> Forecast<'a> {
 impl<'a> ForecastComparison<'_, 'a> {
     pub(super) fn find_difference(mut self) -> ForecastDifference<'a> {
         let regressions = self.find_regressions();
-        ForecastDifference {
-            updates: self.find_new_updates(&regressions),
-            regressions,
-        }
+        ForecastDifference { updates: self.find_new_updates(&regressions), regressions }
     }
 
     /// Every forced upgrade among `regressions` is included.
@@ -143,7 +140,6 @@ impl<'a> Forecaster<'_, 'a> {
             rejections: Vec::new(),
         };
         let step = UpdateStep::find(&window, component)?;
-        step.target()
-            .filter(|_| step.outcome.cause().is_some_and(UpdateCause::forces))
+        step.target().filter(|_| step.outcome.cause().is_some_and(UpdateCause::forces))
     }
 }

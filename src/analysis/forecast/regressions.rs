@@ -28,12 +28,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         old: &'f Forecast<'a>,
         new: &'f Forecast<'a>,
     ) -> Self {
-        Self {
-            forecasters,
-            old,
-            new,
-            regressions: Vec::new(),
-        }
+        Self { forecasters, old, new, regressions: Vec::new() }
     }
 
     pub(super) fn find_regressions(&mut self) -> Vec<Regression<'a>> {
@@ -47,10 +42,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             let is_covered =
                 component.pool().is_some() && version == Some(("", cluster.kubernetes));
             if let Some(previous) = self.find_previous(component).filter(|_| !is_covered) {
-                let steps = Revisions::new(
-                    self.old.list_steps(previous),
-                    self.new.list_steps(component),
-                );
+                let steps =
+                    Revisions::new(self.old.list_steps(previous), self.new.list_steps(component));
                 self.compare_failures(component, &steps);
                 self.compare_forced_upgrades(component, &steps);
                 if let (Component::Image(old), Component::Image(new)) = (previous, component) {
@@ -76,14 +69,9 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
 
     /// Pools are matched by name. A new pool has no counterpart, so it cannot get worse.
     fn find_previous_pool(&self, index: usize) -> Option<usize> {
-        let (old, name) = (
-            &self.old.cluster.pools,
-            self.new.cluster.pools.get(index)?.name,
-        );
+        let (old, name) = (&self.old.cluster.pools, self.new.cluster.pools.get(index)?.name);
         let in_place = old.get(index).is_some_and(|pool| pool.name == name);
-        in_place
-            .then_some(index)
-            .or_else(|| old.iter().position(|pool| pool.name == name))
+        in_place.then_some(index).or_else(|| old.iter().position(|pool| pool.name == name))
     }
 
     pub(super) fn find_previous(&self, component: Component) -> Option<Component> {
@@ -106,9 +94,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             Some(None) => return false,
             previous => previous.flatten(),
         };
-        !known
-            .iter()
-            .any(|known| known.pool == pool && known.cause.is_like(&rejection.cause))
+        !known.iter().any(|known| known.pool == pool && known.cause.is_like(&rejection.cause))
     }
 
     fn compare_admission(&mut self) {
@@ -139,11 +125,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 continue;
             }
             let harm = || Harm::Unavailable(rejection.cause.clone());
-            match (
-                is_region(rejection),
-                rejection.pool,
-                new.cluster.pools.len(),
-            ) {
+            match (is_region(rejection), rejection.pool, new.cluster.pools.len()) {
                 (true, Some(_), _) => {}
                 (true, None, pools @ 1..) => {
                     (0..pools).for_each(|pool| self.add(Some(pool), None, harm()));
@@ -155,18 +137,12 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
 
     fn compare_rejected_windows(&mut self) {
         let (old, new) = (self.old, self.new);
-        let Some(window) = new
-            .windows
-            .iter()
-            .find(|window| !window.rejections.is_empty())
-        else {
+        let Some(window) = new.windows.iter().find(|window| !window.rejections.is_empty()) else {
             return;
         };
         let (time, mut moves) = (window.simulated.at, Vec::new());
-        let mut failed_before = old
-            .windows
-            .iter()
-            .any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
+        let mut failed_before =
+            old.windows.iter().any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
         for component in Component::list(&new.cluster) {
             if let Some(step) =
                 UpdateStep::find(window, component).filter(|step| step.target().is_some())
@@ -191,11 +167,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         rejections.retain(|rejection| !is_reported(rejection));
         moves.retain(|update| !lacks_target(update));
         if !failed_before && !rejections.is_empty() && !moves.is_empty() {
-            self.add(
-                None,
-                window.simulated.date,
-                Harm::WindowRejected(moves, rejections),
-            );
+            self.add(None, window.simulated.date, Harm::WindowRejected(moves, rejections));
         }
     }
 
@@ -210,9 +182,9 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         let (ImagesFault::UnknownMachineType(faulty) | ImagesFault::UnknownImage(faulty)) = fault;
         let pools = &self.new.cluster.pools;
         let find_cause = |index: usize| match fault {
-            ImagesFault::UnknownMachineType(_) => Some(RejectionCause::UnknownType(
-                TypeName::Machine(pools.get(index)?.machine_type),
-            )),
+            ImagesFault::UnknownMachineType(_) => {
+                Some(RejectionCause::UnknownType(TypeName::Machine(pools.get(index)?.machine_type)))
+            }
             ImagesFault::UnknownImage(_) => {
                 let image = pools.get(index)?.image?;
                 Some(RejectionCause::UnknownImage((image.name, image.version)))
@@ -256,11 +228,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) {
         let Revisions { old, new } = steps.as_ref().map(|steps| {
-            let mut forced: Vec<_> = steps
-                .iter()
-                .copied()
-                .filter(|step| step.is_forced())
-                .collect();
+            let mut forced: Vec<_> =
+                steps.iter().copied().filter(|step| step.is_forced()).collect();
             // A failing update is tried again in later windows.
             forced.dedup_by_key(|step| step.from);
             forced
@@ -273,9 +242,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         for (position, &step) in new.iter().enumerate() {
             let (minor, date) = (step.reached_minor(), step.window.simulated.date);
             let earlier = || old.iter().filter(|known| known.time() <= step.time());
-            if let Some(&first) = position
-                .checked_sub(1)
-                .and_then(|previous| new.get(previous))
+            if let Some(&first) = position.checked_sub(1).and_then(|previous| new.get(previous))
                 && let Some(target) = step.target().filter(|_| is_consecutive(first, step))
                 && !old.windows(2).any(|pair| {
                     is_consecutive(pair[0], pair[1]) && pair[1].reached_minor() == minor

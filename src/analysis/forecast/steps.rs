@@ -62,11 +62,7 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
             Component::Image(pool) => &plan.images.as_ref().ok()?.get(pool)?.outcome,
         };
         outcome.cause()?;
-        Some(Self {
-            window,
-            from: component.find_version(&window.simulated.cluster)?,
-            outcome,
-        })
+        Some(Self { window, from: component.find_version(&window.simulated.cluster)?, outcome })
     }
 
     pub(crate) fn time(self) -> Time {
@@ -99,8 +95,6 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
 impl<'a> Forecast<'a> {
     pub(super) fn list_steps(&self, component: Component) -> Vec<UpdateStep<'_, 'a>> {
         let windows = self.windows.iter();
-        windows
-            .filter_map(|window| UpdateStep::find(window, component))
-            .collect()
+        windows.filter_map(|window| UpdateStep::find(window, component)).collect()
     }
 }

@@ -1,10 +1,7 @@
 //! Chains maintenance windows. Each starts from the result of the previous one, and is admitted or
 //! rejected as a whole.
 
-#![expect(
-    clippy::disallowed_methods,
-    reason = "this is the one place that plans windows"
-)]
+#![expect(clippy::disallowed_methods, reason = "this is the one place that plans windows")]
 
 use std::sync::Arc;
 
@@ -37,11 +34,7 @@ impl<'a> ForecastWindow<'a> {
     /// The versions after the window.
     pub(crate) fn resulting_cluster(&self) -> Cluster<'a> {
         let SimulatedWindow { cluster, plan, .. } = &self.simulated;
-        if self.updates_shoot() {
-            cluster.after(plan)
-        } else {
-            cluster.clone()
-        }
+        if self.updates_shoot() { cluster.after(plan) } else { cluster.clone() }
     }
 
     /// The next date that triggers an update or a failure, unless this window is rejected.
@@ -170,12 +163,7 @@ impl<'a> Forecaster<'_, 'a> {
         date: Option<Time>,
     ) -> SimulatedWindow<'a> {
         let at = date.map_or(self.start, just_after);
-        SimulatedWindow {
-            date,
-            at,
-            plan: self.maintenance.plan(&cluster, at),
-            cluster,
-        }
+        SimulatedWindow { date, at, plan: self.maintenance.plan(&cluster, at), cluster }
     }
 
     /// The windows that result if every update is admitted.
@@ -194,11 +182,7 @@ impl<'a> Forecaster<'_, 'a> {
         check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
     ) -> Arc<[ForecastWindow<'a>]> {
         match schedule.first() {
-            Some(first)
-                if schedule
-                    .iter()
-                    .any(|window| !check(&window.simulated).is_empty()) =>
-            {
+            Some(first) if schedule.iter().any(|window| !check(&window.simulated).is_empty()) => {
                 self.chain_windows(first.simulated.cluster.clone(), check)
             }
             _ => schedule,
@@ -213,17 +197,11 @@ impl<'a> Forecaster<'_, 'a> {
         check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
     ) -> Arc<[ForecastWindow<'a>]> {
         let mut windows: Vec<ForecastWindow<'a>> = Vec::new();
-        let mut transitions = self
-            .transitions
-            .get_or_init(|| self.list_transitions())
-            .iter();
+        let mut transitions = self.transitions.get_or_init(|| self.list_transitions()).iter();
         let (mut date, mut updates_left) = (None, self.maintenance.max_update_windows(&cluster));
         loop {
             let simulated = self.plan_window(cluster, date);
-            let window = ForecastWindow {
-                rejections: check(&simulated),
-                simulated,
-            };
+            let window = ForecastWindow { rejections: check(&simulated), simulated };
             let plan = &window.simulated.plan;
             let continues = if window.updates_shoot() && updates_left > 0 {
                 updates_left -= 1;

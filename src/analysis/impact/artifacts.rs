@@ -66,9 +66,7 @@ pub(super) fn compare_artifacts<'a>(
     let regional = before.is_regional() || after.is_regional();
     let regions: Vec<&'a str> = if regional {
         let names = new.spec().regions.iter().map(|region| *region.name);
-        names
-            .filter(|name| old.offer.region(name).is_some())
-            .collect()
+        names.filter(|name| old.offer.region(name).is_some()).collect()
     } else {
         vec![""]
     };
@@ -89,15 +87,10 @@ pub(super) fn compare_artifacts<'a>(
             usize,
         > = BTreeMap::new();
         for (position, machine) in machines.iter().enumerate() {
-            let (a, b) = (
-                &old.matcher.machines()[machine.old],
-                &new.matcher.machines()[machine.new],
-            );
+            let (a, b) =
+                (&old.matcher.machines()[machine.old], &new.matcher.machines()[machine.new]);
             let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
-                revision
-                    .matcher
-                    .answer(machine, &revision.matcher.versions()[index])
-                    .compatible
+                revision.matcher.answer(machine, &revision.matcher.versions()[index]).compatible
             };
             // Compatibility changes are reported separately.
             if !compatible(old, a, *previous) || !compatible(new, b, *index) {
@@ -143,11 +136,7 @@ pub(super) fn compare_artifacts<'a>(
             }
         }
     }
-    for mut impact in collected
-        .by_flavor
-        .into_values()
-        .chain(collected.by_provider_config)
-    {
+    for mut impact in collected.by_flavor.into_values().chain(collected.by_provider_config) {
         let affected: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
         impact.regions = regions
             .iter()
@@ -214,13 +203,10 @@ fn group_regional_changes<'a>(
         if is_same_artifact(was, is) {
             continue;
         }
-        let missing = is
-            .as_ref()
-            .err()
-            .filter(|reason| was.is_ok() && **reason != NoArtifact::Elsewhere);
-        let change = changes
-            .entry(missing.map(NoArtifact::code))
-            .or_insert_with(|| ArtifactChange {
+        let missing =
+            is.as_ref().err().filter(|reason| was.is_ok() && **reason != NoArtifact::Elsewhere);
+        let change =
+            changes.entry(missing.map(NoArtifact::code)).or_insert_with(|| ArtifactChange {
                 moves: Vec::new(),
                 places: (None, None),
                 missing: missing
@@ -237,17 +223,11 @@ fn group_regional_changes<'a>(
         });
         // Keep the first known location.
         let place = |revision: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
-            revision.place(
-                lookup
-                    .as_ref()
-                    .map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?,
-            )
+            revision.place(lookup.as_ref().map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?)
         };
         let place_in_new = place(new, is).or(version.filter(|_| missing.is_some()));
-        change.places = (
-            change.places.0.or_else(|| place(old, was)),
-            change.places.1.or(place_in_new),
-        );
+        change.places =
+            (change.places.0.or_else(|| place(old, was)), change.places.1.or(place_in_new));
     }
     changes.into_values().collect()
 }

@@ -82,9 +82,7 @@ impl ProfileComparison<'_, '_> {
         checks_requirements: bool,
     ) -> Vec<ImpactCause> {
         let versions = self.old.versions.keys().chain(self.new.versions.keys());
-        let image_versions = versions
-            .filter(|(name, _)| name.eq_ignore_ascii_case(image))
-            .copied();
+        let image_versions = versions.filter(|(name, _)| name.eq_ignore_ascii_case(image)).copied();
         self.version_causes(image_versions, machine_type, checks_requirements)
     }
 
@@ -131,10 +129,7 @@ impl ProfileComparison<'_, '_> {
                 return causes.push(attribute_listing(&self.new.image_version(index).expirable));
             }
         };
-        let (was, is) = (
-            self.old.image_version(before),
-            self.new.image_version(after),
-        );
+        let (was, is) = (self.old.image_version(before), self.new.image_version(after));
         if self.classify(&was.expirable) != self.classify(&is.expirable) {
             causes.push(ImpactCause::ChangedDates);
         }
@@ -204,10 +199,7 @@ pub(super) fn selection_causes(
 ) -> Vec<ImpactCause> {
     let mut causes = vocabulary.to_vec();
     // In a format conversion, changed flavors and capabilities are effects rather than causes.
-    if !matches!(
-        vocabulary,
-        [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
-    ) {
+    if !matches!(vocabulary, [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]) {
         if version {
             causes.insert(0, ImpactCause::ChangedFlavors);
         }

@@ -208,9 +208,7 @@ impl<'a> Change<'a> {
 impl ChangeValue {
     pub(super) fn from_flavors(flavors: &[FlavorValues<'_>]) -> Self {
         let format = |(name, values): &(&str, Vec<&str>)| format!("{name}={}", values.join("|"));
-        let flavors = flavors
-            .iter()
-            .map(|flavor| flavor.iter().map(format).collect());
+        let flavors = flavors.iter().map(|flavor| flavor.iter().map(format).collect());
         Self::Flavors(flavors.collect())
     }
 
@@ -278,9 +276,7 @@ impl Lifecycle {
         let later = later.into_iter();
         Self {
             current: current.as_str().to_owned(),
-            later: later
-                .map(|(date, stage)| (date, stage.as_str().to_owned()))
-                .collect(),
+            later: later.map(|(date, stage)| (date, stage.as_str().to_owned())).collect(),
         }
     }
 }

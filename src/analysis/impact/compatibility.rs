@@ -47,13 +47,7 @@ pub(super) fn compare_compatibility<'a>(
         });
         let defaults = compare_defaults(comparison, machine).into_iter();
         for (version, change) in pairs.chain(defaults.map(|change| (None, change))) {
-            let subject = (
-                machine.own,
-                version,
-                change.entry.clone(),
-                change.old,
-                change.new,
-            );
+            let subject = (machine.own, version, change.entry.clone(), change.old, change.new);
             let effect = (change.kind(), change.causes.clone());
             let values = Revisions::new(change.before.clone(), change.after.clone());
             keyed.push(((subject, effect, values), change));
@@ -108,12 +102,7 @@ fn group_image_versions<'a>(
         let before = &old.matcher.versions()[previous];
         let after = &new.matcher.versions()[index];
         let keys = Revisions::new(before.version, after.version).map(version_key);
-        let key = (
-            before.class,
-            after.class,
-            keys,
-            is_defined_locally(after.version),
-        );
+        let key = (before.class, after.class, keys, is_defined_locally(after.version));
         Some((key, (name, previous, index)))
     });
     let groups = group_by_key(keyed).into_iter();
@@ -153,10 +142,7 @@ fn compare_pair<'a>(
         (true, true) if before != after => ImpactDetail::Flavor,
         _ => return None,
     };
-    let (was, is) = (
-        old.image_version(version.old),
-        new.image_version(version.new),
-    );
+    let (was, is) = (old.image_version(version.old), new.image_version(version.new));
     let causes = selection_causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.attribute_flavor_change(is, cause));
@@ -192,13 +178,8 @@ fn compare_defaults<'a>(
     let find_default = |revision: &ProfileRevision<'a>, index: usize, image: Option<&str>| {
         let machine = &revision.matcher.machines()[index];
         let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let request = ImageRequest {
-            image,
-            version: None,
-            architecture,
-            in_place: false,
-            demand: None,
-        };
+        let request =
+            ImageRequest { image, version: None, architecture, in_place: false, demand: None };
         match default_image(revision.matcher, Some(machine), request, now) {
             Ok(matching::DefaultImageVersion::Chosen { version, .. }) => {
                 Some((*version.image.name, version.version.version()))
@@ -211,10 +192,8 @@ fn compare_defaults<'a>(
     let old_images = &old.spec().machine_images;
     let both = names.filter(|name| old_images.iter().any(|image| *image.name == *name));
     for image in std::iter::once(None).chain(both.map(Some)) {
-        let (before, after) = (
-            find_default(old, machine.old, image),
-            find_default(new, machine.new, image),
-        );
+        let (before, after) =
+            (find_default(old, machine.old, image), find_default(new, machine.new, image));
         let key = |default: &Option<(&'a str, Spanned<&'a str>)>| {
             default.map(|(image, version)| (image, version.value))
         };
@@ -222,9 +201,8 @@ fn compare_defaults<'a>(
             continue;
         }
         let affected: Vec<(&str, &str)> = key(&before).into_iter().chain(key(&after)).collect();
-        let image_name = image
-            .or_else(|| affected.first().map(|(image, _)| *image))
-            .unwrap_or_default();
+        let image_name =
+            image.or_else(|| affected.first().map(|(image, _)| *image)).unwrap_or_default();
         let causes =
             comparison.default_causes(image_name, machine.names.first().copied(), &affected);
         let mut change = Change::new(ImpactDetail::Default, causes);

@@ -27,13 +27,9 @@ pub(super) fn compare_entries<'a>(
     changes: &mut Vec<Change<'a>>,
 ) {
     let regions = new.spec().regions.iter().map(|region| *region.name);
-    let in_both: BTreeSet<&str> = regions
-        .filter(|name| old.offer.region(name).is_some())
-        .collect();
-    let (before, after) = (
-        index_entries(old.spec(), &in_both),
-        index_entries(new.spec(), &in_both),
-    );
+    let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
+    let (before, after) =
+        (index_entries(old.spec(), &in_both), index_entries(new.spec(), &in_both));
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
             let mut change = build_entry_change(ImpactDetail::Removed, *key);
@@ -50,10 +46,7 @@ pub(super) fn compare_entries<'a>(
             continue;
         };
         if let (Some(before), Some(after)) = (before, version) {
-            let (was, is) = (
-                describe_lifecycle(before, now),
-                describe_lifecycle(after, now),
-            );
+            let (was, is) = (describe_lifecycle(before, now), describe_lifecycle(after, now));
             if was != is {
                 let mut change = build_entry_change(ImpactDetail::Classification, *key);
                 change.causes = vec![ImpactCause::ChangedDates];
@@ -158,16 +151,10 @@ fn compare_capabilities<'a>(
     causes: &[ImpactCause],
     changes: &mut Vec<Change<'a>>,
 ) {
-    let (before, after) = (
-        &old.spec().machine_capabilities,
-        &new.spec().machine_capabilities,
-    );
+    let (before, after) = (&old.spec().machine_capabilities, &new.spec().machine_capabilities);
     // Reordering is reported later, when its effects are known.
-    let causes: Vec<ImpactCause> = causes
-        .iter()
-        .copied()
-        .filter(|cause| *cause != ImpactCause::ReorderedVocabulary)
-        .collect();
+    let causes: Vec<ImpactCause> =
+        causes.iter().copied().filter(|cause| *cause != ImpactCause::ReorderedVocabulary).collect();
     if causes.is_empty() {
         return;
     }
@@ -184,17 +171,12 @@ fn compare_capabilities<'a>(
         let gained = after.iter().filter(gains_value);
         let gained: Vec<&str> = gained.map(|definition| *definition.name).collect();
         let omits_gained = |capabilities: &[Capability<'_>]| {
-            gained.iter().any(|name| {
-                !capabilities
-                    .iter()
-                    .any(|written| written.name.value == *name)
-            })
+            gained
+                .iter()
+                .any(|name| !capabilities.iter().any(|written| written.name.value == *name))
         };
-        let types = new
-            .spec()
-            .machine_types
-            .iter()
-            .filter(|machine| omits_gained(&machine.capabilities));
+        let types =
+            new.spec().machine_types.iter().filter(|machine| omits_gained(&machine.capabilities));
         change.machine_types = types.map(|machine| *machine.name).collect();
         for image in new.spec().machine_images.iter() {
             for version in image.versions.iter() {
@@ -223,9 +205,8 @@ pub(super) fn report_reordering<'a>(
     }
     let mut change = build_capabilities_change(old, new, &[ImpactCause::ReorderedVocabulary]);
     let (mut machine_types, mut images) = (BTreeSet::new(), BTreeSet::new());
-    for other in changes
-        .iter()
-        .filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
+    for other in
+        changes.iter().filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
     {
         machine_types.extend(other.machine_types.iter().copied());
         images.extend(other.images.iter().copied());
@@ -248,25 +229,16 @@ fn build_capabilities_change<'a>(
         (!profile.machine_capabilities.is_empty())
             .then(|| ChangeValue::Capabilities(definitions.collect()))
     };
-    let format = matches!(
-        causes,
-        [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]
-    );
+    let format = matches!(causes, [ImpactCause::FirstMigration | ImpactCause::BackToLegacy]);
     let mut change = Change::new(
-        if format {
-            ImpactDetail::Format
-        } else {
-            ImpactDetail::Vocabulary
-        },
+        if format { ImpactDetail::Format } else { ImpactDetail::Vocabulary },
         causes.to_vec(),
     );
     (change.before, change.after) = (text(old.spec()), text(new.spec()));
     let place = |revision: &ProfileRevision<'a>| {
         let definitions = &revision.spec().machine_capabilities;
         revision.place(
-            definitions
-                .first()
-                .map_or(revision.spec().at, |definition| definition.name.span),
+            definitions.first().map_or(revision.spec().at, |definition| definition.name.span),
         )
     };
     (change.old, change.new) = (place(old), place(new));

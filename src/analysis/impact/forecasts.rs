@@ -25,12 +25,7 @@ use crate::gardener::shoot::{ProfileAvailability, ShootRequest, admit_shoot, def
 impl<'a> ProfileRevision<'a> {
     /// Creates a forecaster for all windows from `now` on.
     pub(crate) fn forecaster(&self, now: Time) -> Forecaster<'_, 'a> {
-        Forecaster::new(
-            self.usable,
-            &self.maintenance,
-            &self.offer,
-            (now, Time::MAX),
-        )
+        Forecaster::new(self.usable, &self.maintenance, &self.offer, (now, Time::MAX))
     }
 }
 
@@ -81,10 +76,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         if is_unaffected(forecasters, edits, stored) {
             return ShootOutcome::default();
         }
-        let old = ForecastSubject {
-            item: user.old,
-            shoot: stored,
-        };
+        let old = ForecastSubject { item: user.old, shoot: stored };
         if !user.changed {
             let compare = || {
                 (
@@ -101,16 +93,9 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
             };
         }
         let profiles = Revisions::new(self.comparison.old, self.comparison.new);
-        let outcome = compare_changed_shoot(
-            Revisions::new(user.old, user.new),
-            profiles,
-            forecasters,
-            true,
-        );
-        ShootOutcome {
-            regressions: outcome.by_profile,
-            ..ShootOutcome::default()
-        }
+        let outcome =
+            compare_changed_shoot(Revisions::new(user.old, user.new), profiles, forecasters, true);
+        ShootOutcome { regressions: outcome.by_profile, ..ShootOutcome::default() }
     }
 }
 
@@ -121,10 +106,7 @@ pub(crate) fn forecast_edited_shoot<'a>(
     profiles: Revisions<&ProfileRevision<'a>>,
     forecasters: Revisions<&Forecaster<'_, 'a>>,
 ) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
-    if items
-        .iter()
-        .any(|item| first_unreadable_field(item).is_some())
-    {
+    if items.iter().any(|item| first_unreadable_field(item).is_some()) {
         return Default::default();
     }
     let keeps_profile = items.old.key() == items.new.key()
@@ -146,10 +128,8 @@ fn compare_changed_shoot<'a>(
     let (Some(previous), Some(written)) = (items.old.shoot(), items.new.shoot()) else {
         return EditedShootOutcome::default();
     };
-    let Revisions {
-        old: old_profile,
-        new: profile,
-    } = profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
+    let Revisions { old: old_profile, new: profile } =
+        profiles.map(|revision| ProfileAvailability::Offer(&revision.offer));
     let request = ShootRequest {
         profile,
         old: Some((&previous, old_profile)),
@@ -160,10 +140,8 @@ fn compare_changed_shoot<'a>(
         default_shoot(&previous, old_profile).shoot,
         admit_shoot(&written, request).shoot,
     );
-    let Revisions { old, new } = Revisions::from_fn(|side| ForecastSubject {
-        item: items[side],
-        shoot: &shoots[side],
-    });
+    let Revisions { old, new } =
+        Revisions::from_fn(|side| ForecastSubject { item: items[side], shoot: &shoots[side] });
     let difference = compare_forecasts(forecasters, Revisions::new(old, new), None);
     let all = locate_regressions(difference.regressions, new.item, new.shoot, true);
     let unchanged = if all.is_empty() || !keeps_profile {
@@ -198,10 +176,7 @@ fn locate_regressions<'a>(
         let pool = regression.pool.and_then(|index| cluster.pools.get(index));
         PoolRegression {
             regression,
-            affected: AffectedPool {
-                pool: pool.map_or("", |pool| pool.name),
-                ..whole
-            },
+            affected: AffectedPool { pool: pool.map_or("", |pool| pool.name), ..whole },
             cluster: Arc::clone(&cluster),
             is_edited,
         }

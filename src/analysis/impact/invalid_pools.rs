@@ -50,13 +50,10 @@ pub(super) fn add_invalid_pools<'a>(
         Some((key, (located, cause)))
     });
     let mut by_entry = BTreeMap::new();
-    for edit in edits
-        .iter()
-        .filter(|edit| matches!(edit.kind(), ImpactKind::Removed | ImpactKind::Changed))
+    for edit in
+        edits.iter().filter(|edit| matches!(edit.kind(), ImpactKind::Removed | ImpactKind::Changed))
     {
-        by_entry
-            .entry((edit.entry.clone(), edit.causes.first().copied()))
-            .or_insert(edit);
+        by_entry.entry((edit.entry.clone(), edit.causes.first().copied())).or_insert(edit);
     }
     for (_, group) in group_by_key(rejected) {
         let (located, cause) = group[0];
@@ -72,9 +69,7 @@ pub(super) fn add_invalid_pools<'a>(
             (change.before, change.after) = (edit.before.clone(), edit.after.clone());
             (change.old, change.new) = (edit.old, edit.new.or(change.new));
         }
-        change
-            .pools
-            .extend(group.iter().map(|(located, _)| located.affected));
+        change.pools.extend(group.iter().map(|(located, _)| located.affected));
         merger.add(change);
     }
 }
@@ -108,22 +103,15 @@ fn describe_invalid_pool<'a>(
         }
         _ => Some(RejectionScope::EveryUpdate),
     };
-    let mut change = Change::new(
-        ImpactDetail::Impossible {
-            refusal: rejection,
-            gone: removed,
-        },
-        vec![edit],
-    );
+    let mut change =
+        Change::new(ImpactDetail::Impossible { refusal: rejection, gone: removed }, vec![edit]);
     let text = |text: String| Some(ChangeValue::Text(text));
     if let Some(pool) = located.pool()
         && (entry.list == ImpactEntryKind::ImageVersion
             || matches!(cause, Cause::UnknownType(TypeName::Machine(_))))
     {
         change.machine_types.push(pool.machine_type);
-        change
-            .images
-            .extend(pool.image.map(|image| (image.name, image.version)));
+        change.images.extend(pool.image.map(|image| (image.name, image.version)));
         (change.old, change.new) = (find_version(old, &entry), find_version(new, &entry));
     }
     if matches!(entry.list, ImpactEntryKind::Region | ImpactEntryKind::Zone) {
@@ -145,10 +133,7 @@ fn describe_invalid_pool<'a>(
         },
         Cause::UnknownRegion(_) => change.new = new.place(new.spec().regions.span),
         Cause::UnknownZone(_) => {
-            change.new = new
-                .offer
-                .region(region)
-                .and_then(|region| new.place(region.name.span));
+            change.new = new.offer.region(region).and_then(|region| new.place(region.name.span));
         }
         Cause::ReservedResources(name, resource) => {
             change.machine_types.push(name);
@@ -189,13 +174,6 @@ fn find_capacity(
     resource: &str,
 ) -> Option<(String, Place)> {
     let machine = profile.machine_type(profile.offer.machine(name)?);
-    let capacity = if resource == "cpu" {
-        &machine.cpu
-    } else {
-        &machine.memory
-    };
-    Some((
-        format!("{resource} {}", capacity.value.as_ref()?),
-        profile.place(capacity.span)?,
-    ))
+    let capacity = if resource == "cpu" { &machine.cpu } else { &machine.memory };
+    Some((format!("{resource} {}", capacity.value.as_ref()?), profile.place(capacity.span)?))
 }

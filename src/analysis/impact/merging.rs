@@ -34,15 +34,8 @@ fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
         entry: change.entry.clone(),
         outcome: (change.before.clone(), change.after.clone()),
         missing_upgrade_path: change.missing_upgrade_path().cloned(),
-        rejection: (
-            change.rejection_scope(),
-            change.missing().map(|missing| missing.why.code()),
-        ),
-        machine_types: if is_merged {
-            Vec::new()
-        } else {
-            change.machine_types.clone()
-        },
+        rejection: (change.rejection_scope(), change.missing().map(|missing| missing.why.code())),
+        machine_types: if is_merged { Vec::new() } else { change.machine_types.clone() },
         // A removed entry is one impact for all images, whereas incompatibility is per version.
         images: if is_merged && change.entry.is_some() {
             Vec::new()
@@ -55,10 +48,7 @@ fn merge_key<'a>(change: &Change<'a>) -> ImpactMergeKey<'a> {
 
 /// Whether the impact is computed per worker pool and merged afterwards.
 fn is_per_pool(change: &Change<'_>) -> bool {
-    matches!(
-        change.kind(),
-        ImpactKind::Impossible | ImpactKind::Maintenance
-    )
+    matches!(change.kind(), ImpactKind::Impossible | ImpactKind::Maintenance)
 }
 
 /// The causes, rejection and machine types by which incompatible image versions are grouped.
@@ -83,11 +73,7 @@ impl<'a> ChangeMerger<'a> {
         for (index, change) in changes.iter().enumerate() {
             by_key.entry(merge_key(change)).or_insert(index);
         }
-        Self {
-            changes,
-            by_key,
-            ..Self::default()
-        }
+        Self { changes, by_key, ..Self::default() }
     }
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
@@ -103,8 +89,7 @@ impl<'a> ChangeMerger<'a> {
             };
             let own = own(&change);
             if own && change.causes.contains(&ImpactCause::ReorderedVocabulary) {
-                self.machine_types
-                    .extend(change.machine_types.iter().copied());
+                self.machine_types.extend(change.machine_types.iter().copied());
                 self.images.extend(change.images.iter().copied());
             }
             if own || !change.pools.is_empty() {
@@ -125,11 +110,7 @@ impl<'a> ChangeMerger<'a> {
         may_add: impl Fn(&Change<'a>) -> bool,
     ) -> Option<Change<'a>> {
         let key = merge_key(&change);
-        match self
-            .by_key
-            .get(&key)
-            .and_then(|index| self.changes.get_mut(*index))
-        {
+        match self.by_key.get(&key).and_then(|index| self.changes.get_mut(*index)) {
             Some(known) => {
                 if is_per_pool(known) {
                     known.machine_types.extend(&change.machine_types);
@@ -157,8 +138,7 @@ impl<'a> ChangeMerger<'a> {
             } else if change.kind() == ImpactKind::Vocabulary
                 && change.causes == [ImpactCause::ReorderedVocabulary]
             {
-                self.machine_types
-                    .extend(std::mem::take(&mut change.machine_types));
+                self.machine_types.extend(std::mem::take(&mut change.machine_types));
                 self.images.extend(std::mem::take(&mut change.images));
                 change.machine_types.extend(&self.machine_types);
                 change.images.extend(&self.images);
@@ -197,22 +177,16 @@ fn deduplicate_names(change: &mut Change<'_>) {
     change.machine_types.dedup();
     change.volume_types.sort_unstable();
     change.volume_types.dedup();
-    change
-        .regions
-        .stable_sort_by(|a, b| compare_naturally(a, b));
+    change.regions.stable_sort_by(|a, b| compare_naturally(a, b));
     change.regions.dedup();
     change.images.dedup();
 }
 
 fn sort_names(change: &mut Change<'_>) {
-    change
-        .machine_types
-        .stable_sort_by(|a, b| compare_naturally(a, b));
+    change.machine_types.stable_sort_by(|a, b| compare_naturally(a, b));
     // Provider image changes refer to `images` by index.
     if change.moves().is_empty() {
-        change
-            .images
-            .stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
+        change.images.stable_sort_by(|a, b| natural_all([a.0, a.1], [b.0, b.1]));
     }
 }
 
@@ -220,9 +194,7 @@ fn sort_names(change: &mut Change<'_>) {
 fn list_used_regions_first(change: &mut Change<'_>) {
     let used: BTreeSet<&str> = change.pools.iter().map(|pool| pool.region).collect();
     if change.regions.len() > 1 && !used.is_empty() {
-        change
-            .regions
-            .stable_sort_by_key(|region| !used.contains(region));
+        change.regions.stable_sort_by_key(|region| !used.contains(region));
         if let Some(moves) = change.artifact_replacements_mut() {
             moves.stable_sort_by_key(|moved| (moved.image, !used.contains(moved.region)));
         }
@@ -255,10 +227,7 @@ pub(super) fn merge_removals(changes: &mut Vec<Change<'_>>) {
 /// Drops property changes that an impact on invalidated worker pools already covers.
 fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
     let mut reported: BTreeMap<(ImpactEntry<'_>, ImpactCause), TypeNames<'_>> = BTreeMap::new();
-    for change in changes
-        .iter()
-        .filter(|change| change.kind() == ImpactKind::Impossible)
-    {
+    for change in changes.iter().filter(|change| change.kind() == ImpactKind::Impossible) {
         if let (Some(entry), Some(cause)) = (&change.entry, change.causes.first()) {
             let (machine_types, volume_types) =
                 reported.entry((entry.clone(), *cause)).or_default();
@@ -286,16 +255,13 @@ fn drop_covered_changes(changes: &mut Vec<Change<'_>>) {
 /// Sorts impacts by severity and entry, and their lists by name.
 pub(super) fn sort_changes(changes: &mut [Change<'_>]) {
     let by_entry = |a: &Change<'_>, b: &Change<'_>| match (&a.entry, &b.entry) {
-        (Some(a), Some(b)) => a
-            .list
-            .cmp(&b.list)
-            .then_with(|| natural_all([a.of, &a.name], [b.of, &b.name])),
+        (Some(a), Some(b)) => {
+            a.list.cmp(&b.list).then_with(|| natural_all([a.of, &a.name], [b.of, &b.name]))
+        }
         (a, b) => a.is_some().cmp(&b.is_some()),
     };
     changes.stable_sort_by(|a, b| {
-        (a.kind(), &a.causes)
-            .cmp(&(b.kind(), &b.causes))
-            .then_with(|| by_entry(a, b))
+        (a.kind(), &a.causes).cmp(&(b.kind(), &b.causes)).then_with(|| by_entry(a, b))
     });
     for change in changes {
         sort_names(change);

@@ -262,11 +262,7 @@ impl<'a> ImpactEntry<'a> {
         owner: &'a str,
         name: impl Into<Cow<'a, str>>,
     ) -> Self {
-        Self {
-            list,
-            of: owner,
-            name: name.into(),
-        }
+        Self { list, of: owner, name: name.into() }
     }
 }
 
@@ -364,13 +360,7 @@ pub(crate) fn profile_changes<'a>(
 ) -> ObjectImpact<'a> {
     let mut changes = Vec::new();
     let vocabulary = revision::classify_capability_changes(old, new);
-    let comparison = causes::ProfileComparison {
-        old,
-        new,
-        edits,
-        vocabulary: &vocabulary,
-        now,
-    };
+    let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
     entries::compare_entries(old, new, &vocabulary, now, &mut changes);
     properties::compare_properties(old, new, &mut changes);
     if edits.may_change_images() {
@@ -382,11 +372,7 @@ pub(crate) fn profile_changes<'a>(
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);
-    ObjectImpact {
-        changes,
-        risks,
-        updates,
-    }
+    ObjectImpact { changes, risks, updates }
 }
 
 // Names from earlier releases.

@@ -69,22 +69,14 @@ impl<'a> PoolIndex<'a> {
         }
         let changed: Option<HashMap<_, _>> = changed.map(|changed| {
             let pools = Cluster::new(changed).pools.into_iter();
-            pools
-                .map(|pool| (pool.name, machine_and_image(&pool)))
-                .collect()
+            pools.map(|pool| (pool.name, machine_and_image(&pool))).collect()
         });
         for (pool, worker) in cluster.pools.iter().zip(stored.workers.iter()) {
             let pair @ (machine_type, image, version) = machine_and_image(pool);
-            if changed
-                .as_ref()
-                .is_some_and(|changed| changed.get(pool.name) != Some(&pair))
-            {
+            if changed.as_ref().is_some_and(|changed| changed.get(pool.name) != Some(&pair)) {
                 continue;
             }
-            let user = AffectedPool {
-                pool: pool.name,
-                ..whole
-            };
+            let user = AffectedPool { pool: pool.name, ..whole };
             let kubernetes = pool.kubernetes.unwrap_or(cluster.kubernetes);
             self.pairs.entry(pair).or_default().push(RunningPool {
                 user,
@@ -142,10 +134,7 @@ impl<'a> PoolIndex<'a> {
             }
             (ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck, _)
             | (ImpactKind::Changed, Some(Kind::MachineType | Kind::VolumeType | Kind::Setting)) => {
-                let key = change
-                    .entry
-                    .as_ref()
-                    .map(|entry| (entry.list, entry.of, &*entry.name));
+                let key = change.entry.as_ref().map(|entry| (entry.list, entry.of, &*entry.name));
                 let users = key.and_then(|key| self.entries.get(&key));
                 users.cloned().unwrap_or_default()
             }
@@ -230,35 +219,28 @@ fn apply_defaults<'a>(
 
 /// Adds the pools that maintenance first updates to a version without an upgrade path.
 fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Change<'a>]) {
-    let arrivals = regressions
-        .iter()
-        .filter_map(|located| match located.regression.harm {
-            Harm::NoUpgradePath(update, _)
-                if update.component.find_version(&located.cluster) != Some(update.from) =>
-            {
-                Some((version_entry(update.from), located))
-            }
-            _ => None,
-        });
+    let arrivals = regressions.iter().filter_map(|located| match located.regression.harm {
+        Harm::NoUpgradePath(update, _)
+            if update.component.find_version(&located.cluster) != Some(update.from) =>
+        {
+            Some((version_entry(update.from), located))
+        }
+        _ => None,
+    });
     let arrivals: BTreeMap<_, _> = group_by_key(arrivals).into_iter().collect();
     for change in changes.iter_mut().filter(|change| change.after.is_some()) {
         let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
             continue;
         };
         let is_affected = |located: &&&PoolRegression<'a>| {
-            located
-                .pool()
-                .filter(|_| entry.list == ImpactEntryKind::ImageVersion)
-                .is_none_or(|pool| {
+            located.pool().filter(|_| entry.list == ImpactEntryKind::ImageVersion).is_none_or(
+                |pool| {
                     change.machine_types.contains(&pool.machine_type)
                         && (pool.in_place || !dead_end.in_place)
-                })
+                },
+            )
         };
-        let affected_pools = arrivals
-            .get(entry)
-            .into_iter()
-            .flatten()
-            .filter(is_affected);
+        let affected_pools = arrivals.get(entry).into_iter().flatten().filter(is_affected);
         let pools: Vec<_> = affected_pools.map(|located| located.affected).collect();
         change.pools.extend(pools);
     }
@@ -278,16 +260,11 @@ fn loses_assumed_version<'a>(
     };
     !has_versions(new)
         && has_versions(old)
-        && user
-            .old
-            .shoot()
-            .is_some_and(|shoot| !has_full_versions(&shoot))
+        && user.old.shoot().is_some_and(|shoot| !has_full_versions(&shoot))
 }
 
 /// The machine type, image and image version of a pool.
 fn machine_and_image<'a>(pool: &MaintainedPool<'a>) -> (&'a str, &'a str, &'a str) {
-    let (image, version) = pool
-        .image
-        .map_or(("", ""), |image| (image.name, image.version));
+    let (image, version) = pool.image.map_or(("", ""), |image| (image.name, image.version));
     (pool.machine_type, image, version)
 }

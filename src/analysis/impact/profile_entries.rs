@@ -70,18 +70,11 @@ pub(super) fn find_rejected_entry<'a>(
             (version_entry(image), Edit::ChangedConditions)
         }
         Cause::NoArtifact(image, _) => (version_entry(image), Edit::ChangedProviderPart),
-        Cause::DisallowedValue(noun, value) => (
-            ImpactEntry::nested(Kind::Setting, noun, value),
-            Edit::ChangedProviderPart,
-        ),
-        Cause::ZonePinning => (
-            ImpactEntry::new(Kind::Setting, ZONE_PINNING),
-            Edit::ChangedEntry,
-        ),
-        Cause::ProviderType => (
-            ImpactEntry::new(Kind::Setting, PROVIDER_TYPE),
-            Edit::ChangedEntry,
-        ),
+        Cause::DisallowedValue(noun, value) => {
+            (ImpactEntry::nested(Kind::Setting, noun, value), Edit::ChangedProviderPart)
+        }
+        Cause::ZonePinning => (ImpactEntry::new(Kind::Setting, ZONE_PINNING), Edit::ChangedEntry),
+        Cause::ProviderType => (ImpactEntry::new(Kind::Setting, PROVIDER_TYPE), Edit::ChangedEntry),
         Cause::NodeLimit | Cause::ShootState(_) | Cause::Operation { .. } | Cause::Invalid(..) => {
             return None;
         }

@@ -30,10 +30,7 @@ impl ChangedProperty {
         entry: ImpactEntry<'a>,
     ) -> Change<'a> {
         let mut change = Change::new(ImpactDetail::Changed, vec![self.cause]);
-        let Revisions {
-            old: (before, old_span),
-            new: (after, new_span),
-        } = self.sides;
+        let Revisions { old: (before, old_span), new: (after, new_span) } = self.sides;
         change.before = Some(ChangeValue::Text(before));
         change.after = Some(ChangeValue::Text(after));
         (change.old, change.new) = (profiles.old.place(old_span), profiles.new.place(new_span));
@@ -121,16 +118,11 @@ fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mu
     let zone_pinning = revisions.map(|revision| {
         let setting = revision.spec().allow_zone_pinning;
         let value = ChangeValue::Enabled(*setting == Some(true));
-        (
-            Some(value),
-            setting.and_then(|_| revision.place(setting.span)),
-        )
+        (Some(value), setting.and_then(|_| revision.place(setting.span)))
     });
     let limits = revisions.map(|revision| {
         let limit = revision.spec().max_nodes_total;
-        let value = limit
-            .value
-            .map(|limit| ChangeValue::Text(limit.to_string()));
+        let value = limit.value.map(|limit| ChangeValue::Text(limit.to_string()));
         (value, limit.value.and_then(|_| revision.place(limit.span)))
     });
     for (kind, name, settings) in [
@@ -185,11 +177,7 @@ impl PropertyChanges {
             _ => return,
         };
         let sides = Revisions::from_fn(|revision| {
-            let text = if usable[revision] {
-                "usable"
-            } else {
-                "not usable"
-            };
+            let text = if usable[revision] { "usable" } else { "not usable" };
             let span = if_set(&flags[revision]).map_or(self.names[revision], |flag| flag.span);
             (text.to_owned(), span)
         });
@@ -211,10 +199,7 @@ fn compare_machine_types(machines: Revisions<&MachineType<'_>>) -> Vec<ChangedPr
         ("cpu", machines.map(|machine| if_set(&machine.cpu))),
         ("gpu", machines.map(|machine| if_set(&machine.gpu))),
         ("memory", machines.map(|machine| if_set(&machine.memory))),
-        (
-            "storage size",
-            storage.map(|storage| if_set(&storage?.size)),
-        ),
+        ("storage size", storage.map(|storage| if_set(&storage?.size))),
     ] {
         properties.compare(ImpactCause::ChangedEntry, field, quantities);
     }
@@ -258,34 +243,18 @@ fn compare_availability<'a>(
     let subtract = |a: &BTreeSet<&'a str>, b: &BTreeSet<&'a str>| -> Vec<&'a str> {
         a.difference(b).copied().collect()
     };
-    let lost = (
-        subtract(&types, &types_before),
-        subtract(&volumes, &volumes_before),
-    );
-    let gained = (
-        subtract(&types_before, &types),
-        subtract(&volumes_before, &volumes),
-    );
+    let lost = (subtract(&types, &types_before), subtract(&volumes, &volumes_before));
+    let gained = (subtract(&types_before, &types), subtract(&volumes_before, &volumes));
     for (cause, (machine_types, volume_types), texts) in [
-        (
-            ImpactCause::UnavailableInZone,
-            lost,
-            ["available", "unavailable"],
-        ),
-        (
-            ImpactCause::ChangedEntry,
-            gained,
-            ["unavailable", "available"],
-        ),
+        (ImpactCause::UnavailableInZone, lost, ["available", "unavailable"]),
+        (ImpactCause::ChangedEntry, gained, ["unavailable", "available"]),
     ] {
         if machine_types.is_empty() && volume_types.is_empty() {
             continue;
         }
         let locate = |zone: &Zone<'a>| {
-            let entries = zone
-                .unavailable_machine_types
-                .iter()
-                .chain(zone.unavailable_volume_types.iter());
+            let entries =
+                zone.unavailable_machine_types.iter().chain(zone.unavailable_volume_types.iter());
             let mut named = entries.filter(|name| {
                 machine_types.contains(&name.value) || volume_types.contains(&name.value)
             });

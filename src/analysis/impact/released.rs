@@ -72,17 +72,14 @@ impl<'a> ImpactMerger<'a> {
     /// Starts with the impacts of a parent profile.
     #[must_use]
     pub fn from_parent(impacts: Vec<Impact<'a>>) -> Self {
-        Self(ChangeMerger::from_parent(
-            impacts.into_iter().map(Change::from).collect(),
-        ))
+        Self(ChangeMerger::from_parent(impacts.into_iter().map(Change::from).collect()))
     }
 
     /// Moves the impacts of an unchanged NamespacedCloudProfile to its parent. Those that concern
     /// its `own` entries remain in `child`.
     pub fn take(&mut self, child: &mut Vec<Impact<'a>>, own: impl Fn(&Impact<'a>) -> bool) {
         let mut changes = child.drain(..).map(Change::from).collect();
-        self.0
-            .take_inherited(&mut changes, |change| own(&change.to_impact()));
+        self.0.take_inherited(&mut changes, |change| own(&change.to_impact()));
         *child = to_impacts(&changes);
     }
 

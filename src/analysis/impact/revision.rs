@@ -42,9 +42,7 @@ impl<'a> ProfileRevision<'a> {
             machines.entry(*machine.machine_type.name).or_insert(index);
         }
         for (index, version) in matcher.versions().iter().enumerate() {
-            versions
-                .entry((*version.image.name, *version.version.version()))
-                .or_insert(index);
+            versions.entry((*version.image.name, *version.version.version())).or_insert(index);
         }
         let mut kubernetes = BTreeMap::new();
         for version in profile.profile.kubernetes_versions.iter() {
@@ -109,15 +107,9 @@ impl<'a> ProfileRevision<'a> {
 
     /// Resolves a span to the file of the profile or of its parent.
     pub(super) fn place(&self, span: Span) -> Option<Place> {
-        let file = if span.is_elsewhere() {
-            self.usable.parent?.file
-        } else {
-            self.usable.item.file
-        };
-        Some(Place {
-            file,
-            span: span.unmarked(),
-        })
+        let file =
+            if span.is_elsewhere() { self.usable.parent?.file } else { self.usable.item.file };
+        Some(Place { file, span: span.unmarked() })
     }
 }
 
@@ -132,10 +124,7 @@ pub(super) fn attribute_listing(version: &ExpirableVersion<'_>) -> ImpactCause {
 
 /// The properties of a machine type that determine compatibility.
 pub(super) fn machine_key<'a>(machine: &MachineType<'a>) -> (Option<&'a str>, FlavorValues<'a>) {
-    (
-        *machine.architecture,
-        sort_capabilities(&machine.capabilities),
-    )
+    (*machine.architecture, sort_capabilities(&machine.capabilities))
 }
 
 /// The properties of an image version that determine compatibility: architectures and flavors.

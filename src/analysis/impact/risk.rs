@@ -32,10 +32,7 @@ pub(crate) struct ShootRisk<'a> {
 
 impl ShootRisk<'_> {
     pub(crate) fn risk(&self) -> Risk {
-        Risk {
-            kind: self.kind,
-            date: self.date,
-        }
+        Risk { kind: self.kind, date: self.date }
     }
 }
 

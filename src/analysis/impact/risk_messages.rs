@@ -25,9 +25,7 @@ pub(super) fn describe_regression<'a>(
         date: located.regression.date,
         effect: describe_effect(located),
         reason: describe_reason(located, profile),
-        place: entries
-            .first()
-            .and_then(|entry| find_version(profile, entry)),
+        place: entries.first().and_then(|entry| find_version(profile, entry)),
         entries,
         pools: vec![located.affected],
     }
@@ -40,10 +38,9 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             "{}, so existing Shoots keep it, but cannot be created again",
             describe_rejection(cause)
         ),
-        Harm::Unavailable(cause) => format!(
-            "{}, so it cannot be used for new Shoots or pools",
-            describe_rejection(cause)
-        ),
+        Harm::Unavailable(cause) => {
+            format!("{}, so it cannot be used for new Shoots or pools", describe_rejection(cause))
+        }
         Harm::NoArtifact(update, _) => {
             format!("{} has no provider image", describe_target(*update))
         }
@@ -53,9 +50,7 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
         }
         Harm::WindowRejected(updates, rejections) => {
             let update = updates.first().copied().map(describe_update);
-            let cause = rejections
-                .first()
-                .map(|rejection| describe_rejection(&rejection.cause));
+            let cause = rejections.first().map(|rejection| describe_rejection(&rejection.cause));
             let [update, cause] = [update, cause].map(Option::unwrap_or_default);
             format!("maintenance will fail to update {update}: {cause}")
         }
@@ -63,10 +58,9 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             "maintenance will fail to update any image of the Shoot: {}",
             describe_rejection(cause)
         ),
-        Harm::UpdateFails(update, _) => format!(
-            "maintenance will fail for Shoots that use {}",
-            format_version(update.from)
-        ),
+        Harm::UpdateFails(update, _) => {
+            format!("maintenance will fail for Shoots that use {}", format_version(update.from))
+        }
         Harm::NoUpgradePath(update, _) => {
             format!("no upgrade path for {}", format_version(update.from))
         }
@@ -80,10 +74,7 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
                 Some(_) => "",
             };
             let target = update.to.map_or(", which has no target", |_| "");
-            format!(
-                "forced upgrade of {}{time}{target}",
-                describe_update(*update)
-            )
+            format!("forced upgrade of {}{time}{target}", describe_update(*update))
         }
         Harm::VariantChanged(update) => format!(
             "maintenance will update {}, a variant for other hardware",
@@ -125,10 +116,7 @@ fn describe_reason<'a>(
             ([(field, old)], Some([(same, new)])) if field == same => {
                 ((*old).to_owned(), (*new).to_owned())
             }
-            _ => (
-                format_fields(old),
-                new.map_or_else(|| "none".to_owned(), format_fields),
-            ),
+            _ => (format_fields(old), new.map_or_else(|| "none".to_owned(), format_fields)),
         };
         format!("{old} → {new} in {}", located.affected.region)
     };
@@ -138,10 +126,9 @@ fn describe_reason<'a>(
             describe_lookup_failure(&missing.why),
             describe_consequence(missing.webhook)
         ),
-        Harm::WrongArchitecture(_, fields, other) => format!(
-            "`{}` appears to be built for {other}",
-            format_fields(fields)
-        ),
+        Harm::WrongArchitecture(_, fields, other) => {
+            format!("`{}` appears to be built for {other}", format_fields(fields))
+        }
         Harm::WindowRejected(..) => {
             "the API server rejects the updated Shoot, so the window changes no version".to_owned()
         }
@@ -170,28 +157,21 @@ fn find_excluded_targets<'a>(
     update: VersionMove<'a>,
     profile: &ProfileRevision<'a>,
 ) -> Option<ExcludedTargets<'a>> {
-    let time = located
-        .regression
-        .date
-        .map_or(profile.offer.now, just_after);
+    let time = located.regression.date.map_or(profile.offer.now, just_after);
     let (maintenance, (name, version)) = (&profile.maintenance, update.from);
     let Component::Image(_) = update.component else {
         return maintenance.find_excluded_kubernetes(version, time);
     };
     // Earlier windows may have updated the pool to the version that has no upgrade path.
-    let pool = MaintainedPool {
-        image: Some(PoolImage { name, version }),
-        ..located.pool()?.clone()
-    };
+    let pool =
+        MaintainedPool { image: Some(PoolImage { name, version }), ..located.pool()?.clone() };
     maintenance.find_excluded_images(pool, located.cluster.kubernetes, time)
 }
 
 /// Returns `Kubernetes 1.33.7 to 1.34.4`.
 fn describe_update(update: VersionMove<'_>) -> String {
     let from = format_version(update.from);
-    update
-        .to
-        .map_or_else(|| from.clone(), |to| format!("{from} to {to}"))
+    update.to.map_or_else(|| from.clone(), |to| format!("{from} to {to}"))
 }
 
 /// Returns the subject of a sentence about the version that a pool ends up with.
@@ -209,11 +189,8 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
     };
     let versions = |update: &VersionMove<'a>, is_about_target: bool| {
         let target = update.to.map(|to| (update.from.0, to));
-        let mut versions = [
-            Some(update.from),
-            target,
-            update.component.find_version(&located.cluster),
-        ];
+        let mut versions =
+            [Some(update.from), target, update.component.find_version(&located.cluster)];
         if is_about_target {
             versions.swap(0, 1);
         }

@@ -41,15 +41,8 @@ pub(super) fn locate_updates<'a>(
             .iter()
             .enumerate()
             .filter(|(index, pool)| is_drained(*index) && pool.size.maximum > 0)
-            .map(|(_, pool)| DrainedPool {
-                nodes: pool.size,
-                is_in_place: pool.is_in_place(),
-            });
-        ShootUpdate {
-            update,
-            shoot: AffectedPool::whole(item),
-            drained: drained.collect(),
-        }
+            .map(|(_, pool)| DrainedPool { nodes: pool.size, is_in_place: pool.is_in_place() });
+        ShootUpdate { update, shoot: AffectedPool::whole(item), drained: drained.collect() }
     };
     updates.into_iter().map(locate).collect()
 }

@@ -42,10 +42,7 @@ fn list_typical_users<'a>(
 ) -> Vec<(Cluster<'a>, Component)> {
     let build_cluster = |kubernetes, pools| Cluster {
         kubernetes,
-        auto_update: AutoUpdate {
-            kubernetes: false,
-            images: false,
-        },
+        auto_update: AutoUpdate { kubernetes: false, images: false },
         pools,
     };
     if image.is_empty() {
@@ -54,10 +51,7 @@ fn list_typical_users<'a>(
             .map(|name| (build_cluster(*name, Vec::new()), Component::ControlPlane))
             .collect();
     }
-    let listed = profile
-        .versions
-        .iter()
-        .find(|(key, _)| **key == (image, version));
+    let listed = profile.versions.iter().find(|(key, _)| **key == (image, version));
     let (Some((&(name, version), &index)), Some(kubernetes)) =
         (listed, profile.kubernetes.keys().next_back())
     else {
@@ -105,10 +99,7 @@ pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'
                 [] => String::new(),
                 targets => format!(" to {}", targets.join(" or ")),
             };
-            (
-                risk,
-                format!("forced upgrade of {}{target}{time}", version()),
-            )
+            (risk, format!("forced upgrade of {}{target}{time}", version()))
         }
         ImpactDetail::Stuck(_) => (
             Risk::after(RiskKind::NoUpgradePath, change.upgrade_path_lost_at()?),

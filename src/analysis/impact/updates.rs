@@ -30,10 +30,7 @@ impl<'a> PoolUpdate<'a> {
         let is_image = matches!(change.component, Component::Image(_));
         Self {
             change,
-            affected: AffectedPool {
-                pool: pool.map_or("", |pool| pool.name),
-                ..shoot
-            },
+            affected: AffectedPool { pool: pool.map_or("", |pool| pool.name), ..shoot },
             machine_type: pool.filter(|_| is_image).map(|pool| pool.machine_type),
         }
     }
@@ -83,10 +80,7 @@ pub(super) fn add_update_changes<'a>(
         let missing = new.as_ref().and_then(NextUpdate::missing);
         let key = (
             (update.change.from, update.change.conflict),
-            (
-                old.as_ref().map(NextUpdate::target),
-                new.as_ref().map(NextUpdate::target),
-            ),
+            (old.as_ref().map(NextUpdate::target), new.as_ref().map(NextUpdate::target)),
             missing.map(|missing| missing.why.code()),
             update.machine_type,
         );

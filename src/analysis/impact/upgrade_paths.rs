@@ -37,9 +37,7 @@ impl<'a> DeadEnd<'a> {
             pools.kubernetes.is_empty() || pools.kubernetes.contains(kubernetes)
         };
         let indexes = 0..self.pools.len();
-        indexes
-            .filter(|index| matches_version(&self.pools[*index]))
-            .collect()
+        indexes.filter(|index| matches_version(&self.pools[*index])).collect()
     }
 }
 
@@ -86,12 +84,8 @@ pub(super) fn compare_upgrade_paths<'a>(
         find_dead_ends(old, &images, comparison.now),
         find_dead_ends(new, &images, comparison.now),
     );
-    let shared: Vec<&'a str> = new
-        .kubernetes
-        .keys()
-        .filter(|name| old.kubernetes.contains_key(*name))
-        .copied()
-        .collect();
+    let shared: Vec<&'a str> =
+        new.kubernetes.keys().filter(|name| old.kubernetes.contains_key(*name)).copied().collect();
     let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
     let mut causes_by_group: BTreeMap<
         (ImpactEntryKind, &'a str, Option<&'a str>),
@@ -99,10 +93,8 @@ pub(super) fn compare_upgrade_paths<'a>(
     > = BTreeMap::new();
     for key in keys {
         let (list, image, version, fault, in_place) = *key;
-        let (listed_before, listed) = (
-            find_version(old, list, image, version),
-            find_version(new, list, image, version),
-        );
+        let (listed_before, listed) =
+            (find_version(old, list, image, version), find_version(new, list, image, version));
         // Removed versions are reported separately.
         let Some(listed) = listed else { continue };
         let (was, is) = (before.get(key), after.get(key));
@@ -113,10 +105,7 @@ pub(super) fn compare_upgrade_paths<'a>(
         };
         let machines = |dead_end: Option<&DeadEnd<'a>>, pools: &[usize]| -> BTreeSet<&'a str> {
             let pools = pools.iter().filter_map(|index| dead_end?.pools.get(*index));
-            pools
-                .flat_map(|pools| pools.machines.iter().copied())
-                .filter(in_both)
-                .collect()
+            pools.flat_map(|pools| pools.machines.iter().copied()).filter(in_both).collect()
         };
         for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
             let (types_before, types) = (machines(was, &pools.old), machines(is, &pools.new));
@@ -157,11 +146,7 @@ pub(super) fn compare_upgrade_paths<'a>(
                     })
                     .clone()
             };
-            let detail = ImpactDetail::Stuck(MissingUpgradePath {
-                fault,
-                in_place,
-                kubernetes,
-            });
+            let detail = ImpactDetail::Stuck(MissingUpgradePath { fault, in_place, kubernetes });
             let mut change = Change::new(detail, causes);
             change.machine_types = affected;
             if list == ImpactEntryKind::ImageVersion {
@@ -209,10 +194,7 @@ fn find_version<'a>(
 }
 
 /// The initial classification of a version, and its later transitions.
-type LifecycleTimeline<'t> = (
-    CurrentClassification<'t>,
-    Vec<(Time, CurrentClassification<'t>)>,
-);
+type LifecycleTimeline<'t> = (CurrentClassification<'t>, Vec<(Time, CurrentClassification<'t>)>);
 
 fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'t> {
     (version.classification_at(Time::MIN), version.transitions())
@@ -225,10 +207,7 @@ fn find_dead_ends<'a>(
 ) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
     let mut by_version: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
     let is_selected = |image: &str| images.contains(image);
-    for dead_end in revision
-        .maintenance
-        .select_dead_ends(now, Time::MAX, is_selected)
-    {
+    for dead_end in revision.maintenance.select_dead_ends(now, Time::MAX, is_selected) {
         let (key, selector) = match dead_end.on {
             StuckOn::Kubernetes(index) => {
                 let Some(entry) = revision.spec().kubernetes_versions.get(index) else {
@@ -238,12 +217,7 @@ fn find_dead_ends<'a>(
                 let key = (list, "", *entry.version, dead_end.fault, false);
                 (key, PoolSelector::default())
             }
-            StuckOn::Image {
-                version,
-                machines,
-                kubernetes,
-                in_place,
-            } => {
+            StuckOn::Image { version, machines, kubernetes, in_place } => {
                 let entry = &revision.matcher.versions()[version];
                 let (image, version) = (*entry.image.name, *entry.version.version());
                 let list = ImpactEntryKind::ImageVersion;

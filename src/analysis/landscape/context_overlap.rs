@@ -122,9 +122,7 @@ impl<'t> Landscape<'t> {
 
     /// The objects that refer to profiles.
     fn users(&self) -> impl Iterator<Item = &DecodedObject<'t>> {
-        self.items
-            .iter()
-            .filter(|item| item.object.kind != ObjectKind::CloudProfile)
+        self.items.iter().filter(|item| item.object.kind != ObjectKind::CloudProfile)
     }
 
     /// The file that contains all objects, if there is one and it was listed explicitly.

@@ -35,9 +35,7 @@ impl<'t> DecodedObject<'t> {
     pub(crate) fn with_content(&self, edited: Option<&'t YamlDocument<'t>>) -> Self {
         let document = edited.unwrap_or(self.document);
         let mut object = self.object.clone();
-        object.node = edited
-            .and_then(|edited| edited.tree.root())
-            .unwrap_or(object.node);
+        object.node = edited.and_then(|edited| edited.tree.root()).unwrap_or(object.node);
         Self {
             document,
             body: ObjectSpec::read(
@@ -45,11 +43,7 @@ impl<'t> DecodedObject<'t> {
                 Cursor::new(&document.tree, self.text, object.node),
             ),
             object,
-            shape: if edited.is_some() {
-                Vec::new()
-            } else {
-                self.shape.clone()
-            },
+            shape: if edited.is_some() { Vec::new() } else { self.shape.clone() },
             refused: self.refused.clone(),
             unread: self.unread.clone(),
             patch: None,
@@ -125,27 +119,18 @@ impl<'t> Landscape<'t> {
         self.list_other_forms();
         let Revisions { old, new } = revisions;
         let instances = classify_stored_instances(old, new, sources);
-        let manifests = self
-            .items
-            .iter()
-            .filter(|item| !item.is_stored_state(sources));
+        let manifests = self.items.iter().filter(|item| !item.is_stored_state(sources));
         let keys: HashSet<_> = manifests
             .chain(&old.items)
             .chain(&new.items)
             .map(|item| item.object.owned_key())
             .collect();
         let key_with_manifest = |item: &DecodedObject<'_>| {
-            let key = item
-                .is_stored_state(sources)
-                .then(|| item.object.owned_key());
+            let key = item.is_stored_state(sources).then(|| item.object.owned_key());
             key.filter(|key| keys.contains(key))
         };
-        let is_updated = |key| {
-            matches!(
-                instances.get(&key),
-                None | Some(StoredInstance::MayBeUpdated)
-            )
-        };
+        let is_updated =
+            |key| matches!(instances.get(&key), None | Some(StoredInstance::MayBeUpdated));
         let is_replaced = |key| matches!(instances.get(&key), None | Some(StoredInstance::Deleted));
         let exports = self.items.iter();
         let exports = exports.filter(|item| key_with_manifest(item).is_some_and(is_updated));

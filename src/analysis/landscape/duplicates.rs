@@ -138,9 +138,7 @@ impl<'t> Landscape<'t> {
             return;
         }
         let items = self.items.split_off(from);
-        self.by_kind
-            .values_mut()
-            .for_each(|indexes| indexes.retain(|index| *index < from));
+        self.by_kind.values_mut().for_each(|indexes| indexes.retain(|index| *index < from));
         for (index, item) in items.into_iter().enumerate() {
             if duplicates.contains(&index) {
                 self.superseded.push(item);

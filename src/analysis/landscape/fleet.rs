@@ -18,9 +18,7 @@ pub(crate) fn describe_partial_fleet(
     let mut exports = sources.deployment().exports.iter();
     let namespaces = exports.find_map(|export| export.namespaces.as_deref())?;
     let is_read = profile.object.kind == ObjectKind::NamespacedCloudProfile
-        && namespaces
-            .iter()
-            .any(|name| name == profile.object.namespace());
+        && namespaces.iter().any(|name| name == profile.object.namespace());
     (!is_read && !has_whole_fleet(sources)).then(|| describe_namespaces(namespaces))
 }
 

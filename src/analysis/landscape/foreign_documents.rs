@@ -30,10 +30,7 @@ pub(super) fn ignore_foreign_documents(
 
 /// Detects template directives that happen to parse as one long plain scalar.
 fn has_marker(text: &str, document: &YamlDocument<'_>) -> bool {
-    let is_map = document
-        .tree
-        .root()
-        .is_some_and(|root| object::is_map(&document.tree, root));
+    let is_map = document.tree.root().is_some_and(|root| object::is_map(&document.tree, root));
     !is_map
         && text
             .get(document.span.range())
@@ -46,23 +43,16 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
     if units.iter().any(DocumentContent::is_ours) {
         return true;
     }
-    let text = if document
-        .problems
-        .iter()
-        .any(|problem| matches!(problem.kind, ProblemKind::Encoding(_)))
-    {
-        text.replace('\0', "")
-    } else {
-        text.get(document.span.range())
-            .unwrap_or_default()
-            .to_owned()
-    };
+    let text =
+        if document.problems.iter().any(|problem| matches!(problem.kind, ProblemKind::Encoding(_)))
+        {
+            text.replace('\0', "")
+        } else {
+            text.get(document.span.range()).unwrap_or_default().to_owned()
+        };
     // In a complete document only top-level keys count. In a broken one the kind can be anywhere.
     let is_complete = !document.incomplete
-        && document
-            .tree
-            .root()
-            .is_some_and(|root| is_structured(&document.tree, root));
+        && document.tree.root().is_some_and(|root| is_structured(&document.tree, root));
     if mentions_kind(&text, is_complete, is_supported_kind) {
         return true;
     }
@@ -86,13 +76,9 @@ fn mentions_group(text: &str, top_level_only: bool) -> bool {
             return false;
         }
         // Check each line once, to stay linear when it mentions the group many times.
-        let line = text[checked..offset]
-            .rfind('\n')
-            .map(|end| checked + end + 1);
+        let line = text[checked..offset].rfind('\n').map(|end| checked + end + 1);
         if let Some(line) = line.or((checked == 0).then_some(0)) {
-            first = text[line..]
-                .trim_start_matches(['"', '\'', '{'])
-                .starts_with("apiVersion");
+            first = text[line..].trim_start_matches(['"', '\'', '{']).starts_with("apiVersion");
         }
         checked = offset;
         first || !top_level_only
@@ -111,18 +97,14 @@ fn mentions_kind(text: &str, top_level_only: bool, is_match: impl Fn(&str) -> bo
         let own = !before.ends_with(|before: char| before.is_ascii_alphanumeric());
         let first = before.is_empty() || before.ends_with(['\n', '\r']);
         let blank = [' ', '\t'];
-        let rest = text[offset + "kind".len()..]
-            .trim_start_matches(['"', '\''])
-            .trim_start_matches(blank);
+        let rest =
+            text[offset + "kind".len()..].trim_start_matches(['"', '\'']).trim_start_matches(blank);
         let Some(value) = rest.strip_prefix(':') else {
             return false;
         };
-        let value = value
-            .trim_start_matches(blank)
-            .trim_start_matches(['"', '\'']);
-        let word = &value[..value
-            .find(|c: char| !c.is_ascii_alphanumeric())
-            .unwrap_or(value.len())];
+        let value = value.trim_start_matches(blank).trim_start_matches(['"', '\'']);
+        let word =
+            &value[..value.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(value.len())];
         own && (first || !top_level_only) && is_match(word.strip_suffix("List").unwrap_or(word))
     })
 }
@@ -176,14 +158,8 @@ mod tests {
     fn long_lines_are_scanned_once() {
         let long = "core.gardener.cloud/v1beta1 ".repeat(200_000);
         assert!(!mentions_group(&long, true) && mentions_group(&long, false));
-        assert!(mentions_group(
-            &format!("{long}\napiVersion: core.gardener.cloud/v1beta1"),
-            true
-        ));
-        assert!(mentions_group(
-            &format!("apiVersion: x.core.gardener.cloud/v1, {long}"),
-            true
-        ));
+        assert!(mentions_group(&format!("{long}\napiVersion: core.gardener.cloud/v1beta1"), true));
+        assert!(mentions_group(&format!("apiVersion: x.core.gardener.cloud/v1, {long}"), true));
         assert!(!mentions_group(&format!("apiVersion: v1\nx: {long}"), true));
     }
 }

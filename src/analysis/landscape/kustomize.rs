@@ -35,19 +35,10 @@ pub fn listed_patches(path: &str, text: &str, documents: &[YamlDocument<'_>]) ->
         let tree = &document.tree;
         let Some(root) = tree.root() else { continue };
         let root = Cursor::new(tree, text, root);
-        let paths = |field: &str| {
-            root.field(field)
-                .list(|entry| *entry.field("path").string())
-                .value
-        };
-        let texts = root
-            .field("patchesStrategicMerge")
-            .list(|entry| *entry.string())
-            .value;
-        let entries = ["patches", "patchesJson6902"]
-            .into_iter()
-            .flat_map(paths)
-            .chain(texts);
+        let paths =
+            |field: &str| root.field(field).list(|entry| *entry.field("path").string()).value;
+        let texts = root.field("patchesStrategicMerge").list(|entry| *entry.string()).value;
+        let entries = ["patches", "patchesJson6902"].into_iter().flat_map(paths).chain(texts);
         files.extend(
             entries
                 .filter(|path| !path.is_empty() && !path.contains('\n'))
@@ -153,10 +144,7 @@ mod tests {
             patches("x/y/kustomization.yaml"),
             ["x/b.yaml", "x/y/a.yaml", "x/y/c/d.yaml", "x/y/g.json"]
         );
-        assert_eq!(
-            patches("kustomization.yml"),
-            ["../b.yaml", "a.yaml", "c/d.yaml", "g.json"]
-        );
+        assert_eq!(patches("kustomization.yml"), ["../b.yaml", "a.yaml", "c/d.yaml", "g.json"]);
         assert_eq!(
             patches("/x/Kustomization"),
             ["/b.yaml", "/x/a.yaml", "/x/c/d.yaml", "/x/g.json"]

@@ -263,10 +263,7 @@ impl<'t> DecodedObject<'t> {
     /// The object's YAML tree, for merging and printing.
     #[must_use]
     pub fn raw(&self) -> RawObject<'_> {
-        RawObject {
-            tree: &self.document.tree,
-            node: self.object.node,
-        }
+        RawObject { tree: &self.document.tree, node: self.object.node }
     }
 
     /// Whether the document parses and the object passes strict decoding.
@@ -298,8 +295,7 @@ impl<'t> DecodedObject<'t> {
     }
 
     fn sizes(&self) -> &JsonSizes {
-        self.sizes
-            .get_or_init(|| self.document.tree.json_sizes(self.object.node))
+        self.sizes.get_or_init(|| self.document.tree.json_sizes(self.object.node))
     }
 }
 
@@ -311,10 +307,7 @@ const FILES_PER_BATCH: usize = 4;
 /// Parses files into YAML documents, preserving their order. Large inputs are parsed in parallel.
 #[must_use]
 pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<ParsedFile<'s>> {
-    let bytes: usize = inputs
-        .iter()
-        .map(|input| sources.get(input.file).text().len())
-        .sum();
+    let bytes: usize = inputs.iter().map(|input| sources.get(input.file).text().len()).sum();
     let threads = (bytes / BYTES_PER_THREAD).min(threads::MOST);
     let parse = |inputs: &[InputFile]| -> Vec<_> {
         let inputs = inputs.iter();
@@ -414,10 +407,7 @@ impl<'t> Landscape<'t> {
             decode,
             &mut |_, _| {},
         );
-        Self {
-            files,
-            ..Self::concat(parts)
-        }
+        Self { files, ..Self::concat(parts) }
     }
 
     /// A shared landscape without objects.
@@ -436,9 +426,7 @@ impl<'t> Landscape<'t> {
     /// Concatenates the results of parallel decoding.
     fn concat(parts: Vec<Self>) -> Self {
         let mut landscape = Self::default();
-        landscape
-            .items
-            .reserve_exact(parts.iter().map(|part| part.items.len()).sum());
+        landscape.items.reserve_exact(parts.iter().map(|part| part.items.len()).sum());
         for mut part in parts {
             let before = landscape.items.len();
             for (kind, positions) in part.by_kind {
@@ -475,9 +463,7 @@ impl<'t> Landscape<'t> {
         self.hides_objects |= hid_objects;
         let is_unknown = |other: &OtherDocument<'_>| matches!(other.what, OtherKind::Unknown(_));
         if self.items.len() > items || self.others[others..].iter().any(is_unknown) {
-            self.others[others..]
-                .iter_mut()
-                .for_each(OtherDocument::mark_fragment);
+            self.others[others..].iter_mut().for_each(OtherDocument::mark_fragment);
         }
     }
 
@@ -497,9 +483,7 @@ impl<'t> Landscape<'t> {
 
     /// The Shoots among the objects.
     pub fn shoots(&self) -> impl Iterator<Item = (&DecodedObject<'t>, Shoot<'t>)> {
-        self.items
-            .iter()
-            .filter_map(|item| Some((item, item.shoot()?)))
+        self.items.iter().filter_map(|item| Some((item, item.shoot()?)))
     }
 
     fn add_document(
@@ -532,8 +516,7 @@ impl<'t> Landscape<'t> {
                 DocumentContent::Object(object)
                     if file.source.has_manifest(|| object.owned_key()) =>
                 {
-                    self.other_forms
-                        .push(decode_object(file, document, object, None, preview));
+                    self.other_forms.push(decode_object(file, document, object, None, preview));
                 }
                 DocumentContent::Object(object) => {
                     let listed = file.patch_of.clone().map(PatchEvidence::Listed);
@@ -542,8 +525,7 @@ impl<'t> Landscape<'t> {
                             .map(PatchEvidence::Directive)
                     });
                     if patch.is_some() {
-                        self.patches
-                            .push(decode_object(file, document, object, patch, preview));
+                        self.patches.push(decode_object(file, document, object, patch, preview));
                         continue;
                     }
                     let item = decode_object(file, document, object, None, preview);
@@ -631,10 +613,7 @@ fn hides_object(
         DocumentContent::Foreign(foreign) => foreign.looks_like_ours,
     };
     let is_other = |unit: &DocumentContent<'_>| {
-        matches!(
-            unit,
-            DocumentContent::Unknown(_) | DocumentContent::Foreign(_)
-        )
+        matches!(unit, DocumentContent::Unknown(_) | DocumentContent::Foreign(_))
     };
     // A template in the values of another kind of object cannot make it a Gardener object.
     let has_literal_kind = |unit: &DocumentContent<'_>| {
@@ -659,11 +638,7 @@ fn check_shape(
     object: &RecognizedObject<'_>,
     preview: Preview,
 ) -> Vec<ShapeProblem> {
-    let check = if preview.worker_capabilities {
-        shape::check_with_preview
-    } else {
-        shape::check
-    };
+    let check = if preview.worker_capabilities { shape::check_with_preview } else { shape::check };
     schema::root(object.kind.as_str())
         .map_or_else(Vec::new, |root| check(&document.tree, object.node, root))
 }

@@ -8,9 +8,7 @@ impl<'s> ParsedFile<'s> {
     /// The document that contains an offset, or else the preceding document.
     #[must_use]
     pub fn document_at(&self, offset: u32) -> Option<&YamlDocument<'s>> {
-        let following = self
-            .documents
-            .partition_point(|document| document.span.start <= offset);
+        let following = self.documents.partition_point(|document| document.span.start <= offset);
         self.documents.get(following.checked_sub(1)?)
     }
 

@@ -35,9 +35,7 @@ impl DecodedObject<'_> {
     #[must_use]
     pub fn hides_key(&self) -> bool {
         !self.unread.is_empty()
-            && KEY_FIELDS
-                .iter()
-                .any(|path| self.unread.hides(&FieldPath::from(*path)))
+            && KEY_FIELDS.iter().any(|path| self.unread.hides(&FieldPath::from(*path)))
     }
 
     /// The ID of the object, which is unique even if names are not.
@@ -49,10 +47,7 @@ impl DecodedObject<'_> {
     /// The location of `metadata.name`.
     #[must_use]
     pub fn name_at(&self) -> Place {
-        Place {
-            file: self.file,
-            span: self.object.meta.name.span,
-        }
+        Place { file: self.file, span: self.object.meta.name.span }
     }
 
     /// Whether two objects are equal, ignoring comments and key order.
@@ -65,12 +60,7 @@ impl DecodedObject<'_> {
         // Objects of different `Sources` can have equal IDs.
         let is_same = std::ptr::eq(self.text, other.text) && self.is_same_object(other);
         let (tree, node) = (&other.document.tree, other.object.node);
-        matched
-            || is_same
-            || self
-                .document
-                .tree
-                .has_same_json(self.object.node, tree, node)
+        matched || is_same || self.document.tree.has_same_json(self.object.node, tree, node)
     }
 
     /// Whether two objects have equal specs.
@@ -190,9 +180,7 @@ impl<'a> RevisionPairing<'a> {
             let places: BTreeSet<&str> = group.old.iter().map(|item| item.source.place()).collect();
             for place in places {
                 let here = |items: &mut Vec<&'a DecodedObject<'a>>| -> Vec<&'a DecodedObject<'a>> {
-                    items
-                        .extract_if(.., |item| item.source.place() == place)
-                        .collect()
+                    items.extract_if(.., |item| item.source.place() == place).collect()
                 };
                 let mut here = AmbiguousGroup {
                     old: here(&mut group.old),
@@ -215,8 +203,7 @@ impl<'a> RevisionPairing<'a> {
             self.ambiguous.push(group);
         }
         pairs.stable_sort_by_key(|(old, new)| {
-            new.or(*old)
-                .map(|item| (item.source.place(), item.object_id()))
+            new.or(*old).map(|item| (item.source.place(), item.object_id()))
         });
         self.pairs.append(&mut pairs);
     }
@@ -234,10 +221,8 @@ impl<'a> RevisionPairing<'a> {
         group: &mut AmbiguousGroup<'a>,
         pairs: &mut Vec<ObjectRevisions<'a>>,
     ) {
-        let matched: Vec<(&'a DecodedObject<'a>, &'a DecodedObject<'a>)> = pairs
-            .iter()
-            .filter_map(|(old, new)| (*old).zip(*new))
-            .collect();
+        let matched: Vec<(&'a DecodedObject<'a>, &'a DecodedObject<'a>)> =
+            pairs.iter().filter_map(|(old, new)| (*old).zip(*new)).collect();
         let mut ambiguous: BTreeMap<ObjectId<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         let mut take = |items: &mut Vec<&'a DecodedObject<'a>>, is_new: bool| {
             items.retain(|item| {
@@ -291,18 +276,13 @@ impl<'a> AmbiguousGroup<'a> {
                 by_content[number][side].push(item);
             }
         }
-        let (equal, other): (Vec<_>, Vec<_>) = by_content
-            .into_iter()
-            .partition(|Revisions { old, new }| old.len() == new.len());
+        let (equal, other): (Vec<_>, Vec<_>) =
+            by_content.into_iter().partition(|Revisions { old, new }| old.len() == new.len());
         for Revisions { old, new } in equal {
             pairs.extend(old.into_iter().map(Some).zip(new.into_iter().map(Some)));
         }
-        let left: HashSet<ObjectId<'a>> = other
-            .iter()
-            .flatten()
-            .flatten()
-            .map(|item| item.object_id())
-            .collect();
+        let left: HashSet<ObjectId<'a>> =
+            other.iter().flatten().flatten().map(|item| item.object_id()).collect();
         [&mut self.old, &mut self.new]
             .into_iter()
             .for_each(|items| items.retain(|item| left.contains(&item.object_id())));
@@ -345,10 +325,8 @@ impl<'a> StoredObjects<'a> {
             return Self::default();
         }
         let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(stored, landscape);
-        let mut by_new_object: HashMap<_, _> = pairs
-            .into_iter()
-            .filter_map(|(old, new)| Some((new?.object_id(), old?)))
-            .collect();
+        let mut by_new_object: HashMap<_, _> =
+            pairs.into_iter().filter_map(|(old, new)| Some((new?.object_id(), old?))).collect();
         for kind in ObjectKind::ALL {
             if let (Some(new), Some(old)) = (landscape.only(kind), stored.only(kind)) {
                 by_new_object.entry(new.object_id()).or_insert(old);
@@ -361,10 +339,7 @@ impl<'a> StoredObjects<'a> {
             .map(|(item, _)| (item.object_id(), item))
             .collect();
         by_new_object.extend(replaces);
-        Self {
-            by_new_object,
-            ambiguous,
-        }
+        Self { by_new_object, ambiguous }
     }
 
     /// Uses a precomputed pairing.
@@ -374,11 +349,8 @@ impl<'a> StoredObjects<'a> {
         stored: &'a Landscape<'a>,
         known: &KnownPairing<'_>,
     ) -> Self {
-        let stored: HashMap<ObjectId<'_>, &'a DecodedObject<'a>> = stored
-            .items
-            .iter()
-            .map(|item| (item.object_id(), item))
-            .collect();
+        let stored: HashMap<ObjectId<'_>, &'a DecodedObject<'a>> =
+            stored.items.iter().map(|item| (item.object_id(), item)).collect();
         let old =
             |item: &DecodedObject<'_>| stored.get(known.stored.get(&item.object_id())?).copied();
         let by_new_object = landscape
@@ -386,10 +358,7 @@ impl<'a> StoredObjects<'a> {
             .iter()
             .filter_map(|item| Some((item.object_id(), old(item)?)))
             .collect();
-        Self {
-            by_new_object,
-            ambiguous: Vec::new(),
-        }
+        Self { by_new_object, ambiguous: Vec::new() }
     }
 
     /// The stored object that `item` updates.

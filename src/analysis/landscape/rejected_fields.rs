@@ -54,9 +54,7 @@ impl RejectedFields {
     pub fn has_below(&self, steps: &[PathStep]) -> bool {
         let from_here = (Bound::Included(steps), Bound::Unbounded);
         let mut from_here = self.0.range::<[PathStep], _>(from_here);
-        from_here
-            .next()
-            .is_some_and(|next| next.steps().starts_with(steps))
+        from_here.next().is_some_and(|next| next.steps().starts_with(steps))
     }
 
     /// Whether the field at `steps` or an ancestor is rejected.
@@ -72,10 +70,7 @@ impl RejectedFields {
         for (image, index) in dropped.positions() {
             removed.entry(version_list(image)).or_default().push(index);
         }
-        let moved = self
-            .0
-            .iter()
-            .filter_map(|path| reindex_path(path, &removed));
+        let moved = self.0.iter().filter_map(|path| reindex_path(path, &removed));
         Self(moved.collect())
     }
 }
@@ -91,11 +86,7 @@ fn reindex_path(path: &FieldPath, removed: &BTreeMap<FieldPath, Vec<usize>>) -> 
     };
     let before = removed.partition_point(|position| position < index);
     let is_kept = removed.get(before) != Some(index);
-    is_kept.then(|| {
-        list.clone()
-            .index(index - before)
-            .join(&FieldPath::of(rest))
-    })
+    is_kept.then(|| list.clone().index(index - before).join(&FieldPath::of(rest)))
 }
 
 // Names from earlier releases.
@@ -108,12 +99,7 @@ mod tests {
     use crate::base::model::path::parse_printed_path;
 
     fn refused(fields: &[&str]) -> RejectedFields {
-        RejectedFields(
-            fields
-                .iter()
-                .map(|field| parse_printed_path(field))
-                .collect(),
-        )
+        RejectedFields(fields.iter().map(|field| parse_printed_path(field)).collect())
     }
 
     #[test]

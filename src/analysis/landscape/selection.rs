@@ -14,10 +14,7 @@ impl<'t> Landscape<'t> {
         }
         self.by_kind.clear();
         for (index, item) in self.items.iter().enumerate() {
-            self.by_kind
-                .entry(item.object.kind)
-                .or_default()
-                .push(index);
+            self.by_kind.entry(item.object.kind).or_default().push(index);
         }
     }
 }

@@ -16,31 +16,22 @@ pub struct MissingSeparator {
 /// Finds the first missing separator in a document.
 pub fn find_missing_separator(document: &YamlDocument<'_>, text: &str) -> Option<MissingSeparator> {
     if let Some(manifest) = unseparated_manifests(document, text).into_iter().next() {
-        return Some(MissingSeparator {
-            key: manifest.key,
-            is_second: false,
-        });
+        return Some(MissingSeparator { key: manifest.key, is_second: false });
     }
     let trailing = document.problems.iter().find_map(|problem| {
         let from = problem.span.start as usize;
         match problem.kind {
             // A `kind` that is indented further than the ignored content is a nested field.
-            ProblemKind::IgnoredContent => find_manifest_key(
-                text,
-                from,
-                problem.span.end as usize,
-                find_column(text, from),
-            ),
+            ProblemKind::IgnoredContent => {
+                find_manifest_key(text, from, problem.span.end as usize, find_column(text, from))
+            }
             ref kind if kind.rejects() && document.incomplete => {
                 find_manifest_key(text, from, document.span.end as usize, 0)
             }
             _ => None,
         }
     });
-    trailing.map(|key| MissingSeparator {
-        key,
-        is_second: true,
-    })
+    trailing.map(|key| MissingSeparator { key, is_second: true })
 }
 
 /// Finds the first `apiVersion` or `kind` key in a range, up to a maximum indentation.
@@ -93,22 +84,14 @@ pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<Uns
     let Some(NodeKind::Mapping(pairs)) = tree.root().map(|root| tree.node(root).kind) else {
         return Vec::new();
     };
-    let count = |name: &str| {
-        pairs
-            .iter()
-            .filter(|(key, _)| tree.key(*key) == name)
-            .count()
-    };
+    let count = |name: &str| pairs.iter().filter(|(key, _)| tree.key(*key) == name).count();
     let identifies = |key: NodeId| matches!(tree.key(key), "apiVersion" | "kind");
     if document.json || count("apiVersion") < 2 || count("kind") < 2 {
         return Vec::new();
     }
     let mut manifests: Vec<UnseparatedManifest> = Vec::new();
     let mut seen: Vec<&str> = Vec::new();
-    let mut earlier = pairs
-        .first()
-        .map(|(key, _)| tree.span(*key))
-        .unwrap_or_default();
+    let mut earlier = pairs.first().map(|(key, _)| tree.span(*key)).unwrap_or_default();
     for key in pairs.iter().map(|(key, _)| *key) {
         let span = tree.span(key);
         if identifies(key) {
@@ -131,10 +114,7 @@ pub fn unseparated_manifests(document: &YamlDocument<'_>, text: &str) -> Vec<Uns
     // A separator can only be inserted if each manifest starts a line.
     let begins_line = |offset: usize| {
         offset == 0
-            || text
-                .as_bytes()
-                .get(offset - 1)
-                .is_some_and(|byte| matches!(byte, b'\n' | b'\r'))
+            || text.as_bytes().get(offset - 1).is_some_and(|byte| matches!(byte, b'\n' | b'\r'))
     };
     if manifests.iter().all(|manifest| begins_line(manifest.start)) {
         manifests

@@ -76,9 +76,7 @@ impl ShootCounts {
 
 fn find_published_version(sources: &Sources) -> Option<String> {
     let deployment = sources.deployment();
-    deployment
-        .is_release_published
-        .then(|| deployment.release.to_string())
+    deployment.is_release_published.then(|| deployment.release.to_string())
 }
 
 impl fmt::Display for ShootCounts {
@@ -96,9 +94,7 @@ impl fmt::Display for ShootCounts {
             }
         }
         let exports = self.exports.iter();
-        let stored: usize = exports
-            .map(|export| export.shoots - export.repeated_shoots)
-            .sum();
+        let stored: usize = exports.map(|export| export.shoots - export.repeated_shoots).sum();
         match (self.shoots_in_manifests + stored).saturating_sub(self.shoots) {
             0 => {}
             both if self.exports.len() > 1 => {
@@ -108,12 +104,8 @@ impl fmt::Display for ShootCounts {
         }
         for namespaces in self.exports.iter().flat_map(|export| &export.namespaces) {
             let names = describe_namespaces(namespaces);
-            write!(
-                f,
-                "; the fleet is incomplete, because only {names} could be read"
-            )?;
+            write!(f, "; the fleet is incomplete, because only {names} could be read")?;
         }
-        self.describe_version()
-            .map_or(Ok(()), |version| write!(f, "; {version}"))
+        self.describe_version().map_or(Ok(()), |version| write!(f, "; {version}"))
     }
 }

@@ -42,10 +42,7 @@ pub(super) fn read_documents(source: &Source) -> Vec<YamlDocument<'_>> {
 /// long scalar.
 pub(super) fn is_broken(document: &YamlDocument<'_>) -> bool {
     !document.readable()
-        || !document
-            .tree
-            .root()
-            .is_some_and(|root| is_structured(&document.tree, root))
+        || !document.tree.root().is_some_and(|root| is_structured(&document.tree, root))
 }
 
 /// Whether a node is a map, or a list of maps such as Ansible tasks.
@@ -66,10 +63,7 @@ fn locate_marker(
     document: &YamlDocument<'_>,
 ) -> yaml::TemplateMarker {
     let (start, range) = (document.span.start as usize, marker.span.range());
-    yaml::TemplateMarker {
-        span: Span::new(start + range.start, start + range.end),
-        ..marker
-    }
+    yaml::TemplateMarker { span: Span::new(start + range.start, start + range.end), ..marker }
 }
 
 /// Lists the first placeholder of each line that has one.
@@ -114,11 +108,7 @@ pub(super) fn find_template(
         broken,
         more: 0,
     };
-    let own = || {
-        documents
-            .iter()
-            .filter(|document| !foreign_documents.contains(&document.index))
-    };
+    let own = || documents.iter().filter(|document| !foreign_documents.contains(&document.index));
     let mut broken = own()
         .filter(|document| is_broken(document))
         .filter_map(|document| Some(marked(find_marker(text, document)?, document, true)));

@@ -14,12 +14,7 @@ pub(super) fn build_classifier<'t>(
     kind: ObjectKind,
     object: Cursor<'t>,
 ) -> FieldClassifier<'t> {
-    FieldClassifier {
-        kind,
-        object,
-        release: source.release(),
-        evidence: &source.field_evidence,
-    }
+    FieldClassifier { kind, object, release: source.release(), evidence: &source.field_evidence }
 }
 
 impl<'t> DecodedObject<'t> {
@@ -33,17 +28,12 @@ impl<'t> DecodedObject<'t> {
         if classifier.evidence.is_empty() && !classifier.release.is_newer_than_known() {
             return Vec::new();
         }
-        find_unknown_fields(
-            classifier.kind,
-            classifier.object,
-            classifier.release,
-            preview,
-        )
-        .into_iter()
-        .filter_map(|field| match classifier.classify(&field) {
-            FieldStanding::Rejected => None,
-            standing => Some((field, standing)),
-        })
-        .collect()
+        find_unknown_fields(classifier.kind, classifier.object, classifier.release, preview)
+            .into_iter()
+            .filter_map(|field| match classifier.classify(&field) {
+                FieldStanding::Rejected => None,
+                standing => Some((field, standing)),
+            })
+            .collect()
     }
 }

@@ -22,11 +22,8 @@ pub struct UnreadableFields {
 }
 
 /// Marks a whole object as unreadable.
-pub static ALL_UNREADABLE: UnreadableFields = UnreadableFields {
-    values: RejectedFields::NOTHING,
-    open: BTreeSet::new(),
-    incomplete: true,
-};
+pub static ALL_UNREADABLE: UnreadableFields =
+    UnreadableFields { values: RejectedFields::NOTHING, open: BTreeSet::new(), incomplete: true };
 
 impl UnreadableFields {
     /// Finds the unreadable fields. `templated` says whether the file contains template syntax.
@@ -45,10 +42,7 @@ impl UnreadableFields {
         if document.readable() && !templated {
             return fields;
         }
-        let rejecting = document
-            .problems
-            .iter()
-            .filter(|problem| problem.kind.rejects());
+        let rejecting = document.problems.iter().filter(|problem| problem.kind.rejects());
         let mut problems: Vec<u32> = rejecting.map(|problem| problem.span.start).collect();
         problems.sort_unstable();
         let kind = document.tree.get(object, "kind");
@@ -72,10 +66,7 @@ impl UnreadableFields {
     /// Returns a copy with additional unreadable fields.
     #[must_use]
     pub fn and(&self, paths: impl Iterator<Item = FieldPath>) -> Self {
-        Self {
-            values: self.values.and(paths),
-            ..self.clone()
-        }
+        Self { values: self.values.and(paths), ..self.clone() }
     }
 
     /// Returns a copy that includes further decoding problems, such as those in `providerConfig`.
@@ -92,10 +83,7 @@ impl UnreadableFields {
     /// Adjusts list indices for the versions that the API server drops on create.
     #[must_use]
     pub fn without(&self, dropped: &DroppedVersions) -> Self {
-        Self {
-            values: self.values.without(dropped),
-            ..self.clone()
-        }
+        Self { values: self.values.without(dropped), ..self.clone() }
     }
 
     /// The values that could not be read.
@@ -164,9 +152,8 @@ impl UnreadableFields {
                     || self.values.has_below(&steps[..=*index])
                     || !self.open.is_empty())
         };
-        let entries = (0..steps.len())
-            .filter(is_unread)
-            .map(|index| FieldPath::of(&steps[..=index]));
+        let entries =
+            (0..steps.len()).filter(is_unread).map(|index| FieldPath::of(&steps[..=index]));
         !self.values.is_empty()
             && entries
                 .flat_map(|entry| ["name", "version"].map(|name| entry.clone().field(name)))
@@ -176,11 +163,7 @@ impl UnreadableFields {
     /// The first of `paths` that is at least partly unreadable.
     #[must_use]
     pub fn first(&self, mut paths: impl Iterator<Item = FieldPath>) -> Option<FieldPath> {
-        if self.is_empty() {
-            None
-        } else {
-            paths.find(|path| self.incomplete || self.hides(path))
-        }
+        if self.is_empty() { None } else { paths.find(|path| self.incomplete || self.hides(path)) }
     }
 
     /// Whether any of `paths` is at least partly unreadable.
@@ -253,11 +236,7 @@ impl UnreadableFieldFinder<'_> {
         for entry in tree.entries(id) {
             // The value of a merged entry is defined elsewhere in the document.
             let (key, value) = (tree.span(entry.key), tree.span(entry.value));
-            let from = if key.end <= value.start {
-                key.end
-            } else {
-                value.start
-            };
+            let from = if key.end <= value.start { key.end } else { value.start };
             known += self.problems_between(from, value.end);
             self.visit(entry.value, from, &path.field(tree.key(entry.key)));
         }
@@ -307,14 +286,8 @@ mod tests {
             ("a:\n- \tb: 1\n- c\n", "a[0].b", "a[1]"),
         ] {
             let found = unread(text);
-            assert!(
-                found.hides(&parse_printed_path(hidden)),
-                "{text}: {hidden} in {found:?}"
-            );
-            assert!(
-                !found.hides(&parse_printed_path(known)),
-                "{text}: {known} in {found:?}"
-            );
+            assert!(found.hides(&parse_printed_path(hidden)), "{text}: {hidden} in {found:?}");
+            assert!(!found.hides(&parse_printed_path(known)), "{text}: {known} in {found:?}");
         }
     }
 
@@ -329,10 +302,7 @@ mod tests {
             "{found:?}"
         );
         // The last key's value is unknown, and so is a truncated scalar.
-        assert!(
-            found.hides(&"b.d".into()) && unread("a: x: 1\n").hides(&"a".into()),
-            "{found:?}"
-        );
+        assert!(found.hides(&"b.d".into()) && unread("a: x: 1\n").hides(&"a".into()), "{found:?}");
     }
 
     #[test]

@@ -30,11 +30,8 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
         NoArtifact::Incompatible { flavors } => {
             let is_in_all =
                 |name: &&String| flavors.iter().all(|(_, clashes)| clashes.contains(*name));
-            let common = flavors
-                .first()
-                .map_or(&[][..], |(_, clashes)| clashes)
-                .iter()
-                .filter(is_in_all);
+            let common =
+                flavors.first().map_or(&[][..], |(_, clashes)| clashes).iter().filter(is_in_all);
             let common: Vec<&str> = common.map(String::as_str).collect();
             match common.as_slice() {
                 [] if flavors.is_empty() => {
@@ -47,10 +44,9 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
                 ),
             }
         }
-        NoArtifact::Ambiguous(flavors) => format!(
-            "{} `providerConfig` flavors match equally well",
-            flavors.len()
-        ),
+        NoArtifact::Ambiguous(flavors) => {
+            format!("{} `providerConfig` flavors match equally well", flavors.len())
+        }
         NoArtifact::NoArchitecture(_) => {
             "the flavor does not specify an architecture, so machine creation fails".to_owned()
         }
@@ -80,9 +76,7 @@ pub fn format_reference(artifact: &Artifact<'_>) -> String {
 
 /// Formats the fields that identify a provider image: `image gardenlinux, id 42`.
 pub(crate) fn format_fields(fields: &[(&str, &str)]) -> String {
-    let fields = fields
-        .iter()
-        .map(|(field, value)| format!("{field} {value}"));
+    let fields = fields.iter().map(|(field, value)| format!("{field} {value}"));
     fields.collect::<Vec<_>>().join(", ")
 }
 
@@ -141,9 +135,7 @@ pub(crate) fn describe_ambiguity(tied: &[usize]) -> String {
 #[must_use]
 pub fn describe_unavailable_lookup(profile: &EffectiveProfile<'_>) -> Option<String> {
     if let Some(path) = unreadable_lookup_field(profile) {
-        return Some(format!(
-            "cpcap could not read {path}, so the provider images are unknown"
-        ));
+        return Some(format!("cpcap could not read {path}, so the provider images are unknown"));
     }
     let Some(artifacts) = &profile.artifacts else {
         return Some(describe_unknown_provider(*profile.profile.provider_type));
@@ -162,9 +154,7 @@ pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPa
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
     };
-    let (_, path) = profile
-        .unsettled(IMAGE_REFERENCE_FIELDS)
-        .filter(|_| supports_lookup)?;
+    let (_, path) = profile.unsettled(IMAGE_REFERENCE_FIELDS).filter(|_| supports_lookup)?;
     Some(path)
 }
 

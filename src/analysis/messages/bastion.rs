@@ -50,23 +50,14 @@ pub fn describe_failure(
     bastion: &BastionSelection<'_>,
     now: Time,
 ) -> Option<String> {
-    let machine = bastion.machine.map(|chosen| {
-        (
-            &matcher.machines()[chosen.index],
-            describe_criterion(chosen.by),
-        )
+    let machine = bastion
+        .machine
+        .map(|chosen| (&matcher.machines()[chosen.index], describe_criterion(chosen.by)));
+    let compatible = machine.as_ref().map_or_else(String::new, |(machine, criterion)| {
+        format!("compatible with {}, {criterion}", describe_machine_type(machine))
     });
-    let compatible = machine
-        .as_ref()
-        .map_or_else(String::new, |(machine, criterion)| {
-            format!(
-                "compatible with {}, {criterion}",
-                describe_machine_type(machine)
-            )
-        });
-    let image = bastion.image.map_or("", |chosen| {
-        *matcher.profile().machine_images[chosen.index].name
-    });
+    let image =
+        bastion.image.map_or("", |chosen| *matcher.profile().machine_images[chosen.index].name);
     Some(match bastion.fault? {
         NoBastion::UnknownMachineType(name) => {
             format!("the profile has no machine type {}", quoted(name))

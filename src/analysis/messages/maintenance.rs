@@ -11,11 +11,7 @@ use crate::gardener::maintenance::{
 
 /// The most recent classification change before `now`.
 pub(crate) fn last_transition(version: &ExpirableVersion<'_>, now: Time) -> Option<Time> {
-    version
-        .transitions()
-        .into_iter()
-        .map(|(date, _)| date)
-        .rfind(|date| *date < now)
+    version.transitions().into_iter().map(|(date, _)| date).rfind(|date| *date < now)
 }
 
 /// The first expiration date at or after `now`.
@@ -23,11 +19,7 @@ pub(crate) fn next_expiration(version: &ExpirableVersion<'_>, now: Time) -> Opti
     let expires = |(date, to): &(Time, CurrentClassification<'_>)| {
         *date >= now && *to == Classification::Expired
     };
-    version
-        .transitions()
-        .into_iter()
-        .find(expires)
-        .map(|(date, _)| date)
+    version.transitions().into_iter().find(expires).map(|(date, _)| date)
 }
 
 /// Explains why a version is updated. Quoted style gives a full clause; plain style omits the
@@ -38,11 +30,7 @@ pub(crate) fn describe_cause(
     profile: &str,
     context: &PoolContext<'_, '_>,
 ) -> String {
-    let (it, is) = if context.names == QuoteStyle::Quoted {
-        ("it ", "it is ")
-    } else {
-        ("", "")
-    };
+    let (it, is) = if context.names == QuoteStyle::Quoted { ("it ", "it is ") } else { ("", "") };
     match cause {
         UpdateCause::Automatic => "automatic updates are on".to_owned(),
         UpdateCause::Expired => since.map_or_else(
@@ -61,10 +49,7 @@ pub(crate) fn describe_cause(
             )
         }
         UpdateCause::Missing(Absence::Filtered(filter)) => {
-            format!(
-                "{it}cannot be used by this pool (it {})",
-                context.describe_filter(filter)
-            )
+            format!("{it}cannot be used by this pool (it {})", context.describe_filter(filter))
         }
     }
 }
@@ -81,15 +66,9 @@ pub(crate) fn explain_missing_upgrade_path(
     let Some(excluded) = excluded.filter(|_| fault != UpdateFailure::NotAVersion) else {
         return describe_missing_upgrade_path(fault, names);
     };
-    let context = PoolContext {
-        pool: excluded.pool.as_ref(),
-        kubernetes: excluded.kubernetes,
-        names,
-    };
-    let reasons = excluded
-        .versions
-        .iter()
-        .map(|(version, exclusion)| (exclusion, *version));
+    let context =
+        PoolContext { pool: excluded.pool.as_ref(), kubernetes: excluded.kubernetes, names };
+    let reasons = excluded.versions.iter().map(|(version, exclusion)| (exclusion, *version));
     let reasons = group_by_key(reasons).into_iter().take(MAX_EXCLUSIONS);
     let reasons = reasons.map(|(exclusion, versions)| {
         let predicate = context.describe_exclusion(exclusion, false, excluded.strategy);
@@ -218,11 +197,7 @@ impl PoolContext<'_, '_> {
             CandidateExclusion::Aside(CandidateSkipReason::Preview) => "is in preview".to_owned(),
             CandidateExclusion::Aside(CandidateSkipReason::Expired) => "is expired".to_owned(),
             CandidateExclusion::Aside(CandidateSkipReason::Beyond(reach)) => {
-                let part = if *reach == UpdateScope::Minor {
-                    "minor"
-                } else {
-                    "major"
-                };
+                let part = if *reach == UpdateScope::Minor { "minor" } else { "major" };
                 format!(
                     "has a different {part} version, which update strategy {} does not allow",
                     self.names.format_name(strategy.as_str())

@@ -31,11 +31,7 @@ const MAX_ALTERNATIVES: usize = 8;
 
 /// A name in backticks; an empty one as `""`.
 pub(crate) fn quoted(name: &str) -> String {
-    if name.is_empty() {
-        "`\"\"`".to_owned()
-    } else {
-        format!("`{name}`")
-    }
+    if name.is_empty() { "`\"\"`".to_owned() } else { format!("`{name}`") }
 }
 
 /// `gardenlinux 1877.2.0`
@@ -67,12 +63,7 @@ impl QuoteStyle {
     }
 
     pub(crate) fn format_list(self, names: &[&str]) -> String {
-        join_with_and(
-            &names
-                .iter()
-                .map(|name| self.format_name(name))
-                .collect::<Vec<_>>(),
-        )
+        join_with_and(&names.iter().map(|name| self.format_name(name)).collect::<Vec<_>>())
     }
 }
 
@@ -82,11 +73,7 @@ pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
     };
-    capabilities
-        .iter()
-        .map(format_capability)
-        .collect::<Vec<_>>()
-        .join(", ")
+    capabilities.iter().map(format_capability).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats locations as `a.yaml:3 and b.yaml:3`.
@@ -116,25 +103,14 @@ pub(crate) fn describe_duplicates(duplicates: &DuplicateObjects, sources: &Sourc
 
 /// Explains why a profile reference is ambiguous.
 pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources) -> String {
-    let places: Vec<Place> = ambiguity
-        .profiles
-        .iter()
-        .map(|item| item.name_at())
-        .collect();
+    let places: Vec<Place> = ambiguity.profiles.iter().map(|item| item.name_at()).collect();
     let user = ambiguity.users.first().map(|item| describe_object(item));
     let omitted = ambiguity.users.len().saturating_sub(1);
     format!(
         "{} has conflicting definitions {} ({}). Cannot determine \
          which one {}{} {}. Keep only one{}",
-        ambiguity
-            .profiles
-            .first()
-            .map_or_else(String::new, |item| describe_object(item)),
-        if ambiguity.is_in_one_file() {
-            "in the same file"
-        } else {
-            "in equally close files"
-        },
+        ambiguity.profiles.first().map_or_else(String::new, |item| describe_object(item)),
+        if ambiguity.is_in_one_file() { "in the same file" } else { "in equally close files" },
         format_locations(&places, sources),
         user.unwrap_or_default(),
         if omitted > 0 {
@@ -142,16 +118,8 @@ pub(crate) fn describe_ambiguous_profile(ambiguity: &Tie<'_>, sources: &Sources)
         } else {
             String::new()
         },
-        if omitted > 0 {
-            "reference"
-        } else {
-            "references"
-        },
-        if ambiguity.is_in_one_file() {
-            ""
-        } else {
-            ", or pass only the right one"
-        },
+        if omitted > 0 { "reference" } else { "references" },
+        if ambiguity.is_in_one_file() { "" } else { ", or pass only the right one" },
     )
 }
 
@@ -250,11 +218,7 @@ pub(crate) fn join_with_and<T: AsRef<str>>(parts: &[T]) -> String {
 
 /// `a, b, c`
 pub(crate) fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
-    parts
-        .iter()
-        .map(AsRef::as_ref)
-        .collect::<Vec<_>>()
-        .join(", ")
+    parts.iter().map(AsRef::as_ref).collect::<Vec<_>>().join(", ")
 }
 
 /// Keeps the first `limit` parts and replaces the rest with one part, such as `7 more`, that starts
@@ -291,11 +255,7 @@ pub(crate) fn join_truncated(
 /// `until 2027-02-28`.
 pub(crate) fn format_date(time: Time) -> String {
     let (date, whole) = (time.date(), time.to_string());
-    if whole.starts_with(&format!("{date}T23:59:59")) {
-        date
-    } else {
-        whole
-    }
+    if whole.starts_with(&format!("{date}T23:59:59")) { date } else { whole }
 }
 
 /// Groups values by key, in order of first appearance.
@@ -343,15 +303,9 @@ pub(crate) fn ask_to_select_profile(
     let is_other = |a: &DecodedObject<'_>, b: &DecodedObject<'_>| {
         a.object_id() != b.object_id() && a.key() == b.key()
     };
-    let pairs = || {
-        profiles
-            .iter()
-            .flat_map(|a| profiles.iter().map(move |b| (*a, *b)))
-    };
+    let pairs = || profiles.iter().flat_map(|a| profiles.iter().map(move |b| (*a, *b)));
     let is_duplicated_in_file = |item: &DecodedObject<'_>| {
-        profiles
-            .iter()
-            .any(|other| is_other(item, other) && other.file == item.file)
+        profiles.iter().any(|other| is_other(item, other) && other.file == item.file)
     };
     let name = |item: &&DecodedObject<'_>| {
         let source = sources.get(item.file);
@@ -366,10 +320,7 @@ pub(crate) fn ask_to_select_profile(
         "remove the duplicate profiles from the file"
     } else if pairs().any(|(a, b)| is_other(a, b)) {
         "pass only one of the files with --profile"
-    } else if profiles
-        .iter()
-        .any(|item| matches!(item.body, ObjectSpec::CloudProfile(_)))
-    {
+    } else if profiles.iter().any(|item| matches!(item.body, ObjectSpec::CloudProfile(_))) {
         "use --all-profiles, or select one with --profile-name"
     } else {
         "select one with --profile-name"
@@ -409,12 +360,7 @@ pub(crate) fn closest_unused_match<'a>(
     candidates: impl IntoIterator<Item = &'a str>,
     beside: impl Fn(&str) -> bool,
 ) -> Option<&'a str> {
-    closest_match(
-        text,
-        candidates
-            .into_iter()
-            .filter(|candidate| !beside(candidate)),
-    )
+    closest_match(text, candidates.into_iter().filter(|candidate| !beside(candidate)))
 }
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.
@@ -425,37 +371,23 @@ pub(crate) fn names_in_several_files<N: Ord>(
     for (name, file) in entries {
         files_by_name.entry(name).or_default().insert(file);
     }
-    let several = files_by_name
-        .into_iter()
-        .filter(|(_, files)| files.len() > 1);
+    let several = files_by_name.into_iter().filter(|(_, files)| files.len() > 1);
     several.map(|(name, _)| name).collect()
 }
 
 /// `1 flavor`, `2 flavors`.
 pub(crate) fn pluralize(number: usize, noun: impl Display) -> String {
-    if number == 1 {
-        format!("1 {noun}")
-    } else {
-        format!("{number} {noun}s")
-    }
+    if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
 }
 
 /// Numbers duplicate names: `m5.large`, `m5.large #2`.
 pub(crate) fn numbered_name(name: &str, nth: usize) -> Cow<'_, str> {
-    if nth > 1 {
-        Cow::Owned(format!("{name} #{nth}"))
-    } else {
-        Cow::Borrowed(name)
-    }
+    if nth > 1 { Cow::Owned(format!("{name} #{nth}")) } else { Cow::Borrowed(name) }
 }
 
 /// `shoot.yaml`, `shoots.yaml, document 2`
 pub(crate) fn format_document(file: &str, document: usize) -> String {
-    if document == 0 {
-        file.to_owned()
-    } else {
-        format!("{file}, document {document}")
-    }
+    if document == 0 { file.to_owned() } else { format!("{file}, document {document}") }
 }
 
 /// ``CloudProfile `aws` ``, ``Shoot `garden-x/a` ``
@@ -479,10 +411,7 @@ mod tests {
         assert_eq!(quoted_list([]), "");
         assert_eq!(quoted_list(["a"]), "`a`");
         assert_eq!(quoted_list(["a", "b", ""]), "`a`, `b` and `\"\"`");
-        assert_eq!(
-            quoted_short_list(["a", "b", "c", "d"], 2),
-            "`a`, `b` and 2 more"
-        );
+        assert_eq!(quoted_short_list(["a", "b", "c", "d"], 2), "`a`, `b` and 2 more");
         assert_eq!(quoted_short_list(["a", "b", "c"], 2), "`a`, `b` and `c`");
         assert_eq!(join_truncated(&["a", "b", "c"], 1, 2), "a and 2 more");
         assert_eq!(join_truncated(&["a", "b"], 1, 2), "a, b");

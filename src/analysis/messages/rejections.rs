@@ -24,18 +24,14 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
             format!("{} is unavailable in zone {zone}", format_type(*name))
         }
         RejectionCause::VolumeTooSmall(name) => {
-            format!(
-                "the volume is below the `minSize` of {}",
-                format_type(*name)
-            )
+            format!("the volume is below the `minSize` of {}", format_type(*name))
         }
         RejectionCause::ReservedResources(machine_type, resource) => {
             format!("`kubeReserved` uses all the {resource} of machine type {machine_type}")
         }
-        RejectionCause::Incompatible(machine_type, image) => format!(
-            "machine type {machine_type} is incompatible with {}",
-            format_version(*image)
-        ),
+        RejectionCause::Incompatible(machine_type, image) => {
+            format!("machine type {machine_type} is incompatible with {}", format_version(*image))
+        }
         RejectionCause::KubeletConstraint(image, kubelet) => format!(
             "{} does not support kubelet {kubelet} (see `kubeletVersionConstraint`)",
             format_version(*image)
@@ -44,10 +40,7 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
             format!("{} does not support {runtime}", format_version(*image))
         }
         RejectionCause::UnsupportedInPlaceUpdate(image) => {
-            format!(
-                "{} does not support in-place updates",
-                format_version(*image)
-            )
+            format!("{} does not support in-place updates", format_version(*image))
         }
         RejectionCause::NoArtifact(image, why) => format!(
             "{} has no provider image: {}",
@@ -73,11 +66,7 @@ pub(crate) fn describe_rejection(cause: &RejectionCause<'_>) -> String {
 
 /// Returns `gardenlinux 1877.2.0`, or `Kubernetes 1.34.1` if the image is empty.
 pub(crate) fn format_version((image, version): ImageVersion<'_>) -> String {
-    let name = if image.is_empty() {
-        "Kubernetes"
-    } else {
-        image
-    };
+    let name = if image.is_empty() { "Kubernetes" } else { image };
     format!("{name} {version}")
 }
 

@@ -68,11 +68,7 @@ impl<'a> ObjectIndex<'a> {
         let mut found = self.find(kind, shoot.namespace, name).to_vec();
         if !shoot.namespace.is_empty() {
             let unplaced = self.find(kind, "", name).iter();
-            found.extend(
-                unplaced
-                    .clone()
-                    .filter(|object| object.is_deployed_with(shoot)),
-            );
+            found.extend(unplaced.clone().filter(|object| object.is_deployed_with(shoot)));
             // A wrong guess would blame a valid binding, but an invalid ConfigMap is invalid anywhere.
             if found.is_empty() && kind == CONFIG_MAP && !shoot.source.is_stored() {
                 found.extend(unplaced.filter(|object| object.shares_directory(shoot)));
@@ -178,10 +174,7 @@ impl<'a> Neighbors<'a> {
 
     /// Whether a manifest sets a field to the value that it has in the base or in the garden.
     pub(crate) fn keeps(&self, object: InputObject<'_>, path: &str) -> bool {
-        let mut forms = self
-            .in_base(object)
-            .into_iter()
-            .chain(self.in_store(object));
+        let mut forms = self.in_base(object).into_iter().chain(self.in_store(object));
         forms.any(|form| form.get(path).same_as(object.get(path)))
     }
 

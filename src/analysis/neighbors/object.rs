@@ -34,13 +34,8 @@ const GROUPS: [(&str, &str); 7] = [
 ];
 
 /// The fields whose edits reach no Shoot.
-const DESCRIPTIVE_FIELDS: [&str; 5] = [
-    "apiVersion",
-    "metadata",
-    "spec.description",
-    "spec.purpose",
-    "status",
-];
+const DESCRIPTIVE_FIELDS: [&str; 5] =
+    ["apiVersion", "metadata", "spec.description", "spec.purpose", "status"];
 
 /// A manifest or a stored object.
 #[derive(Clone, Copy, Debug)]
@@ -65,17 +60,10 @@ pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item =
     roots.flat_map(move |(document, root)| {
         let tree = &document.tree;
         let cursor = move |node| Cursor::new(tree, file.text, node);
-        let item_kind = cursor(root)
-            .field("kind")
-            .string()
-            .value
-            .strip_suffix("List");
+        let item_kind = cursor(root).field("kind").string().value.strip_suffix("List");
         let items = item_kind.and_then(|_| tree.get(root, "items"));
         let items = items.map_or(&[][..], |entry| tree.items(entry.value));
-        let nodes = items
-            .iter()
-            .copied()
-            .chain(item_kind.is_none().then_some(root));
+        let nodes = items.iter().copied().chain(item_kind.is_none().then_some(root));
         nodes.filter_map(move |node| {
             // The items of a typed list may omit their type.
             let (object, list) = (cursor(node), cursor(root));
@@ -146,10 +134,7 @@ impl<'a> InputObject<'a> {
     }
 
     pub(crate) fn place(self, span: Span) -> Place {
-        Place {
-            file: self.file,
-            span,
-        }
+        Place { file: self.file, span }
     }
 
     pub(crate) fn name_place(self) -> Place {
@@ -195,8 +180,7 @@ impl<'a> InputObject<'a> {
         let list_changed = |old: Cursor<'a>, new: Cursor<'a>| {
             let keys = [old, new].into_iter();
             let keys = keys.flat_map(|map| map.map(|key, _| key.value).value);
-            keys.filter(|key| !old.field(key).same_as(new.field(key)))
-                .collect::<BTreeSet<_>>()
+            keys.filter(|key| !old.field(key).same_as(new.field(key))).collect::<BTreeSet<_>>()
         };
         let mut paths = Vec::new();
         for key in list_changed(old.cursor(), self.cursor()) {
@@ -224,9 +208,7 @@ impl<'a> InputObject<'a> {
     /// Whether both are plain files in one directory.
     pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
         let (own, other) = (self.source.path(), other.source.path());
-        [own, other]
-            .into_iter()
-            .all(|path| strip_object_label(path) == path)
+        [own, other].into_iter().all(|path| strip_object_label(path) == path)
             && Path::new(own).parent() == Path::new(other).parent()
     }
 

@@ -18,12 +18,8 @@ pub(crate) enum ShootReference {
 }
 
 impl ShootReference {
-    pub(crate) const ALL: [Self; 4] = [
-        Self::CredentialsBinding,
-        Self::SecretBinding,
-        Self::AuditPolicy,
-        Self::Authentication,
-    ];
+    pub(crate) const ALL: [Self; 4] =
+        [Self::CredentialsBinding, Self::SecretBinding, Self::AuditPolicy, Self::Authentication];
 
     pub(crate) fn path(self) -> &'static str {
         match self {
@@ -87,10 +83,9 @@ pub(crate) fn list_required_types<'a>(shoot: InputObject<'a>) -> Vec<RequiredTyp
     let entries = |field: Cursor<'a>| field.list(|entry| entry).value.into_iter().enumerate();
     let pools = shoot.get("spec.provider.workers");
     if entries(pools).len() > 0 {
-        for (kind, path) in [
-            (INFRASTRUCTURE, "spec.provider.type"),
-            (NETWORK, "spec.networking.type"),
-        ] {
+        for (kind, path) in
+            [(INFRASTRUCTURE, "spec.provider.type"), (NETWORK, "spec.networking.type")]
+        {
             add(kind, shoot.get(path), path.into());
         }
     }
@@ -101,11 +96,7 @@ pub(crate) fn list_required_types<'a>(shoot: InputObject<'a>) -> Vec<RequiredTyp
         add(OPERATING_SYSTEM, image, image_path);
         for (index, runtime) in entries(pool.field("cri").field("containerRuntimes")) {
             let path = path().join(&"cri.containerRuntimes".into()).index(index);
-            add(
-                "ContainerRuntime",
-                runtime.field("type"),
-                path.field("type"),
-            );
+            add("ContainerRuntime", runtime.field("type"), path.field("type"));
         }
     }
     for (index, provider) in entries(shoot.get("spec.dns.providers")) {

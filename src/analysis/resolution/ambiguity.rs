@@ -70,10 +70,7 @@ impl<'a> ProfileAmbiguities<'a> {
         for (position, (profiles, users)) in by_profiles.into_iter().enumerate() {
             let by_user = users.iter().map(|item| (item.object_id(), position));
             ties.by_user.extend(by_user);
-            let profiles = profiles
-                .into_iter()
-                .map(|position| items[position])
-                .collect();
+            let profiles = profiles.into_iter().map(|position| items[position]).collect();
             ties.all.push(Tie { profiles, users });
         }
         if ties.all.is_empty() {
@@ -81,9 +78,7 @@ impl<'a> ProfileAmbiguities<'a> {
         }
         // An ambiguous parent also affects the Shoots that reference the child.
         for item in items {
-            let child = index
-                .referred_by(item)
-                .map(|position| items[position].object_id());
+            let child = index.referred_by(item).map(|position| items[position].object_id());
             if let Some(tie) = child.and_then(|child| ties.by_user.get(&child).copied()) {
                 ties.by_user.entry(item.object_id()).or_insert(tie);
             }
@@ -101,9 +96,7 @@ impl<'a> ProfileAmbiguities<'a> {
     #[must_use]
     pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&Tie<'a>> {
         let is_profile = |item: &&DecodedObject<'_>| item.object_id() == profile.object_id();
-        self.all
-            .iter()
-            .find(|tie| tie.profiles.iter().any(is_profile))
+        self.all.iter().find(|tie| tie.profiles.iter().any(is_profile))
     }
 }
 
@@ -111,10 +104,7 @@ impl Tie<'_> {
     /// Whether any candidate or referencing object satisfies the predicate.
     #[must_use]
     pub fn concerns(&self, predicate: impl Fn(&DecodedObject<'_>) -> bool) -> bool {
-        self.profiles
-            .iter()
-            .chain(&self.users)
-            .any(|item| predicate(item))
+        self.profiles.iter().chain(&self.users).any(|item| predicate(item))
     }
 
     /// Whether all candidates are in the same file.

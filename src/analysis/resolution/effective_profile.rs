@@ -62,12 +62,8 @@ pub const IDENTITY_FIELDS: &[&str] = &["metadata.name", "metadata.namespace", "s
 pub const IMAGE_REFERENCE_FIELDS: &[&str] = &["spec.type", "spec.regions", "spec.providerConfig"];
 
 /// The fields that a NamespacedCloudProfile inherits and cannot override.
-const INHERITED_FIELDS: &[&str] = &[
-    "spec.bastion",
-    "spec.machineCapabilities",
-    "spec.regions",
-    "spec.type",
-];
+const INHERITED_FIELDS: &[&str] =
+    &["spec.bastion", "spec.machineCapabilities", "spec.regions", "spec.type"];
 
 /// The Shoot fields that are resolved against the profile.
 pub const PROFILE_DEPENDENT_FIELDS: &[&str] = &[
@@ -175,21 +171,13 @@ impl<'a> EffectiveProfile<'a> {
                 let artifacts = extension
                     .as_ref()
                     .map(|extension| ProfileImageReferences::for_profile(extension, &profile));
-                return Some(Ok(Self {
-                    item,
-                    parent: None,
-                    profile,
-                    artifacts,
-                }));
+                return Some(Ok(Self { item, parent: None, profile, artifacts }));
             }
             ObjectSpec::NamespacedCloudProfile(child) => child,
             ObjectSpec::Shoot(_) => return None,
         };
         let Some(nearest) = parents.find(item, child, sources) else {
-            return Some(Err(MissingParent {
-                item,
-                parent: *child.parent.name,
-            }));
+            return Some(Err(MissingParent { item, parent: *child.parent.name }));
         };
         // Inactive versions are kept: the manifest is assumed to describe the stored object.
         let parent = nearest.parent;
@@ -206,12 +194,7 @@ impl<'a> EffectiveProfile<'a> {
                 &parent.vocabulary,
             )
         });
-        Some(Ok(Self {
-            item,
-            parent: Some(parent.item),
-            profile: merged.profile,
-            artifacts,
-        }))
+        Some(Ok(Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }))
     }
 
     /// The merged spec before defaulting.
@@ -242,11 +225,7 @@ impl<'a> EffectiveProfile<'a> {
     #[must_use]
     pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
         let first_unreadable = |item: &'a DecodedObject<'a>| {
-            Some((
-                item,
-                item.unread
-                    .first(paths.iter().copied().map(FieldPath::from))?,
-            ))
+            Some((item, item.unread.first(paths.iter().copied().map(FieldPath::from))?))
         };
         first_unreadable(self.item).or_else(|| first_unreadable(self.parent?))
     }
@@ -369,22 +348,13 @@ impl<'a> EffectiveProfile<'a> {
     /// The path of the spec that Shoots use.
     #[must_use]
     pub fn root(&self) -> &'static str {
-        if self.parent.is_some() {
-            "status.cloudProfileSpec"
-        } else {
-            "spec"
-        }
+        if self.parent.is_some() { "status.cloudProfileSpec" } else { "spec" }
     }
 }
 
 impl Default for ProfileName<'_> {
     fn default() -> Self {
-        Self {
-            kind: ObjectKind::CloudProfile,
-            namespace: "",
-            name: "",
-            parent: None,
-        }
+        Self { kind: ObjectKind::CloudProfile, namespace: "", name: "", parent: None }
     }
 }
 
@@ -400,8 +370,7 @@ impl ProfileName<'_> {
 impl fmt::Display for ProfileName<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.kind.as_str(), self.qualified())?;
-        self.parent
-            .map_or(Ok(()), |parent| write!(f, " (parent {parent})"))
+        self.parent.map_or(Ok(()), |parent| write!(f, " (parent {parent})"))
     }
 }
 

@@ -49,11 +49,7 @@ impl<'a> ProfileExtension<'a> {
     pub fn at(object: Cursor<'a>, profile_type: &str, rules: &ProviderRules) -> Option<Self> {
         let provider = provider::find(rules.of(profile_type)?)?;
         let in_deletion = object.field("metadata").field("deletionTimestamp").is_set();
-        Some(Self {
-            provider,
-            part: ProviderConfigSection::at(object, provider),
-            in_deletion,
-        })
+        Some(Self { provider, part: ProviderConfigSection::at(object, provider), in_deletion })
     }
 
     /// Accepts the unknown fields that the garden of `item` has, or may have.
@@ -61,8 +57,7 @@ impl<'a> ProfileExtension<'a> {
         if let Some(part) = self.part.as_mut().filter(|part| !part.problems.is_empty())
             && let Some(section) = part.decoded_section()
         {
-            item.field_classifier()
-                .retain_rejected(&section, &mut part.problems);
+            item.field_classifier().retain_rejected(&section, &mut part.problems);
         }
         self
     }
@@ -85,9 +80,7 @@ impl<'a> ProfileExtension<'a> {
     /// Whether `providerConfig` is of a different type altogether and cannot be validated.
     #[must_use]
     pub fn is_foreign(&self) -> bool {
-        self.part
-            .as_ref()
-            .is_some_and(ProviderConfigSection::is_foreign)
+        self.part.as_ref().is_some_and(ProviderConfigSection::is_foreign)
     }
 
     /// The admission stage that rejects an undecodable `providerConfig`, if any. Set `header` for
@@ -122,10 +115,7 @@ impl<'a> ProfileExtension<'a> {
     /// Applies the mutating webhook to a NamespacedCloudProfile.
     pub fn mutate_child(&self, profile: &mut CloudProfile<'a>, vocabulary: &Vocabulary<'_>) {
         if !self.in_deletion {
-            drop(
-                self.provider
-                    .mutate_child(profile, vocabulary, self.part.as_ref()),
-            );
+            drop(self.provider.mutate_child(profile, vocabulary, self.part.as_ref()));
         }
     }
 
@@ -255,17 +245,9 @@ impl<'a> ProfileImageReferences<'a> {
         let (Some(part), Some(_)) = (own, &parent.part) else {
             return inherited;
         };
-        let config = inherited
-            .provider
-            .merged(&inherited.config, &part.config, vocabulary);
-        let undecodable = inherited
-            .undecodable
-            .or_else(|| part.undecodable(Webhook::Controller));
-        Self {
-            config: Arc::new(config),
-            undecodable,
-            ..inherited
-        }
+        let config = inherited.provider.merged(&inherited.config, &part.config, vocabulary);
+        let undecodable = inherited.undecodable.or_else(|| part.undecodable(Webhook::Controller));
+        Self { config: Arc::new(config), undecodable, ..inherited }
     }
 
     /// Whether a machine type gets accelerated networking with an image. `profile` must be

@@ -43,9 +43,8 @@ pub(crate) fn find_version_lists<'t>(
     image: &str,
 ) -> Vec<ProviderVersionList<'t>> {
     let tree = &item.document.tree;
-    let Some(part) = tree
-        .get(item.object.node, "spec")
-        .and_then(|spec| tree.get(spec.value, "providerConfig"))
+    let Some(part) =
+        tree.get(item.object.node, "spec").and_then(|spec| tree.get(spec.value, "providerConfig"))
     else {
         return Vec::new();
     };
@@ -143,14 +142,9 @@ fn list_items<'t>(
     map: NodeId,
     name: &'static str,
 ) -> impl Iterator<Item = (FieldPath, NodeId)> + use<'t> {
-    let items = tree
-        .get(map, name)
-        .map_or(&[][..], |entry| tree.items(entry.value));
+    let items = tree.get(map, name).map_or(&[][..], |entry| tree.items(entry.value));
     let path = path.clone().field(name);
-    items
-        .iter()
-        .enumerate()
-        .map(move |(index, node)| (path.clone().index(index), *node))
+    items.iter().enumerate().map(move |(index, node)| (path.clone().index(index), *node))
 }
 
 /// Capabilities as one line: `architecture: [amd64]`.

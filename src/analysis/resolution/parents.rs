@@ -59,13 +59,7 @@ impl<'a> ParentProfile<'a> {
         }
         let profile = effective::stored(&mutated);
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-        Some(Self {
-            item,
-            written,
-            profile,
-            vocabulary,
-            provided: extension,
-        })
+        Some(Self { item, written, profile, vocabulary, provided: extension })
     }
 }
 
@@ -100,9 +94,8 @@ impl<'a> ParentIndex<'a> {
     ) -> Self {
         let items = || landscape.items.iter().chain(&context.items);
         let objects = landscape.all().into_iter().chain(&context.items);
-        let named: HashSet<&str> = objects
-            .filter_map(|item| Some(*as_namespaced(item)?.parent.name))
-            .collect();
+        let named: HashSet<&str> =
+            objects.filter_map(|item| Some(*as_namespaced(item)?.parent.name)).collect();
         let mut by_name: HashMap<&str, Vec<ParentProfile<'_>>> = HashMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {
@@ -117,11 +110,7 @@ impl<'a> ParentIndex<'a> {
                 by_name.entry(name).or_default().push(parent);
             }
         }
-        Self {
-            by_name,
-            profiles,
-            rules: rules.clone(),
-        }
+        Self { by_name, profiles, rules: rules.clone() }
     }
 
     /// Decodes a profile's `providerConfig` if the provider is supported. A child uses its parent's
@@ -160,11 +149,7 @@ impl<'a> ParentIndex<'a> {
         let candidates = self.by_name.get(*child.parent.name)?;
         let home = |candidate: &ParentProfile<'a>| candidate.item.home;
         let nearest = find_nearest(item.home, candidates, home, sources)?;
-        Some(ParentMatch {
-            parent: nearest.best,
-            tied: !nearest.tied.is_empty(),
-            candidates,
-        })
+        Some(ParentMatch { parent: nearest.best, tied: !nearest.tied.is_empty(), candidates })
     }
 }
 
@@ -186,10 +171,7 @@ pub(super) fn find_nearest<'c, T>(
 ) -> Option<NearestCandidates<'c, T>> {
     if let [nearest] = candidates {
         let as_near = Vec::new();
-        return Some(NearestCandidates {
-            best: nearest,
-            tied: as_near,
-        });
+        return Some(NearestCandidates { best: nearest, tied: as_near });
     }
     let own = sources.get(from);
     let rank = |candidate: &T| {
@@ -209,14 +191,8 @@ pub(super) fn find_nearest<'c, T>(
             || is_guess && (other_common, other_below_root) == (common, below_root)
     };
     let others = (0..candidates.len()).filter(|index| *index != position);
-    let as_near = others
-        .filter(is_tied)
-        .map(|index| &candidates[index])
-        .collect();
-    Some(NearestCandidates {
-        best: nearest,
-        tied: as_near,
-    })
+    let as_near = others.filter(is_tied).map(|index| &candidates[index]).collect();
+    Some(NearestCandidates { best: nearest, tied: as_near })
 }
 
 /// The object's spec, if it is a NamespacedCloudProfile.
@@ -257,10 +233,8 @@ impl<'a> DefaultedChild<'a> {
         old: Option<&CloudProfile<'a>>,
         settings: &Settings,
     ) -> (Self, Option<CloudProfile<'a>>) {
-        let old = old
-            .filter(|_| settings.operation == Operation::Update)
-            .cloned()
-            .map(|mut old| {
+        let old =
+            old.filter(|_| settings.operation == Operation::Update).cloned().map(|mut old| {
                 merge::apply_defaults(&mut old);
                 old
             });

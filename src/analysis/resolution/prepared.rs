@@ -123,9 +123,7 @@ impl<'v> PreparedProfile<'v> {
         prepared: &'p BTreeMap<usize, Self>,
     ) -> Result<&'p Self, UnresolvedShoot<'v>> {
         let profile = Self::of(item, references, prepared)?;
-        profile
-            .unread(SHOOT_RELEVANT_FIELDS)
-            .map_or(Ok(profile), Err)
+        profile.unread(SHOOT_RELEVANT_FIELDS).map_or(Ok(profile), Err)
     }
 
     /// The first of `paths` that is unreadable in the profile or its parent.
@@ -167,15 +165,7 @@ impl<'v> PreparedProfile<'v> {
     pub fn admit(&self, shoot: &Shoot<'v>, create: bool, in_deletion: bool) -> AdmittedShoot<'v> {
         let profile = ProfileAvailability::Offer(&self.offer);
         let old = (in_deletion && !create).then_some((shoot, profile));
-        admit_shoot(
-            shoot,
-            ShootRequest {
-                profile,
-                old,
-                create,
-                gates: Gates::default(),
-            },
-        )
+        admit_shoot(shoot, ShootRequest { profile, old, create, gates: Gates::default() })
     }
 }
 

@@ -35,20 +35,16 @@ impl<'a> ProjectNames<'a> {
 
     /// The namespaces whose project is known.
     pub(crate) fn list_namespaces(&self) -> HashSet<String> {
-        self.0
-            .keys()
-            .map(|&namespace| namespace.to_owned())
-            .collect()
+        self.0.keys().map(|&namespace| namespace.to_owned()).collect()
     }
 }
 
 /// Returns a namespace and the name of its project, if an object shows both.
 fn read_project(object: InputObject<'_>) -> Option<(&str, &str)> {
     let (namespace, name) = match object.kind {
-        PROJECT if object.is_neighbor => (
-            literal(object.get("spec.namespace"))?,
-            literal(object.get("metadata.name"))?,
-        ),
+        PROJECT if object.is_neighbor => {
+            (literal(object.get("spec.namespace"))?, literal(object.get("metadata.name"))?)
+        }
         "Namespace" => {
             let label = object.get("metadata.labels").field(PROJECT_LABEL);
             (object.name, literal(label)?)

@@ -29,10 +29,7 @@ impl<'a> ProfileIndex<'a> {
         for (position, item) in items.enumerate() {
             let key @ (kind, _, name) = item.key();
             if kind != ObjectKind::Shoot && !name.is_empty() {
-                let profile = IndexedProfile {
-                    file: item.home,
-                    position,
-                };
+                let profile = IndexedProfile { file: item.home, position };
                 by_name.entry(key).or_default().push(profile);
             }
         }
@@ -54,8 +51,7 @@ impl<'a> ProfileIndex<'a> {
     /// The position of the nearest profile that matches an object's reference.
     #[must_use]
     pub fn referred_by(&self, item: &DecodedObject<'a>) -> Option<usize> {
-        self.find_nearest_profile(item)
-            .map(|nearest| nearest.best.position)
+        self.find_nearest_profile(item).map(|nearest| nearest.best.position)
     }
 
     /// Whether several matching profiles are equally near.
@@ -78,12 +74,7 @@ impl<'a> ProfileIndex<'a> {
         &self,
         item: &DecodedObject<'a>,
     ) -> Option<NearestCandidates<'_, IndexedProfile>> {
-        find_nearest(
-            item.home,
-            self.candidates(item),
-            |candidate| candidate.file,
-            self.sources,
-        )
+        find_nearest(item.home, self.candidates(item), |candidate| candidate.file, self.sources)
     }
 
     /// The positions of all matches at any distance. Empty unless there are several.
@@ -92,10 +83,7 @@ impl<'a> ProfileIndex<'a> {
         item: &DecodedObject<'a>,
     ) -> impl Iterator<Item = usize> {
         let candidates = self.candidates(item);
-        candidates
-            .iter()
-            .map(|candidate| candidate.position)
-            .filter(|_| candidates.len() > 1)
+        candidates.iter().map(|candidate| candidate.position).filter(|_| candidates.len() > 1)
     }
 
     fn candidates(&self, item: &DecodedObject<'a>) -> &[IndexedProfile] {
@@ -114,11 +102,7 @@ impl<'a> ProfileIndex<'a> {
             ObjectSpec::CloudProfile(_) => return None,
         };
         // CloudProfiles are cluster-scoped.
-        let namespace = if kind.namespaced() {
-            *item.object.meta.namespace
-        } else {
-            ""
-        };
+        let namespace = if kind.namespaced() { *item.object.meta.namespace } else { "" };
         self.by_name.get(&(kind, namespace, name))
     }
 }

@@ -97,17 +97,11 @@ pub fn render<'p, 'a>(
             false => Ok(()),
         };
     require_parsed(item)?;
-    let ParentMatch {
-        parent, candidates, ..
-    } = parents
-        .find(item, child, sources)
-        .ok_or(RenderError::NoParent)?;
+    let ParentMatch { parent, candidates, .. } =
+        parents.find(item, child, sources).ok_or(RenderError::NoParent)?;
     require_parsed(parent.item)?;
-    let extension = ProfileExtension::new(
-        item,
-        *parent.profile.provider_type,
-        &settings.provider_rules,
-    );
+    let extension =
+        ProfileExtension::new(item, *parent.profile.provider_type, &settings.provider_rules);
     let spec = ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
     let (prepared, _) = DefaultedChild::for_run(spec, stored.map(|stored| &stored.spec), settings);
     Ok(RenderedProfile {
@@ -171,15 +165,7 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
         if let Some(json) = json {
             spec.insert("providerConfig".to_owned(), json);
         }
-        Self {
-            item,
-            parent,
-            together: merged_child,
-            dropped,
-            spec,
-            provider_part,
-            namesakes: 0,
-        }
+        Self { item, parent, together: merged_child, dropped, spec, provider_part, namesakes: 0 }
     }
 
     /// The result as JSON.
@@ -206,11 +192,7 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
         };
         let decodes = self.item.shape.is_empty();
         let mut object = if decodes {
-            merge::stored(
-                self.item.raw(),
-                Some(&self.dropped),
-                SerializationPurpose::Print,
-            )
+            merge::stored(self.item.raw(), Some(&self.dropped), SerializationPurpose::Print)
         } else {
             written()
         };
@@ -227,18 +209,9 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
     pub fn changes(&self) -> ProfileOverrides {
         let alone =
             merge::render_alone(&merge::alone(&self.parent.profile), self.parent.item.raw());
-        let kubernetes = self
-            .together
-            .uniform
-            .kubernetes_versions
-            .iter()
-            .map(|version| *version.version);
-        ProfileOverrides::new(
-            &alone,
-            &self.spec,
-            &self.together.merged.sources,
-            kubernetes,
-        )
+        let kubernetes =
+            self.together.uniform.kubernetes_versions.iter().map(|version| *version.version);
+        ProfileOverrides::new(&alone, &self.spec, &self.together.merged.sources, kubernetes)
     }
 }
 
@@ -252,10 +225,7 @@ fn merge_provider_config(
     };
     // Without a webhook for NamespacedCloudProfiles nothing is merged.
     if item.raw().field("providerConfig").is_none()
-        || parent
-            .provided
-            .as_ref()
-            .is_some_and(|extension| !extension.provider.sees_children())
+        || parent.provided.as_ref().is_some_and(|extension| !extension.provider.sees_children())
     {
         let unchanged = parent.item.document.tree.to_json(inherited);
         return (ProviderConfigMerge::Parents, Some(unchanged));
@@ -266,12 +236,8 @@ fn merge_provider_config(
     else {
         return (ProviderConfigMerge::Unknown, None);
     };
-    let decodes = [own, parents]
-        .iter()
-        .all(|part| part.undecodable(Webhook::Mutator).is_none());
-    let merged = own
-        .provider
-        .merged(&parents.config, &own.config, &parent.vocabulary);
+    let decodes = [own, parents].iter().all(|part| part.undecodable(Webhook::Mutator).is_none());
+    let merged = own.provider.merged(&parents.config, &own.config, &parent.vocabulary);
     let json = provider::merge::render(own.provider, &merged, parents, own);
     if json.is_none() || !decodes {
         return (ProviderConfigMerge::Unknown, None);

@@ -56,10 +56,7 @@ impl<'a> ShootProfiles<'a> {
         effective: &dyn Fn(&'a DecodedObject<'a>) -> Option<SharedProfile<'a>>,
     ) -> Self {
         let mut profiles = BTreeMap::new();
-        for shoot in users
-            .iter()
-            .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
-        {
+        for shoot in users.iter().filter(|item| matches!(item.body, ObjectSpec::Shoot(_))) {
             if let Some(position) = index.referred_by(shoot)
                 && let Some(item) = items.get(position)
                 && !profiles.contains_key(&position)
@@ -76,12 +73,7 @@ impl<'a> ShootProfiles<'a> {
                 named.entry(key).or_insert(item);
             }
         }
-        Self {
-            items,
-            index,
-            profiles,
-            named,
-        }
+        Self { items, index, profiles, named }
     }
 
     /// Adds the capability definitions of enabled preview features.
@@ -155,9 +147,7 @@ impl<'a> ShootProfiles<'a> {
             .range((kind, "", "")..)
             .map(|(key, _)| *key)
             .take_while(move |key| key.0 == kind);
-        by_kind
-            .filter(move |key| !kind.namespaced() || key.2 == namespace)
-            .map(|key| key.1)
+        by_kind.filter(move |key| !kind.namespaced() || key.2 == namespace).map(|key| key.1)
     }
 
     /// Whether several profiles that match a Shoot's reference are equally near.

@@ -62,10 +62,7 @@ impl SourceMap<'_> {
         let own = number(place.span.start);
         let lines = self.files.lines(place.file);
         let span = lines.lines().min_by_key(|line| {
-            (
-                number(line.start) != own,
-                line.start.abs_diff(place.span.start),
-            )
+            (number(line.start) != own, line.start.abs_diff(place.span.start))
         })?;
         Some(Place { span, ..place })
     }

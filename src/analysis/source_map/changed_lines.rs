@@ -24,10 +24,9 @@ impl<'s> ChangedLines<'s> {
         let source = sources.get(file);
         let hunks = match sources.change_of(file) {
             None => Vec::new(),
-            Some(FileChange::Added | FileChange::Removed) => vec![Hunk {
-                own: 0..count_lines(source),
-                other: 0..0,
-            }],
+            Some(FileChange::Added | FileChange::Removed) => {
+                vec![Hunk { own: 0..count_lines(source), other: 0..0 }]
+            }
             Some(FileChange::After { old }) => {
                 find_hunks(sources.get(old), source, ChangeTag::Insert)
             }
@@ -44,10 +43,7 @@ impl<'s> ChangedLines<'s> {
             return None;
         }
         let first = self.source.line_index(span.start);
-        let last = self
-            .source
-            .line_index(span.end.saturating_sub(1))
-            .max(first);
+        let last = self.source.line_index(span.end.saturating_sub(1)).max(first);
         let following = &self.hunks[self.hunks.partition_point(|hunk| hunk.own.end <= first)..];
         let mut overlapping = following.iter().take_while(|hunk| hunk.own.start <= last);
         let hunk = overlapping.find(|hunk| !hunk.own.is_empty())?;
@@ -59,14 +55,8 @@ impl<'s> ChangedLines<'s> {
     }
 
     pub(super) fn follows_deletion(&self, span: Span) -> bool {
-        let (line, last) = (
-            self.source.line_index(span.start),
-            count_lines(self.source) - 1,
-        );
-        let mut deletions = self
-            .hunks
-            .iter()
-            .filter(|hunk| hunk.own.len() < hunk.other.len());
+        let (line, last) = (self.source.line_index(span.start), count_lines(self.source) - 1);
+        let mut deletions = self.hunks.iter().filter(|hunk| hunk.own.len() < hunk.other.len());
         deletions.any(|hunk| hunk.own.end.min(last) == line)
     }
 
@@ -127,9 +117,7 @@ fn count_lines(source: &Source) -> usize {
 
 fn list_lines(source: &Source) -> Vec<&str> {
     let lines = 0..count_lines(source);
-    lines
-        .map(|line| source.slice(source.line_span(line)))
-        .collect()
+    lines.map(|line| source.slice(source.line_span(line))).collect()
 }
 
 /// A line without its indentation. Past the end of the file, this is the last line.

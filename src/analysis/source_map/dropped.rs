@@ -50,9 +50,7 @@ impl SourceMap<'_> {
                 list_words(text).any(|word| origin.starts_with(resolve_path(directory, word)))
             };
             let (lines, current) = (self.files.lines(file), self.sources.get(new));
-            let line = lines
-                .lines()
-                .find(|line| lists_origin(source.slice(*line)))?;
+            let line = lines.lines().find(|line| lists_origin(source.slice(*line)))?;
             let span = lines.find_replacement(line, current)?;
             Some(Place { file: new, span })
         })

@@ -79,8 +79,7 @@ impl<'s> FileCache<'s> {
     }
 
     pub(super) fn lines(&self, file: FileId) -> Rc<ChangedLines<'s>> {
-        self.lines
-            .get(file, || ChangedLines::new(self.sources, file))
+        self.lines.get(file, || ChangedLines::new(self.sources, file))
     }
 
     /// The edited values of a modified file, given as either revision.
@@ -96,8 +95,7 @@ impl<'s> FileCache<'s> {
 
     pub(super) fn index(&self, file: FileId) -> Rc<SourceIndex> {
         let text = self.sources.get(file).text();
-        self.indexes
-            .get(file, || SourceIndex::new(text, &self.lines(file)))
+        self.indexes.get(file, || SourceIndex::new(text, &self.lines(file)))
     }
 
     /// Returns the inputs that can contribute to the object of `value`.
@@ -109,9 +107,7 @@ impl<'s> FileCache<'s> {
         if inputs.len() <= MAX_INPUTS {
             return inputs.to_vec();
         }
-        let groups = self
-            .groups
-            .get(inputs.as_ptr().addr(), || self.group(inputs));
+        let groups = self.groups.get(inputs.as_ptr().addr(), || self.group(inputs));
         let find = |name: &Word| groups.by_object.get(name);
         let mut selected = groups.shared.clone();
         match find(&value.object_name) {
@@ -131,12 +127,8 @@ impl<'s> FileCache<'s> {
         let mut groups = InputGroups::default();
         for &file in inputs {
             let index = self.index(file);
-            groups
-                .shared
-                .extend(index.has_shared_values.then_some(file));
-            groups
-                .changed
-                .extend(self.sources.change_of(file).map(|_| file));
+            groups.shared.extend(index.has_shared_values.then_some(file));
+            groups.changed.extend(self.sources.change_of(file).map(|_| file));
             for name in &index.object_names {
                 groups.by_object.entry(*name).or_default().push(file);
             }

@@ -122,13 +122,8 @@ impl SourceIndex {
     ) -> impl Iterator<Item = &'i SourceScalar> + use<'i> {
         let mut selected = candidates[..candidates.len().min(MAX_CANDIDATES)].to_vec();
         if candidates.len() > MAX_CANDIDATES {
-            let scopes = value
-                .labels()
-                .filter_map(|label| self.scopes_by_label.get(&label));
-            for scope in scopes
-                .filter(|scopes| scopes.len() <= MAX_CANDIDATES)
-                .flatten()
-            {
+            let scopes = value.labels().filter_map(|label| self.scopes_by_label.get(&label));
+            for scope in scopes.filter(|scopes| scopes.len() <= MAX_CANDIDATES).flatten() {
                 let Range { start, end } = self.scopes[*scope].scalars;
                 let position = |bound: usize| candidates.partition_point(|index| *index < bound);
                 let inside = &candidates[position(start)..position(end)];
@@ -222,10 +217,7 @@ impl IndexBuilder<'_> {
 
     fn locate(&self, tree: &Tree<'_>, node: NodeId) -> Span {
         let span = tree.span(node);
-        Span {
-            start: span.start + self.offset,
-            end: span.end + self.offset,
-        }
+        Span { start: span.start + self.offset, end: span.end + self.offset }
     }
 
     /// Returns a name, unless a template computes a part of it.
@@ -245,12 +237,7 @@ impl IndexBuilder<'_> {
         };
         let (number, start) = (self.index.scopes.len(), self.index.scalars.len());
         let parent = self.scope.replace(number);
-        self.index.scopes.push(Scope {
-            kind,
-            label,
-            parent,
-            scalars: start..start,
-        });
+        self.index.scopes.push(Scope { kind, label, parent, scalars: start..start });
         let same_label = self.index.scopes_by_label.entry(label).or_default();
         same_label.push(number);
         add(self);
@@ -265,9 +252,7 @@ impl IndexBuilder<'_> {
                     let label = Word::new(tree.key(key));
                     let outer = self.key.replace(label);
                     self.add_scalar(tree, key, true);
-                    let name = tree
-                        .get(value, "name")
-                        .filter(|_| tree.key(key) != "metadata");
+                    let name = tree.get(value, "name").filter(|_| tree.key(key) != "metadata");
                     let name = name.and_then(|name| self.read_label(tree, name.value));
                     self.within(ScopeKind::Key, Some(label), |builder| {
                         builder.within(ScopeKind::Named, name, |builder| {
@@ -304,10 +289,7 @@ impl IndexBuilder<'_> {
         let Range { start, end } = block.range();
         let content = match self.text.get(start..end).unwrap_or_default() {
             text if text.starts_with('|') => text.find('\n').map(|header| start + header + 1),
-            _ => self
-                .text
-                .get(..start)
-                .and_then(|text| Some(text.rfind('\n')? + 1)),
+            _ => self.text.get(..start).and_then(|text| Some(text.rfind('\n')? + 1)),
         };
         if let Some(start) = content {
             self.nesting += 1;

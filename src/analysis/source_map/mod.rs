@@ -43,19 +43,12 @@ pub(crate) enum Reach {
 
 impl<'s> SourceMap<'s> {
     pub(crate) fn new(sources: &'s Sources) -> Self {
-        Self {
-            uses_diff: sources.has_revisions(),
-            ..Self::exact(sources)
-        }
+        Self { uses_diff: sources.has_revisions(), ..Self::exact(sources) }
     }
 
     /// Traces only the values whose origin is certain, for output that quotes the source.
     pub(crate) fn exact(sources: &'s Sources) -> Self {
-        Self {
-            sources,
-            files: FileCache::new(sources),
-            uses_diff: false,
-        }
+        Self { sources, files: FileCache::new(sources), uses_diff: false }
     }
 
     /// Moves a finding in rendered text to its origin, or else adds the source as a related
@@ -66,11 +59,7 @@ impl<'s> SourceMap<'s> {
         let origin = self.find_rejected_removal(finding).or_else(|| {
             inputs?;
             // A key would be traced to the base, even if a patch changes what is below it.
-            let is_key = self
-                .sources
-                .get(place.file)
-                .text()
-                .get(place.span.range().end..);
+            let is_key = self.sources.get(place.file).text().get(place.span.range().end..);
             let is_key = is_key.is_some_and(|rest| rest.starts_with(':'));
             let edit = is_key.then(|| self.find_edit(place, &[], Reach::Entry));
             edit.flatten().or_else(|| self.trace(place))
@@ -84,12 +73,10 @@ impl<'s> SourceMap<'s> {
         finding.fix.take_if(|_| inputs.is_some());
         match origin {
             Some(origin) => finding.place = origin,
-            None => finding
-                .related
-                .extend(self.find_entry_file(place).map(|file| Label {
-                    place: start_of(file),
-                    text: "rendered from this file".to_owned(),
-                })),
+            None => finding.related.extend(self.find_entry_file(place).map(|file| Label {
+                place: start_of(file),
+                text: "rendered from this file".to_owned(),
+            })),
         }
     }
 
@@ -103,9 +90,8 @@ impl<'s> SourceMap<'s> {
             if self.sources.get(place.file).embedding.is_some() {
                 return None;
             }
-            return self.search(place, place.file, |search, path| {
-                search.find_certain(path.last()?)
-            });
+            return self
+                .search(place, place.file, |search, path| search.find_certain(path.last()?));
         }
         let origin = self.find_likely_origin(place);
         let origin = origin.or_else(|| self.find_entry_file(place).map(start_of))?;
@@ -158,11 +144,7 @@ impl<'s> SourceMap<'s> {
 
     fn find_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Option<Place> {
         let place = self.unwrap_inline(place).unwrap_or(place);
-        let old_file = match self
-            .sources
-            .change_of(place.file)
-            .filter(|_| self.uses_diff)?
-        {
+        let old_file = match self.sources.change_of(place.file).filter(|_| self.uses_diff)? {
             FileChange::After { old } => old,
             FileChange::Before { .. } | FileChange::Removed => return self.locate_removal(place),
             FileChange::Added => return None,
@@ -171,9 +153,8 @@ impl<'s> SourceMap<'s> {
             return Some(self.locate_new_value(place));
         }
         let edits = self.files.edits(place.file)?;
-        let enclosures = self
-            .files
-            .with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
+        let enclosures =
+            self.files.with_tree(place, |tree| Some(list_enclosures(tree, place.span.start)))?;
         let mut is_in_item = true;
         for enclosure in enclosures {
             let inside: Vec<&EditedValue> = edits
@@ -200,10 +181,7 @@ impl<'s> SourceMap<'s> {
     }
 
     fn locate_value_edit(&self, edit: &EditedValue, old: FileId, new: FileId) -> Option<Place> {
-        let at = |file, extent: Extent| Place {
-            file,
-            span: extent.focus,
-        };
+        let at = |file, extent: Extent| Place { file, span: extent.focus };
         match edit.new {
             Some(extent) => Some(self.locate_new_value(at(new, extent))),
             None => self.locate_removal(at(old, edit.old?)),
@@ -221,11 +199,7 @@ impl<'s> SourceMap<'s> {
         };
         self.files.edits(place.file).is_none_or(|edits| {
             let side = |edit: &EditedValue| {
-                if change.is_in_base() {
-                    edit.old
-                } else {
-                    edit.new
-                }
+                if change.is_in_base() { edit.old } else { edit.new }
             };
             edits.iter().any(|edit| covers(side(edit), place))
         })
@@ -233,9 +207,7 @@ impl<'s> SourceMap<'s> {
 
     fn find_likely_origin(&self, place: Place) -> Option<Place> {
         self.sources.get(place.file).rendered_from()?.first()?;
-        let value = self
-            .files
-            .with_tree(place, |tree| find_scalar_value(tree, place.span));
+        let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
         let place = value.map_or(place, |span| Place { span, ..place });
         let is_edited = self.is_edited(place);
         self.search(place, place.file, |search, path| {
@@ -266,10 +238,7 @@ impl<'s> SourceMap<'s> {
     fn find_removed_override(&self, place: Place, old: FileId) -> Option<Place> {
         let edits = self.files.edits(place.file)?;
         let edit = edits.iter().find(|edit| covers(edit.new, place))?;
-        self.find_deleted_origin(Place {
-            file: old,
-            span: edit.old?.focus,
-        })
+        self.find_deleted_origin(Place { file: old, span: edit.old?.focus })
     }
 
     /// Searches the inputs of `rendered` for the scalar at `place`, and for what encloses it.
@@ -285,10 +254,7 @@ impl<'s> SourceMap<'s> {
         let inputs = wrapper.as_ref().map_or(inputs, |wrapper| wrapper);
         self.files.with_tree(place, |tree| {
             let path = RenderedValue::list_path(tree, place.span.start);
-            find(
-                &OriginSearch::new(&self.files, source, inputs, path.last()?),
-                &path,
-            )
+            find(&OriginSearch::new(&self.files, source, inputs, path.last()?), &path)
         })
     }
 

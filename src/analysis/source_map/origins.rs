@@ -65,11 +65,7 @@ impl<'c, 's> OriginSearch<'c, 's> {
                     || path(*file).ends_with(".tpl")
             });
         }
-        Self {
-            files,
-            inputs,
-            template,
-        }
+        Self { files, inputs, template }
     }
 
     fn list_origins(&self, value: &RenderedValue<'_>) -> Vec<Origin> {
@@ -87,10 +83,7 @@ impl<'c, 's> OriginSearch<'c, 's> {
                     return None;
                 }
                 Some(Origin {
-                    place: Place {
-                        file,
-                        span: scalar.span,
-                    },
+                    place: Place { file, span: scalar.span },
                     is_edited: scalar.is_edited,
                     has_same_key: !is_metadata && (is_name || keys.contains(&scalar.key)),
                     fit: index.rate(scalar, value)?,
@@ -138,10 +131,7 @@ impl<'c, 's> OriginSearch<'c, 's> {
         let related = rated.filter(|(score, _)| *score > 0);
         let first_line = |file: &FileId| self.find_changed_line(*file, value);
         // A new chart version accompanies many changes, and causes few.
-        let others = self
-            .inputs
-            .iter()
-            .filter(|file| !self.is_chart_metadata(**file));
+        let others = self.inputs.iter().filter(|file| !self.is_chart_metadata(**file));
         related
             .map(|(_, place)| place)
             .or_else(|| self.template.as_ref().and_then(first_line))
@@ -153,11 +143,7 @@ impl<'c, 's> OriginSearch<'c, 's> {
     fn rate_edits(&self, value: &RenderedValue<'_>) -> Option<(i32, Place)> {
         let sources = self.files.sources;
         let mut best: Option<(i32, Place)> = None;
-        for &file in self
-            .inputs
-            .iter()
-            .filter(|file| !self.is_chart_metadata(**file))
-        {
+        for &file in self.inputs.iter().filter(|file| !self.is_chart_metadata(**file)) {
             let old = match sources.change_of(file) {
                 Some(FileChange::After { old }) => Some(old),
                 Some(_) => None,
@@ -166,14 +152,9 @@ impl<'c, 's> OriginSearch<'c, 's> {
             for revision in std::iter::once(file).chain(old) {
                 let index = self.files.index(revision);
                 let rated = index.find_edited(value).filter_map(|scalar| {
-                    let fit = index
-                        .rate(scalar, value)
-                        .filter(|fit| !fit.is_in_other_item)?;
+                    let fit = index.rate(scalar, value).filter(|fit| !fit.is_in_other_item)?;
                     let text = sources.get(revision).slice(scalar.span);
-                    Some((
-                        fit.score + rate_resemblance(scalar, text, value),
-                        scalar.span,
-                    ))
+                    Some((fit.score + rate_resemblance(scalar, text, value), scalar.span))
                 });
                 for (score, span) in rated {
                     if best.is_some_and(|(known, _)| known >= score) {
@@ -222,10 +203,7 @@ fn find_template(rendered: &Source, inputs: &[FileId], files: &FileCache<'_>) ->
     let name = rendered.text().lines().next()?.strip_prefix("# Source: ")?;
     let suffix = &name[name.find("/templates/")?..];
     let path = |file: &FileId| files.sources.get(*file).path();
-    let templates = inputs
-        .iter()
-        .copied()
-        .filter(|file| path(file).ends_with(suffix));
+    let templates = inputs.iter().copied().filter(|file| path(file).ends_with(suffix));
     // A chart and its dependency may have templates of the same name.
     templates.max_by_key(|file| {
         let pairs = path(file).rsplit('/').zip(name.rsplit('/'));
@@ -234,8 +212,5 @@ fn find_template(rendered: &Source, inputs: &[FileId], files: &FileCache<'_>) ->
 }
 
 pub(super) fn start_of(file: FileId) -> Place {
-    Place {
-        file,
-        span: Span::at(0),
-    }
+    Place { file, span: Span::at(0) }
 }

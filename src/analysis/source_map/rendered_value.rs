@@ -56,9 +56,7 @@ impl<'t> RenderedValue<'t> {
                     value.keys.push(Word::new(value.key));
                     node = entry.value;
                     let name = tree.get(node, "name");
-                    value
-                        .names
-                        .extend(name.map(|name| Word::new(tree.key(name.value))));
+                    value.names.extend(name.map(|name| Word::new(tree.key(name.value))));
                 }
                 TreeStep::Item(_, item) => {
                     node = item;
@@ -102,11 +100,7 @@ impl<'t> RenderedValue<'t> {
     }
 
     fn with_text(&self, text: &'t str, is_key: bool) -> Self {
-        Self {
-            text,
-            is_key,
-            ..self.clone()
-        }
+        Self { text, is_key, ..self.clone() }
     }
 
     /// The words that can name an enclosing map in a source file.
@@ -171,10 +165,9 @@ pub(super) fn find_scalar_value(tree: &Tree<'_>, span: Span) -> Option<Span> {
     let mut is_key = false;
     for step in tree.way_to(span.start) {
         (node, is_key) = match step {
-            TreeStep::Key(key) => (
-                tree.get(node, tree.key(key))?.value,
-                span.start < tree.span(key).end,
-            ),
+            TreeStep::Key(key) => {
+                (tree.get(node, tree.key(key))?.value, span.start < tree.span(key).end)
+            }
             TreeStep::Item(_, item) => (item, false),
         };
     }
@@ -184,9 +177,7 @@ pub(super) fn find_scalar_value(tree: &Tree<'_>, span: Span) -> Option<Span> {
 
 /// Returns the name or version of a list item.
 pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
-    let entry = tree
-        .get(item, "name")
-        .or_else(|| tree.get(item, "version"))?;
+    let entry = tree.get(item, "name").or_else(|| tree.get(item, "version"))?;
     let is_scalar = !is_collection(tree, entry.value) && !tree.span(entry.value).is_empty();
     is_scalar.then_some(entry.value)
 }

@@ -28,21 +28,14 @@ pub(super) struct Extent {
 
 impl Extent {
     fn of_node(tree: &Tree<'_>, node: NodeId) -> Self {
-        Self {
-            whole: tree.span(node),
-            focus: tree.span(find_focus(tree, node)),
-        }
+        Self { whole: tree.span(node), focus: tree.span(find_focus(tree, node)) }
     }
 
     fn of_entry(tree: &Tree<'_>, entry: MappingEntry) -> Self {
         let (key, value) = (tree.span(entry.key), Self::of_node(tree, entry.value));
         Self {
             whole: key.to(value.whole),
-            focus: if value.focus.is_empty() {
-                key
-            } else {
-                value.focus
-            },
+            focus: if value.focus.is_empty() { key } else { value.focus },
         }
     }
 }
@@ -64,12 +57,7 @@ pub(super) fn find_edited_values(
     let (mut before, after) = (index_objects(old), index_objects(new));
     let is_single = before.len() == 1 && after.len() == 1;
     let mut edits = Vec::new();
-    let document = |old, new| EditedValue {
-        key: String::new(),
-        old,
-        new,
-        parent: None,
-    };
+    let document = |old, new| EditedValue { key: String::new(), old, new, parent: None };
     for (identity, (new, new_root)) in after {
         let counterpart = match is_single {
             true => before.pop_first().map(|(_, root)| root),
@@ -112,10 +100,7 @@ fn index_objects<'t>(
 }
 
 fn name_item<'t>(tree: &'t Tree<'t>, item: NodeId) -> [&'t str; 3] {
-    let field = |key: &str| {
-        tree.get(item, key)
-            .map_or("", |entry| tree.key(entry.value))
-    };
+    let field = |key: &str| tree.get(item, key).map_or("", |entry| tree.key(entry.value));
     if let Some(name) = object_field(tree, item, "name") {
         let namespace = object_field(tree, item, "namespace");
         return [field("kind"), namespace.unwrap_or_default(), name];
@@ -133,21 +118,13 @@ struct TreeComparer<'t, 'e> {
 
 impl TreeComparer<'_, '_> {
     fn add(&mut self, key: &str, old: Option<Extent>, new: Option<Extent>, parent: Option<Span>) {
-        self.edits.push(EditedValue {
-            key: key.to_owned(),
-            old,
-            new,
-            parent,
-        });
+        self.edits.push(EditedValue { key: key.to_owned(), old, new, parent });
     }
 
     fn compare(&mut self, old: NodeId, new: NodeId, key: &str, parent: Option<Span>) {
         let (was, is) = (self.old.value(old), self.new.value(new));
         if was != is {
-            let (old, new) = (
-                Extent::of_node(self.old, old),
-                Extent::of_node(self.new, new),
-            );
+            let (old, new) = (Extent::of_node(self.old, old), Extent::of_node(self.new, new));
             self.add(key, Some(old), Some(new), parent);
         } else if is == NodeValue::Mapping {
             self.compare_maps(old, new);
@@ -191,24 +168,11 @@ impl TreeComparer<'_, '_> {
             }
         }
         for index in before.into_values() {
-            self.add(
-                key,
-                Some(Extent::of_node(old, old_items[index])),
-                None,
-                parent,
-            );
+            self.add(key, Some(Extent::of_node(old, old_items[index])), None, parent);
         }
         if let Some(item) = first_moved.filter(|_| self.edits.len() == known) {
             let focus = new.span(find_focus(new, item));
-            self.add(
-                key,
-                None,
-                Some(Extent {
-                    whole: focus,
-                    focus,
-                }),
-                parent,
-            );
+            self.add(key, None, Some(Extent { whole: focus, focus }), parent);
         }
     }
 }

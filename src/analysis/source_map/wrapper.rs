@@ -35,9 +35,7 @@ pub(super) fn locate_in_wrapper(
                     entry = tree.get(entry?.value, "cloudProfile");
                 }
                 nearest_key = entry.map_or(nearest_key, |entry| tree.span(entry.key));
-                entry
-                    .map(|entry| entry.value)
-                    .filter(|_| extracted.span(key).start != span.start)
+                entry.map(|entry| entry.value).filter(|_| extracted.span(key).start != span.start)
             }
         };
         let Some(next) = next else {

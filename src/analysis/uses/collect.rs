@@ -184,9 +184,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
 
     fn find_nearest_profiles(&self, item: &DecodedObject<'a>) -> Vec<usize> {
         let positions = self.snapshot.index().all_nearest(item).into_iter();
-        positions
-            .filter_map(|index| self.profile_indexes.get(&index).copied())
-            .collect()
+        positions.filter_map(|index| self.profile_indexes.get(&index).copied()).collect()
     }
 
     fn add_children(&mut self) {
@@ -233,11 +231,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let Some(reference) = shoot.profile() else {
             return;
         };
-        let kind = if reference.kind.is_empty() {
-            "CloudProfile"
-        } else {
-            *reference.kind
-        };
+        let kind = if reference.kind.is_empty() { "CloudProfile" } else { *reference.kind };
         for index in self.resolve_reference(item, kind, *reference.name) {
             self.count_shoot(item, index);
             self.mark_partial_versions(item, &shoot, &self.with_parents(index));
@@ -250,10 +244,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let (Some(applied), Some(running)) = (manifest.shoot(), stored.shoot()) else {
             return;
         };
-        let (current, used) = (
-            self.find_nearest_profiles(stored),
-            shoot_keys(stored, &running),
-        );
+        let (current, used) = (self.find_nearest_profiles(stored), shoot_keys(stored, &running));
         for index in self.find_nearest_profiles(manifest) {
             self.count_shoot(stored, index);
             // A Shoot that moves to another child of its profile still uses the same parent.
@@ -266,9 +257,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 true => pending_keys(manifest, stored),
                 false => shoot_keys(manifest, &applied),
             };
-            let (shared, own) = keys
-                .into_iter()
-                .partition(|(key, ..)| used.iter().any(|(other, ..)| other == key));
+            let (shared, own) =
+                keys.into_iter().partition(|(key, ..)| used.iter().any(|(other, ..)| other == key));
             self.record_keys(stored, shared, index);
             self.record_keys(manifest, own, index);
         }
@@ -287,10 +277,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             let is_new = |last: &ProfileShoot<'a>| !last.item.is_same_object(item);
             let shoots = &mut self.profiles[user].shoots;
             if shoots.last().is_none_or(is_new) {
-                shoots.push(ProfileShoot {
-                    item,
-                    through: (user != index).then_some(child),
-                });
+                shoots.push(ProfileShoot { item, through: (user != index).then_some(child) });
             }
         }
     }
@@ -306,10 +293,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             in_parents.retain(|parent| self.profiles[*parent].lists(key));
             let user = |through_child| EntryUser {
                 item,
-                how: UsageKind::Shoot {
-                    pool,
-                    through_child,
-                },
+                how: UsageKind::Shoot { pool, through_child },
                 written,
             };
             // A child's machine or volume type shadows the parent's, so the parent's is not used.
@@ -337,16 +321,10 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let full = self.prefixes.of(item).cloned().unwrap_or_default();
         let lists = |image: &str, name: &str| {
             let key = EntryKey::for_image_version(image, name);
-            profiles
-                .iter()
-                .any(|index| self.profiles[*index].lists(key))
+            profiles.iter().any(|index| self.profiles[*index].lists(key))
         };
         // The version that a prefix resolves to today already counts as definitely used.
-        let is_open = |EntryKey {
-                           what: kind,
-                           image,
-                           name,
-                       }: EntryKey<'a>| match kind {
+        let is_open = |EntryKey { what: kind, image, name }: EntryKey<'a>| match kind {
             EntryKind::KubernetesVersion => {
                 in_use::may_run(shoot, name) && full.kubernetes.as_deref() != Some(name)
             }
@@ -380,9 +358,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     /// Marks the entries that unreadable documents or fields may refer to.
     fn mark_unreadable_users(&mut self) {
         if self.hides_users {
-            self.profiles
-                .iter_mut()
-                .for_each(ProfileUses::mark_possibly_used);
+            self.profiles.iter_mut().for_each(ProfileUses::mark_possibly_used);
             return;
         }
         let snapshot = self.snapshot;
@@ -425,18 +401,12 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         profiles: &[usize],
     ) -> Option<EntryKey<'a>> {
         let resolved = self.prefixes.whole(item, key, position)?;
-        let mut entries = profiles
-            .iter()
-            .flat_map(|index| &self.profiles[*index].entries);
+        let mut entries = profiles.iter().flat_map(|index| &self.profiles[*index].entries);
         Some(entries.find(|entry| entry.key == resolved)?.key)
     }
 
     fn record(&mut self, index: usize, key: EntryKey<'a>, user: EntryUser<'a>) {
-        let presence = if is_prefix(key) {
-            EntryPresence::Prefix
-        } else {
-            EntryPresence::Missing
-        };
+        let presence = if is_prefix(key) { EntryPresence::Prefix } else { EntryPresence::Missing };
         let users = &mut self.profiles[index].entry(key, presence).users;
         let is_same =
             |last: &EntryUser<'a>| last.item.is_same_object(user.item) && last.how == user.how;
@@ -501,15 +471,8 @@ fn record_overrides<'a>(
     }));
     for image in child.spec.machine_images.iter() {
         let version_key = |version| EntryKey::for_image_version(*image.name, version);
-        let adds = image
-            .versions
-            .iter()
-            .any(|entry| !parent.lists(version_key(*entry.version())));
-        let relation = if adds {
-            OverrideKind::Extends
-        } else {
-            OverrideKind::Adjusts
-        };
+        let adds = image.versions.iter().any(|entry| !parent.lists(version_key(*entry.version())));
+        let relation = if adds { OverrideKind::Extends } else { OverrideKind::Adjusts };
         let key = EntryKey::named(EntryKind::MachineImage, *image.name);
         uses.push((key, relation));
         for version in image.versions.iter() {
@@ -524,11 +487,7 @@ fn record_overrides<'a>(
     for (key, relation) in uses {
         if parent.lists(key) {
             let entry = parent.entry(key, EntryPresence::Listed);
-            entry.users.push(EntryUser {
-                item,
-                how: UsageKind::Child(relation),
-                written: None,
-            });
+            entry.users.push(EntryUser { item, how: UsageKind::Child(relation), written: None });
         }
     }
 }

@@ -22,26 +22,15 @@ impl<'a> ShootsByProfile<'a> {
         context: &'a Landscape<'a>,
         sources: &'a Sources,
     ) -> Self {
-        Self::from_snapshot(&Snapshot::new(
-            landscape,
-            context,
-            sources,
-            &ProviderRules::Off,
-        ))
+        Self::from_snapshot(&Snapshot::new(landscape, context, sources, &ProviderRules::Off))
     }
 
     pub(crate) fn from_snapshot(snapshot: &Snapshot<'a>) -> Self {
         let mut shoots: HashMap<ObjectId<'a>, Vec<&'a DecodedObject<'a>>> = HashMap::new();
         let objects = snapshot.objects();
-        for &shoot in objects
-            .iter()
-            .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)))
-        {
+        for &shoot in objects.iter().filter(|item| matches!(item.body, ObjectSpec::Shoot(_))) {
             if let Some(position) = snapshot.index().referred_by(shoot) {
-                shoots
-                    .entry(objects[position].object_id())
-                    .or_default()
-                    .push(shoot);
+                shoots.entry(objects[position].object_id()).or_default().push(shoot);
             }
         }
         Self { shoots }
@@ -50,9 +39,7 @@ impl<'a> ShootsByProfile<'a> {
     /// The Shoots that reference `profile` directly, in input order.
     #[must_use]
     pub fn shoots_of(&self, profile: &'a DecodedObject<'a>) -> &[&'a DecodedObject<'a>] {
-        self.shoots
-            .get(&profile.object_id())
-            .map_or(&[], Vec::as_slice)
+        self.shoots.get(&profile.object_id()).map_or(&[], Vec::as_slice)
     }
 }
 

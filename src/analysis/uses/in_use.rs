@@ -46,14 +46,7 @@ impl<'a> UsageConflict<'a> {
         user: &'a DecodedObject<'a>,
         used_at: Span,
     ) -> Self {
-        Self {
-            what: change,
-            at,
-            user,
-            used_at,
-            pool: None,
-            written: None,
-        }
+        Self { what: change, at, user, used_at, pool: None, written: None }
     }
 }
 
@@ -114,16 +107,10 @@ pub fn cloud_profile_conflicts<'a>(
     find_capability_conflicts(&children, old, new, &mut conflicts);
     // Shoots are unaffected if their NamespacedCloudProfile defines the machine type itself.
     let lacks = |through: Option<&DecodedObject<'_>>, name: &str| {
-        let types = through
-            .and_then(as_namespaced)
-            .map(|child| &child.spec.machine_types);
+        let types = through.and_then(as_namespaced).map(|child| &child.spec.machine_types);
         types.is_none_or(|types| !types.iter().any(|entry| *entry.name == name))
     };
-    let filter = RemovalFilter {
-        kubernetes: &|_| true,
-        image: &|_, _| true,
-        machine_type: &lacks,
-    };
+    let filter = RemovalFilter { kubernetes: &|_| true, image: &|_, _| true, machine_type: &lacks };
     change.find_shoot_conflicts(&uses.shoots, prefixes, &filter, &mut conflicts);
     conflicts
 }
@@ -220,19 +207,11 @@ impl<'a> RemovedVersions<'a> {
         let is_preview = |version: &ExpirableVersion<'_>| {
             version.classification_at(now) == Classification::Preview
         };
-        for version in old
-            .kubernetes_versions
-            .iter()
-            .filter(|version| is_preview(version))
-        {
+        for version in old.kubernetes_versions.iter().filter(|version| is_preview(version)) {
             kubernetes.remove(*version.version);
         }
         for image in old.machine_images.iter() {
-            for version in image
-                .versions
-                .iter()
-                .filter(|version| is_preview(&version.expirable))
-            {
+            for version in image.versions.iter().filter(|version| is_preview(&version.expirable)) {
                 images.remove(&(*image.name, *version.version()));
             }
         }
@@ -316,16 +295,10 @@ impl<'a> EntryChanges<'a> {
     fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, has_capabilities: bool) -> Self {
         let [before, after] = [old, new].map(index_versions);
         let images = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            spec.machine_images
-                .iter()
-                .map(|image| (*image.name, image.name.span))
-                .collect()
+            spec.machine_images.iter().map(|image| (*image.name, image.name.span)).collect()
         };
         let machine_types = |spec: &CloudProfile<'a>| -> BTreeMap<&'a str, Span> {
-            spec.machine_types
-                .iter()
-                .map(|entry| (*entry.name, entry.name.span))
-                .collect()
+            spec.machine_types.iter().map(|entry| (*entry.name, entry.name.span)).collect()
         };
         let limit = new.max_nodes_total;
         Self {
@@ -362,19 +335,11 @@ impl<'a> EntryChanges<'a> {
             };
             for entry in child.spec.kubernetes_versions.iter() {
                 let change = ConflictingChange::KubernetesVersion(*entry.version);
-                add(
-                    change,
-                    self.kubernetes.get(*entry.version),
-                    entry.version.span,
-                );
+                add(change, self.kubernetes.get(*entry.version), entry.version.span);
             }
             for entry in child.spec.machine_images.iter() {
                 let (image, span) = (*entry.name, entry.name.span);
-                add(
-                    ConflictingChange::Image(image),
-                    self.images.get(image),
-                    span,
-                );
+                add(ConflictingChange::Image(image), self.images.get(image), span);
                 let change = ConflictingChange::ImageAdded(image);
                 add(change, self.added_images.get(image), span);
                 for used in entry.versions.iter().map(MachineImageVersion::version) {
@@ -398,9 +363,8 @@ impl<'a> EntryChanges<'a> {
         }
         let is_live = |item: &DecodedObject<'_>| !item.object.meta.is_deleted();
         // Shoots are ignored if they or their NamespacedCloudProfile are being deleted.
-        let live = shoots
-            .iter()
-            .filter(|shoot| is_live(shoot.item) && shoot.through.is_none_or(is_live));
+        let live =
+            shoots.iter().filter(|shoot| is_live(shoot.item) && shoot.through.is_none_or(is_live));
         for &ProfileShoot { item, through } in live {
             let Some(shoot) = item.shoot() else { continue };
             let full = prefixes.of(item);
@@ -472,9 +436,7 @@ fn find_capability_conflicts<'a>(
     let removed = removed_values(old, new);
     // The API server runs this check only if a child uses a capability other than `architecture`.
     let is_checked = |(item, child): &Child<'a>| {
-        !item
-            .release()
-            .has(Behavior::RemovableArchitectureCapability)
+        !item.release().has(Behavior::RemovableArchitectureCapability)
             || written_capabilities(child).any(|entry| *entry.name != ARCHITECTURE)
     };
     if removed.is_empty() || !children.iter().any(is_checked) {
@@ -502,14 +464,8 @@ type VersionIndex<'p, 'a, K> = BTreeMap<K, &'p ExpirableVersion<'a>>;
 /// Indexes the Kubernetes versions and the image versions. The last of any duplicates is kept.
 fn index_versions<'p, 'a>(
     profile: &'p CloudProfile<'a>,
-) -> (
-    VersionIndex<'p, 'a, &'a str>,
-    VersionIndex<'p, 'a, (&'a str, &'a str)>,
-) {
-    let kubernetes = profile
-        .kubernetes_versions
-        .iter()
-        .map(|entry| (*entry.version, entry));
+) -> (VersionIndex<'p, 'a, &'a str>, VersionIndex<'p, 'a, (&'a str, &'a str)>) {
+    let kubernetes = profile.kubernetes_versions.iter().map(|entry| (*entry.version, entry));
     let images = profile.machine_images.iter().flat_map(|image| {
         let versions = image.versions.iter();
         versions.map(|entry| ((*image.name, *entry.version()), &entry.expirable))
@@ -523,9 +479,7 @@ fn locate_removed<K: Ord>(
     new: &VersionIndex<'_, '_, K>,
 ) -> BTreeMap<K, Span> {
     let removed = old.into_iter().filter(|(key, _)| !new.contains_key(key));
-    removed
-        .map(|(key, entry)| (key, entry.version.span))
-        .collect()
+    removed.map(|(key, entry)| (key, entry.version.span)).collect()
 }
 
 fn remove_keys<K: Ord>(
@@ -546,9 +500,7 @@ fn removed_values<'a>(
         let entry = removed
             .entry(*definition.name)
             .or_insert_with(|| (definition.name.span, BTreeSet::new()));
-        entry
-            .1
-            .extend(definition.values.iter().map(|value| value.value));
+        entry.1.extend(definition.values.iter().map(|value| value.value));
     }
     for definition in new.machine_capabilities.iter() {
         if let Some((_, values)) = removed.get_mut(*definition.name) {

@@ -11,20 +11,12 @@ impl<'a> EntryKey<'a> {
     /// The key of any entry but an image version.
     pub(super) fn named(kind: EntryKind, name: &'a str) -> Self {
         let image = "";
-        Self {
-            what: kind,
-            image,
-            name,
-        }
+        Self { what: kind, image, name }
     }
 
     pub(super) fn for_image_version(image: &'a str, name: &'a str) -> Self {
         let kind = EntryKind::ImageVersion;
-        Self {
-            what: kind,
-            image,
-            name,
-        }
+        Self { what: kind, image, name }
     }
 }
 
@@ -42,19 +34,11 @@ pub(super) fn profile_keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item
         let versions = image.versions.iter();
         versions.map(|entry| EntryKey::for_image_version(*image.name, *entry.version()))
     });
-    let machine_types = spec
-        .machine_types
-        .iter()
-        .map(|entry| EntryKey::named(EntryKind::MachineType, *entry.name));
-    let volume_types = spec
-        .volume_types
-        .iter()
-        .map(|entry| EntryKey::named(EntryKind::VolumeType, *entry.name));
-    kubernetes
-        .chain(images)
-        .chain(versions)
-        .chain(machine_types)
-        .chain(volume_types)
+    let machine_types =
+        spec.machine_types.iter().map(|entry| EntryKey::named(EntryKind::MachineType, *entry.name));
+    let volume_types =
+        spec.volume_types.iter().map(|entry| EntryKey::named(EntryKind::VolumeType, *entry.name));
+    kubernetes.chain(images).chain(versions).chain(machine_types).chain(volume_types)
 }
 
 /// An entry that a Shoot uses, with the name and index of the pool.

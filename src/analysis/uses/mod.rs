@@ -223,9 +223,7 @@ impl<'a> ProfileUses<'a> {
     /// Marks the profile and all its entries as possibly used by unreadable objects.
     fn mark_possibly_used(&mut self) {
         self.hides_users = true;
-        self.entries
-            .iter_mut()
-            .for_each(|entry| entry.is_hidden = true);
+        self.entries.iter_mut().for_each(|entry| entry.is_hidden = true);
     }
 
     fn lists(&self, key: EntryKey<'a>) -> bool {

@@ -32,17 +32,12 @@ pub fn find_orphaned_shoots<'a>(
             && index.referred_by(shoot).is_none()
             && may_have_type(profile, provider_type(shoot))
     };
-    shoots_near(profile, items, sources)
-        .filter(is_orphan)
-        .collect()
+    shoots_near(profile, items, sources).filter(is_orphan).collect()
 }
 
 /// Whether a CloudProfile, and so its children, may have this provider type. Empty means unknown.
 fn may_have_type(profile: &DecodedObject<'_>, provider_type: &str) -> bool {
-    let own = profile
-        .body
-        .profile()
-        .map_or("", |spec| *spec.provider_type);
+    let own = profile.body.profile().map_or("", |spec| *spec.provider_type);
     let is_known = profile.unread.is_empty() && !own.is_empty() && !provider_type.is_empty();
     !is_known || own == provider_type
 }
@@ -73,10 +68,7 @@ impl<'a> UsageIndex<'a> {
     pub fn mark_orphaned_users(&mut self, sources: &Sources) {
         let mut groups: BTreeMap<(FileId, &'a str), HashSet<EntryKey<'a>>> = BTreeMap::new();
         let kind = ObjectKind::NamespacedCloudProfile.as_str();
-        let orphans = self
-            .dangling
-            .iter()
-            .filter(|reference| reference.kind == kind);
+        let orphans = self.dangling.iter().filter(|reference| reference.kind == kind);
         let orphans = orphans.map(|reference| reference.item);
         for shoot in orphans.filter(|shoot| !shoot.object.meta.is_deleted()) {
             let group = groups.entry((shoot.home, provider_type(shoot)));

@@ -81,10 +81,7 @@ impl<'a> Snapshot<'a> {
             });
             refers.then(|| fields.first_of(user)).flatten()
         };
-        users
-            .iter()
-            .filter_map(|user| Some((*user, unreadable_field(user)?)))
-            .collect()
+        users.iter().filter_map(|user| Some((*user, unreadable_field(user)?))).collect()
     }
 
     /// The Shoots and NamespacedCloudProfiles with an unreadable field, unless they are being deleted.
@@ -118,9 +115,8 @@ impl<'a> Snapshot<'a> {
         let mut by_profile = BTreeMap::new();
         for shoot in &uses.shoots {
             let profile = shoot.through.unwrap_or(uses.item);
-            let (_, shoots) = by_profile
-                .entry(profile.object_id())
-                .or_insert((profile, Vec::new()));
+            let (_, shoots) =
+                by_profile.entry(profile.object_id()).or_insert((profile, Vec::new()));
             shoots.push(shoot.item);
         }
         let mut versions = ResolvedPrefixes::default();

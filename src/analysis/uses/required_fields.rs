@@ -17,23 +17,17 @@ use crate::base::model::spelling::differs_by_one_typo;
 use crate::base::source::Place;
 use crate::base::yaml::NodeId;
 
-const KUBERNETES: &[&str] = &[
-    "spec.kubernetes.version",
-    "spec.provider.workers[].kubernetes.version",
-];
+const KUBERNETES: &[&str] =
+    &["spec.kubernetes.version", "spec.provider.workers[].kubernetes.version"];
 const IMAGE: &[&str] = &["spec.provider.workers[].machine.image.name"];
 const IMAGE_VERSION: &[&str] = &[
     "spec.provider.workers[].machine.image.name",
     "spec.provider.workers[].machine.image.version",
 ];
-const MACHINE: &[&str] = &[
-    "spec.provider.workers[].machine.type",
-    "spec.provider.workers[].machine.architecture",
-];
-const VOLUME: &[&str] = &[
-    "spec.provider.workers[].volume.type",
-    "spec.provider.workers[].volume.size",
-];
+const MACHINE: &[&str] =
+    &["spec.provider.workers[].machine.type", "spec.provider.workers[].machine.architecture"];
+const VOLUME: &[&str] =
+    &["spec.provider.workers[].volume.type", "spec.provider.workers[].volume.size"];
 const NODES: &[&str] = &["spec.provider.workers[].minimum"];
 
 const VERSIONS: &str = "spec.kubernetes.versions[].version";
@@ -80,11 +74,8 @@ impl RequiredFields {
         let is_child = new.object.kind == ObjectKind::NamespacedCloudProfile;
         let (old, new) = (&before, &after);
         let differs = |field: &str| old.get(field) != new.get(field);
-        let has = |field: &str| {
-            old.get(field)
-                .or(new.get(field))
-                .is_some_and(|value| !value.is_null())
-        };
+        let has =
+            |field: &str| old.get(field).or(new.get(field)).is_some_and(|value| !value.is_null());
         let capabilities = is_child || has("machineCapabilities");
         let mut required = Self::default();
         if has_removed_entry(
@@ -98,12 +89,7 @@ impl RequiredFields {
             required.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
         }
         if has_modified_entry(&images, &after) {
-            required.add(&[
-                IMAGE_VERSION,
-                MACHINE,
-                KUBERNETES,
-                &[IMAGES, IMAGE_VERSIONS],
-            ]);
+            required.add(&[IMAGE_VERSION, MACHINE, KUBERNETES, &[IMAGES, IMAGE_VERSIONS]]);
         }
         let compatibility = ["capabilities", "architecture"];
         let [types, after] =
@@ -120,11 +106,7 @@ impl RequiredFields {
             }
         }
         if differs("machineCapabilities") {
-            required.add(&[
-                MACHINE,
-                IMAGE_VERSION,
-                &[VOCABULARY, IMAGES, IMAGE_VERSIONS],
-            ]);
+            required.add(&[MACHINE, IMAGE_VERSION, &[VOCABULARY, IMAGES, IMAGE_VERSIONS]]);
         }
         if differs("limits") {
             required.add(&[NODES]);
@@ -153,11 +135,7 @@ impl RequiredFields {
         find_unreadable(item, self.0.iter().copied())
             .or_else(|| find_malformed_version(item, needs(KUBERNETES), needs(IMAGE_VERSION)))
             .or_else(|| {
-                find_missing_field(
-                    item,
-                    needs(IMAGE_VERSION) || needs(IMAGE),
-                    needs(&MACHINE[..1]),
-                )
+                find_missing_field(item, needs(IMAGE_VERSION) || needs(IMAGE), needs(&MACHINE[..1]))
             })
     }
 }
@@ -198,10 +176,7 @@ fn find_malformed_version(
     if kubernetes && is_malformed(spec.field("kubernetes"), is_malformed_version) {
         return Some(FieldPath::from("spec.kubernetes.version"));
     }
-    let workers = spec
-        .field("provider")
-        .field("workers")
-        .list(|worker| worker);
+    let workers = spec.field("provider").field("workers").list(|worker| worker);
     workers.iter().enumerate().find_map(|(index, worker)| {
         let pool = || FieldPath::from("spec.provider.workers").index(index);
         if kubernetes && is_malformed(worker.field("kubernetes"), is_malformed_version) {
@@ -238,10 +213,9 @@ pub fn invalid_reference(item: &DecodedObject<'_>) -> Option<FieldPath> {
         ObjectSpec::Shoot(Some(reference)) if reference.object_kind().is_none() => {
             Some(FieldPath::from(REFERENCES[0]))
         }
-        ObjectSpec::Shoot(Some(reference)) => reference
-            .name
-            .is_empty()
-            .then(|| FieldPath::from(REFERENCES[1])),
+        ObjectSpec::Shoot(Some(reference)) => {
+            reference.name.is_empty().then(|| FieldPath::from(REFERENCES[1]))
+        }
     }
 }
 
@@ -348,10 +322,7 @@ pub fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
         Some(problem) => problem.span,
         None => item.document.tree.span(node_at(item, path)),
     };
-    Place {
-        file: item.file,
-        span,
-    }
+    Place { file: item.file, span }
 }
 
 /// Whether a field is unknown only because parsing stopped early.
@@ -381,9 +352,7 @@ fn text_at<'t>(item: &DecodedObject<'t>, path: &FieldPath) -> &'t str {
 /// The unreadable fields and their source text.
 fn unreadable_values<'t>(item: &DecodedObject<'t>) -> BTreeSet<(FieldPath, &'t str)> {
     let values = item.unread.values();
-    values
-        .map(|path| (path.pattern(), text_at(item, path)))
-        .collect()
+    values.map(|path| (path.pattern(), text_at(item, path))).collect()
 }
 
 fn find_unreadable(
@@ -463,8 +432,7 @@ fn has_removed_entry(old: &EntrySummaries, new: &EntrySummaries) -> bool {
 
 /// Whether any entry exists in both revisions with different properties.
 fn has_modified_entry(old: &EntrySummaries, new: &EntrySummaries) -> bool {
-    old.iter()
-        .any(|(name, properties)| new.get(name).is_some_and(|now| now != properties))
+    old.iter().any(|(name, properties)| new.get(name).is_some_and(|now| now != properties))
 }
 
 fn json_items<'j>(object: &'j Json, field: &str) -> &'j [Json] {
@@ -478,43 +446,25 @@ fn summarize_fields(entry: &Json, fields: &[&str]) -> String {
 
 fn summarize_kubernetes_versions(spec: &Json) -> EntrySummaries {
     let versions = json_items(&spec["kubernetes"], "versions").iter();
-    versions
-        .map(|entry| (summarize_fields(entry, &["version"]), String::new()))
-        .collect()
+    versions.map(|entry| (summarize_fields(entry, &["version"]), String::new())).collect()
 }
 
 fn summarize_image_versions(spec: &Json) -> EntrySummaries {
-    let fields = [
-        "architectures",
-        "capabilityFlavors",
-        "cri",
-        "kubeletVersionConstraint",
-    ];
+    let fields = ["architectures", "capabilityFlavors", "cri", "kubeletVersionConstraint"];
     let per_image = |image| {
         let name = summarize_fields(image, &["name"]);
         let entry = move |entry| {
             let version = summarize_fields(entry, &["version"]);
-            (
-                format!("{name} {version}"),
-                summarize_fields(entry, &fields),
-            )
+            (format!("{name} {version}"), summarize_fields(entry, &fields))
         };
         json_items(image, "versions").iter().map(entry)
     };
-    json_items(spec, "machineImages")
-        .iter()
-        .flat_map(per_image)
-        .collect()
+    json_items(spec, "machineImages").iter().flat_map(per_image).collect()
 }
 
 /// Summarises a list of named entries by the given properties.
 fn summarize_list(spec: &Json, field: &str, properties: &[&str]) -> EntrySummaries {
-    let entry = |entry| {
-        (
-            summarize_fields(entry, &["name"]),
-            summarize_fields(entry, properties),
-        )
-    };
+    let entry = |entry| (summarize_fields(entry, &["name"]), summarize_fields(entry, properties));
     json_items(spec, field).iter().map(entry).collect()
 }
 

@@ -71,25 +71,17 @@ pub(crate) fn find_partial_version_users<'a>(
     let mut removed = RemovedVersions::new(old, new, now);
     if let Some(parent) = parent {
         removed.kubernetes.clear();
-        removed
-            .images
-            .retain(|(image, version), _| !defines_image(parent, image, version));
+        removed.images.retain(|(image, version), _| !defines_image(parent, image, version));
     }
     if removed.kubernetes.is_empty() && removed.images.is_empty() {
         return Vec::new();
     }
     let is_defined = |image: &str, version: &str| defines_image(old, image, version);
     let may_use = |user: &&'a DecodedObject<'a>| {
-        let Some(shoot) = user
-            .shoot()
-            .filter(|shoot| !in_use::has_full_versions(shoot))
-        else {
+        let Some(shoot) = user.shoot().filter(|shoot| !in_use::has_full_versions(shoot)) else {
             return false;
         };
-        removed
-            .kubernetes
-            .keys()
-            .any(|version| in_use::may_have_kubernetes(&shoot, version))
+        removed.kubernetes.keys().any(|version| in_use::may_have_kubernetes(&shoot, version))
             || shoot.workers.iter().any(|pool| {
                 removed
                     .images
@@ -101,10 +93,7 @@ pub(crate) fn find_partial_version_users<'a>(
 }
 
 fn live_shoots<'a>(uses: &ProfileUses<'a>) -> impl Iterator<Item = &'a DecodedObject<'a>> {
-    uses.shoots
-        .iter()
-        .map(|shoot| shoot.item)
-        .filter(|shoot| !shoot.object.meta.is_deleted())
+    uses.shoots.iter().map(|shoot| shoot.item).filter(|shoot| !shoot.object.meta.is_deleted())
 }
 
 fn defines_image(profile: &CloudProfile<'_>, name: &str, version: &str) -> bool {

@@ -34,17 +34,15 @@ impl<'a> ResolvedPrefixes<'a> {
         profile: &EffectiveProfile<'a>,
         now: Time,
     ) {
-        let partial: Vec<(&'a DecodedObject<'a>, Shoot<'a>)> = shoots
-            .filter_map(|item| Some((item, decode_if_partial(item)?)))
-            .collect();
+        let partial: Vec<(&'a DecodedObject<'a>, Shoot<'a>)> =
+            shoots.filter_map(|item| Some((item, decode_if_partial(item)?))).collect();
         if partial.is_empty() {
             return;
         }
         let matcher = Matcher::new(&profile.profile);
         let catalog = profile.admission_catalog(&matcher, now);
         for (item, written) in partial {
-            self.0
-                .insert(item.object_id(), resolve_versions(&written, &catalog));
+            self.0.insert(item.object_id(), resolve_versions(&written, &catalog));
         }
     }
 
@@ -85,26 +83,17 @@ fn resolve_versions<'o>(written: &Shoot<'o>, catalog: &ProfileCatalog<'o>) -> Fu
     let stored = shoot::default_shoot(written, ProfileAvailability::Offer(catalog)).shoot;
     let kubernetes = is_version_prefix(EntryKind::KubernetesVersion, *written.kubernetes_version)
         .then(|| (*stored.kubernetes_version).to_owned());
-    let images = written
-        .workers
-        .iter()
-        .zip(stored.workers.iter())
-        .enumerate()
-        .filter_map(|(index, (before, after))| {
+    let images = written.workers.iter().zip(stored.workers.iter()).enumerate().filter_map(
+        |(index, (before, after))| {
             before
                 .image
                 .and_then(|image| *image.version)
                 .filter(|version| is_version_prefix(EntryKind::ImageVersion, version))?;
             let image = after.image?;
-            Some((
-                index,
-                ((*image.name).to_owned(), (*image.version)?.to_owned()),
-            ))
-        });
-    FullVersions {
-        kubernetes,
-        images: images.collect(),
-    }
+            Some((index, ((*image.name).to_owned(), (*image.version)?.to_owned())))
+        },
+    );
+    FullVersions { kubernetes, images: images.collect() }
 }
 
 /// Decodes a Shoot only if it uses a version prefix.

@@ -81,10 +81,7 @@ fn accepted_key(
     if !RELOCATED_RULES.contains(&entry.rule.as_str()) || accepted.contains_key(&entry) {
         return entry;
     }
-    let unanchored = |entry: &BaselineEntry| BaselineEntry {
-        at: String::new(),
-        ..entry.clone()
-    };
+    let unanchored = |entry: &BaselineEntry| BaselineEntry { at: String::new(), ..entry.clone() };
     let first = unanchored(&entry);
     accepted
         .range(&first..)
@@ -127,15 +124,9 @@ pub fn accept(findings: &[Finding], names: &BTreeMap<FileId, String>) -> Baselin
     }
     let findings = counts
         .into_iter()
-        .map(|(entry, count)| CountedEntry {
-            entry,
-            count: (count > 1).then_some(count),
-        })
+        .map(|(entry, count)| CountedEntry { entry, count: (count > 1).then_some(count) })
         .collect();
-    BaselineFile {
-        schema_version: SCHEMA_VERSION,
-        findings,
-    }
+    BaselineFile { schema_version: SCHEMA_VERSION, findings }
 }
 
 fn build_entry(finding: &Finding, file: &str) -> BaselineEntry {
@@ -197,10 +188,7 @@ pub fn read(
     let mut accepted = BTreeMap::new();
     let findings = tree.get(root, "findings").map(|entry| entry.value);
     for item in findings.map_or(&[][..], |findings| tree.items(findings)) {
-        let count = match tree
-            .get(*item, "count")
-            .map(|entry| tree.value(entry.value))
-        {
+        let count = match tree.get(*item, "count").map(|entry| tree.value(entry.value)) {
             Some(NodeValue::Int(count)) => u64::try_from(count).unwrap_or(0),
             _ => 1,
         };

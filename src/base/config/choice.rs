@@ -29,22 +29,15 @@ impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
-        self.for_file(file)
-            .find_map(|layer| layer.enables(rule))
-            .unwrap_or(true)
+        self.for_file(file).find_map(|layer| layer.enables(rule)).unwrap_or(true)
     }
 
     /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
-        let deciding = self
-            .for_file(file)
-            .find(|layer| layer.enables(rule).is_some());
+        let deciding = self.for_file(file).find(|layer| layer.enables(rule).is_some());
         deciding.is_some_and(|layer| {
-            layer
-                .select
-                .iter()
-                .any(|selector| selector_specificity(selector, rule) > Some(1))
+            layer.select.iter().any(|selector| selector_specificity(selector, rule) > Some(1))
         })
     }
 
@@ -55,12 +48,10 @@ impl RuleSelection {
     }
 
     fn for_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
-        self.layers.iter().rev().filter(move |layer| {
-            layer
-                .files
-                .as_ref()
-                .is_none_or(|files| files.contains(&file))
-        })
+        self.layers
+            .iter()
+            .rev()
+            .filter(move |layer| layer.files.as_ref().is_none_or(|files| files.contains(&file)))
     }
 }
 
@@ -69,10 +60,7 @@ impl SelectionLayer {
     /// selector wins, so `--select lifecycle --ignore all` enables the lifecycle rules.
     fn enables(&self, rule: &str) -> Option<bool> {
         let specificity = |selectors: &[String]| {
-            selectors
-                .iter()
-                .filter_map(|selector| selector_specificity(selector, rule))
-                .max()
+            selectors.iter().filter_map(|selector| selector_specificity(selector, rule)).max()
         };
         match (specificity(&self.select), specificity(&self.ignore)) {
             (None, None) if self.select.is_empty() => None,
@@ -87,8 +75,7 @@ impl SelectionLayer {
         let best = self.severities.iter().filter_map(|(selector, severity)| {
             Some((selector_specificity(selector, rule)?, *severity))
         });
-        best.max_by_key(|(specificity, _)| *specificity)
-            .map(|(_, severity)| severity)
+        best.max_by_key(|(specificity, _)| *specificity).map(|(_, severity)| severity)
     }
 }
 
@@ -97,10 +84,7 @@ impl SelectionLayer {
 pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     if selector == rule {
         Some(3)
-    } else if rule
-        .split_once('/')
-        .is_some_and(|(group, _)| group == selector)
-    {
+    } else if rule.split_once('/').is_some_and(|(group, _)| group == selector) {
         Some(2)
     } else {
         (selector == "all").then_some(1)
@@ -113,20 +97,13 @@ mod tests {
 
     fn layer(select: &[&str], ignore: &[&str]) -> SelectionLayer {
         let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
-        SelectionLayer {
-            select: owned(select),
-            ignore: owned(ignore),
-            ..SelectionLayer::default()
-        }
+        SelectionLayer { select: owned(select), ignore: owned(ignore), ..SelectionLayer::default() }
     }
 
     #[test]
     fn the_more_exact_selector_wins() {
         let shows = |select: &[&str], ignore: &[&str], rule| {
-            RuleSelection {
-                layers: vec![layer(select, ignore)],
-            }
-            .shows(rule, FileId(0))
+            RuleSelection { layers: vec![layer(select, ignore)] }.shows(rule, FileId(0))
         };
         assert!(shows(&[], &[], "a/b"));
         assert!(!shows(&["x"], &[], "a/b"));
@@ -142,34 +119,21 @@ mod tests {
             severities: BTreeMap::from([("a/b".to_owned(), Severity::Note)]),
             ..layer(&[], &["a"])
         };
-        let some = SelectionLayer {
-            files: Some(BTreeSet::from([FileId(1)])),
-            ..layer(&["a/b"], &[])
-        };
+        let some =
+            SelectionLayer { files: Some(BTreeSet::from([FileId(1)])), ..layer(&["a/b"], &[]) };
         let flags = SelectionLayer {
             severities: BTreeMap::from([("all".to_owned(), Severity::Error)]),
             ..layer(&[], &["c"])
         };
-        let choice = RuleSelection {
-            layers: vec![file, some, flags],
-        };
+        let choice = RuleSelection { layers: vec![file, some, flags] };
         assert!(!choice.shows("a/b", FileId(0)));
         assert!(choice.shows("a/b", FileId(1)));
-        assert!(
-            !choice.shows("d/e", FileId(1)),
-            "a selection speaks of every rule"
-        );
+        assert!(!choice.shows("d/e", FileId(1)), "a selection speaks of every rule");
         assert!(choice.shows("d/e", FileId(0)));
         assert!(!choice.shows("c/x", FileId(0)));
         assert_eq!(choice.severity("a/b", FileId(0)), Some(Severity::Error));
         assert!(choice.selects("a/b", FileId(1)));
-        assert!(
-            !choice.selects("a/b", FileId(0)),
-            "what is ignored is not selected"
-        );
-        assert!(
-            !choice.selects("d/e", FileId(0)),
-            "what is shown need not be selected"
-        );
+        assert!(!choice.selects("a/b", FileId(0)), "what is ignored is not selected");
+        assert!(!choice.selects("d/e", FileId(0)), "what is shown need not be selected");
     }
 }

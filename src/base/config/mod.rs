@@ -159,11 +159,7 @@ impl Gates {
     /// The defaults of Gardener 1.`minor`.
     #[must_use]
     pub fn for_version(minor: u64) -> Self {
-        let mut gates = Self {
-            capabilities: false,
-            lifecycle: false,
-            in_place: false,
-        };
+        let mut gates = Self { capabilities: false, lifecycle: false, in_place: false };
         for gate in &GATES {
             (gate.set)(&mut gates, gate.on_from.is_some_and(|from| minor >= from));
         }
@@ -241,9 +237,7 @@ fn validate_gate_release(name: &str, minor: Option<u64>) -> Result<(), Unavailab
 /// # Errors
 /// Describes the expected format.
 pub fn gardener_minor(text: &str) -> Result<u64, String> {
-    text.parse()
-        .map(GardenerRelease::minor)
-        .map_err(|error| error.to_string())
+    text.parse().map(GardenerRelease::minor).map_err(|error| error.to_string())
 }
 
 /// Whether there is such a gate.
@@ -264,10 +258,7 @@ pub fn known_gate(name: &str) -> Result<(), String> {
 
 /// The names of all feature gates that affect validation.
 pub(crate) fn gate_names() -> impl Iterator<Item = &'static str> + Clone {
-    GATES
-        .iter()
-        .map(|gate| gate.name)
-        .chain(SHOOT_FEATURE_GATES.iter().map(|gate| gate.name))
+    GATES.iter().map(|gate| gate.name).chain(SHOOT_FEATURE_GATES.iter().map(|gate| gate.name))
 }
 
 impl Default for Gates {

@@ -148,12 +148,9 @@ pub fn value_to_json(
             Json::from(Duration::parse(text).ok()?.to_string())
         }
         (Shape::Float64 | Shape::IntOrString | Shape::Raw, _) => tree.to_json(node),
-        (Shape::List(schema), NodeValue::Sequence) => Json::Array(
-            tree.items(node)
-                .iter()
-                .map(|item| inner(*item, schema))
-                .collect(),
-        ),
+        (Shape::List(schema), NodeValue::Sequence) => {
+            Json::Array(tree.items(node).iter().map(|item| inner(*item, schema)).collect())
+        }
         (Shape::Map(schema), NodeValue::Mapping) => Json::Object(
             tree.entries(node)
                 .map(|entry| (tree.key(entry.key).to_owned(), inner(entry.value, schema)))
@@ -187,11 +184,7 @@ fn time_to_json(time: Time, purpose: SerializationPurpose) -> Json {
 #[must_use]
 pub fn capabilities_to_json(capabilities: &Capabilities<'_>) -> Json {
     let entry = |capability: &Capability<'_>| {
-        let values = capability
-            .values
-            .iter()
-            .map(|value| Json::from(value.value))
-            .collect();
+        let values = capability.values.iter().map(|value| Json::from(value.value)).collect();
         ((*capability.name).to_owned(), Json::Array(values))
     };
     Json::Object(capabilities.iter().map(entry).collect())

@@ -235,10 +235,7 @@ impl<'t> CloudProfile<'t> {
             seed_selector: spec.field("seedSelector").object(SeedSelector::read),
             provider_type: spec.field("type").string(),
             bastion: spec.field("bastion").object(Bastion::read),
-            allow_zone_pinning: spec
-                .field("controlPlane")
-                .field("allowZonePinning")
-                .boolean(),
+            allow_zone_pinning: spec.field("controlPlane").field("allowZonePinning").boolean(),
             machine_capabilities: spec
                 .field("machineCapabilities")
                 .list(CapabilityDefinition::read),
@@ -476,14 +473,12 @@ impl<'t> SeedSelector<'t> {
     fn read(node: Cursor<'t>) -> Self {
         Self {
             match_labels: node.field("matchLabels").string_map(),
-            match_expressions: node
-                .field("matchExpressions")
-                .list(|node| LabelRequirement {
-                    at: node.at(),
-                    key: node.field("key").string(),
-                    operator: node.field("operator").string(),
-                    values: read_strings(node.field("values")),
-                }),
+            match_expressions: node.field("matchExpressions").list(|node| LabelRequirement {
+                at: node.at(),
+                key: node.field("key").string(),
+                operator: node.field("operator").string(),
+                values: read_strings(node.field("values")),
+            }),
         }
     }
 }
@@ -493,14 +488,9 @@ impl<'t> Bastion<'t> {
         Self {
             at: node.at(),
             machine_image: node.field("machineImage").object(|node| {
-                (
-                    node.field("name").string(),
-                    node.field("version").optional_string(),
-                )
+                (node.field("name").string(), node.field("version").optional_string())
             }),
-            machine_type: node
-                .field("machineType")
-                .object(|node| node.field("name").string()),
+            machine_type: node.field("machineType").object(|node| node.field("name").string()),
         }
     }
 }
@@ -511,8 +501,5 @@ fn read_strings(list: Cursor<'_>) -> Spanned<Vec<Spanned<&str>>> {
 
 /// Reads a map from capability names to values.
 pub(crate) fn read_capabilities(node: Cursor<'_>) -> Spanned<Capabilities<'_>> {
-    node.map(|name, values| Capability {
-        name,
-        values: read_strings(values),
-    })
+    node.map(|name, values| Capability { name, values: read_strings(values) })
 }

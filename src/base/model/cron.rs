@@ -127,9 +127,7 @@ impl CronExpression {
         let resolve = |local: i64| {
             let offsets = [local - SECONDS_PER_DAY, local + SECONDS_PER_DAY].map(offset);
             let times = offsets.into_iter().flatten().map(|offset| local - offset);
-            times
-                .filter(|time| *time > now.unix() && offset(*time) == Some(local - time))
-                .min()
+            times.filter(|time| *time > now.unix() && offset(*time) == Some(local - time)).min()
         };
         let today = now.unix().checked_add(offset(now.unix())?)?;
         let today = today.div_euclid(SECONDS_PER_DAY);
@@ -144,10 +142,9 @@ impl CronExpression {
     /// Returns `None` if the matches differ from week to week, or if the time zone is unknown.
     pub(crate) fn weekly(self, location: &str) -> Option<WeeklySchedule> {
         match self {
-            Self::Calendar(fields) if fields.is_weekly() => Some(WeeklySchedule {
-                fields,
-                zone: load_time_zone(location)?,
-            }),
+            Self::Calendar(fields) if fields.is_weekly() => {
+                Some(WeeklySchedule { fields, zone: load_time_zone(location)? })
+            }
             _ => None,
         }
     }
@@ -245,22 +242,10 @@ mod tests {
         for (text, location, expected) in [
             ("0 18 * * *", "", Some("2026-12-26T18:00:00Z")),
             ("0 12 * * *", "", Some("2026-12-27T12:00:00Z")),
-            (
-                "0 18 * * MON-fri",
-                "Europe/Berlin",
-                Some("2026-12-28T17:00:00Z"),
-            ),
+            ("0 18 * * MON-fri", "Europe/Berlin", Some("2026-12-28T17:00:00Z")),
             ("0 18 1 7 *", "Europe/Berlin", Some("2027-07-01T16:00:00Z")),
-            (
-                "30 2 28,29 3 *",
-                "Europe/Berlin",
-                Some("2027-03-29T00:30:00Z"),
-            ),
-            (
-                "0 2 * * 0",
-                "Pacific/Auckland",
-                Some("2026-12-26T13:00:00Z"),
-            ),
+            ("30 2 28,29 3 *", "Europe/Berlin", Some("2027-03-29T00:30:00Z")),
+            ("0 2 * * 0", "Pacific/Auckland", Some("2026-12-26T13:00:00Z")),
             ("10/20 12 * * *", "", Some("2026-12-26T12:10:00Z")),
             ("0 0 15 * 2", "", Some("2026-12-29T00:00:00Z")),
             ("@monthly", "", Some("2027-01-01T00:00:00Z")),
@@ -268,14 +253,8 @@ mod tests {
             ("0 0 30 2 *", "", None),
             ("0 0 * * *", "Nowhere/Town", None),
         ] {
-            let next = CronExpression::parse(text)
-                .unwrap()
-                .next_after(now, location);
-            assert_eq!(
-                next.map(|time| time.to_string()).as_deref(),
-                expected,
-                "{text}"
-            );
+            let next = CronExpression::parse(text).unwrap().next_after(now, location);
+            assert_eq!(next.map(|time| time.to_string()).as_deref(), expected, "{text}");
         }
     }
 }

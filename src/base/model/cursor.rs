@@ -91,23 +91,13 @@ impl<'t> Cursor<'t> {
     /// The root of an object.
     #[must_use]
     pub fn new(tree: &'t Tree<'t>, text: &'t str, node: NodeId) -> Self {
-        Self {
-            tree,
-            text,
-            node: Some(node),
-            at: item_span(tree, node),
-            elsewhere: false,
-        }
+        Self { tree, text, node: Some(node), at: item_span(tree, node), elsewhere: false }
     }
 
     /// Marks all spans from this cursor as belonging to another file.
     #[must_use]
     pub fn elsewhere(self) -> Self {
-        Self {
-            at: self.at.elsewhere(),
-            elsewhere: true,
-            ..self
-        }
+        Self { at: self.at.elsewhere(), elsewhere: true, ..self }
     }
 
     /// The key's bytes (of a list element: of its first entry); for an absent field, those of the
@@ -193,11 +183,7 @@ impl<'t> Cursor<'t> {
     /// A boolean that may be absent.
     #[must_use]
     pub fn boolean(self) -> Spanned<Option<bool>> {
-        let value = if let NodeValue::Bool(value) = self.value() {
-            Some(value)
-        } else {
-            None
-        };
+        let value = if let NodeValue::Bool(value) = self.value() { Some(value) } else { None };
         Spanned::new(value, self.span())
     }
 
@@ -273,9 +259,9 @@ impl<'t> Cursor<'t> {
         let value = match self.value() {
             NodeValue::String(text) => Quantity::decode(text).ok(),
             // The API server receives kubectl's JSON encoding of the number, not its spelling.
-            NodeValue::Int(_) | NodeValue::Float(_) => self
-                .node
-                .and_then(|node| Quantity::parse(&self.tree.number_text(node)).ok()),
+            NodeValue::Int(_) | NodeValue::Float(_) => {
+                self.node.and_then(|node| Quantity::parse(&self.tree.number_text(node)).ok())
+            }
             _ => None,
         };
         Spanned::new(value, self.span())
@@ -294,11 +280,7 @@ impl<'t> Cursor<'t> {
         let Some(node) = self.node.filter(|_| self.value() == NodeValue::Sequence) else {
             return Spanned::new(None, self.at);
         };
-        let items = self
-            .tree
-            .items(node)
-            .iter()
-            .map(|item| read(self.item(*item)));
+        let items = self.tree.items(node).iter().map(|item| read(self.item(*item)));
         Spanned::new(Some(items.collect()), self.at)
     }
 
@@ -338,37 +320,24 @@ impl<'t> Cursor<'t> {
     /// Moves to an item of this list.
     #[inline]
     pub(crate) fn item(self, node: NodeId) -> Self {
-        Self {
-            node: Some(node),
-            at: self.mark(item_span(self.tree, node)),
-            ..self
-        }
+        Self { node: Some(node), at: self.mark(item_span(self.tree, node)), ..self }
     }
 
     /// Moves to an entry of this map.
     #[inline]
     pub(crate) fn entry(self, key: NodeId, value: NodeId) -> Self {
-        Self {
-            node: Some(value),
-            at: self.mark(self.tree.span(key)),
-            ..self
-        }
+        Self { node: Some(value), at: self.mark(self.tree.span(key)), ..self }
     }
 
     fn mark(self, span: Span) -> Span {
-        if self.elsewhere {
-            span.elsewhere()
-        } else {
-            span
-        }
+        if self.elsewhere { span.elsewhere() } else { span }
     }
 
     /// The value; null where there is none.
     #[must_use]
     #[inline]
     pub fn value(self) -> NodeValue<'t> {
-        self.node
-            .map_or(NodeValue::Null, |node| self.tree.value(node))
+        self.node.map_or(NodeValue::Null, |node| self.tree.value(node))
     }
 
     fn raw_scalar(self) -> Option<&'t str> {

@@ -29,9 +29,7 @@ impl Classification {
 
     /// The classification that a word names; words are case-sensitive.
     pub fn parse(word: &str) -> Option<Classification> {
-        Classification::ALL
-            .into_iter()
-            .find(|classification| classification.as_str() == word)
+        Classification::ALL.into_iter().find(|classification| classification.as_str() == word)
     }
 
     pub const fn as_str(self) -> &'static str {
@@ -85,10 +83,8 @@ impl serde::Serialize for CurrentClassification<'_> {
 impl<'a> CurrentClassification<'a> {
     /// Reads a word as the profile writes it.
     pub fn from_word(word: &'a str) -> CurrentClassification<'a> {
-        Classification::parse(word).map_or(
-            CurrentClassification::Unknown(word),
-            CurrentClassification::Known,
-        )
+        Classification::parse(word)
+            .map_or(CurrentClassification::Unknown(word), CurrentClassification::Known)
     }
 
     pub fn as_str(self) -> &'a str {
@@ -154,11 +150,7 @@ pub fn transitions<'a>(
     lifecycle: &[Stage<'a>],
 ) -> Vec<(Time, CurrentClassification<'a>)> {
     let implied = implied_stages(classification, expiration);
-    let stages = if lifecycle.is_empty() {
-        &implied[..]
-    } else {
-        lifecycle
-    };
+    let stages = if lifecycle.is_empty() { &implied[..] } else { lifecycle };
     let mut starts: Vec<Time> = stages.iter().filter_map(|stage| stage.start).collect();
     starts.sort_unstable();
     starts.dedup();
@@ -193,10 +185,9 @@ fn classify_by_stages<'a>(stages: &[Stage<'a>], now: Time) -> CurrentClassificat
     stages
         .iter()
         .rfind(|stage| stage.start.is_none_or(|start| start < now))
-        .map_or(
-            CurrentClassification::Known(Classification::Unavailable),
-            |stage| CurrentClassification::from_word(stage.classification),
-        )
+        .map_or(CurrentClassification::Known(Classification::Unavailable), |stage| {
+            CurrentClassification::from_word(stage.classification)
+        })
 }
 
 // Names from earlier releases.
@@ -215,29 +206,17 @@ mod tests {
     }
 
     fn stage(classification: &str, start: impl Into<Option<i64>>) -> Stage<'_> {
-        Stage {
-            classification,
-            start: start.into().map(at),
-        }
+        Stage { classification, start: start.into().map(at) }
     }
 
     #[test]
     fn classifies_by_the_older_fields() {
         assert_eq!(classification_at(None, None, &[], at(0)), Supported);
-        assert_eq!(
-            classification_at(Some("preview"), None, &[], at(0)),
-            Preview
-        );
+        assert_eq!(classification_at(Some("preview"), None, &[], at(0)), Preview);
         assert_eq!(classification_at(None, Some(at(10)), &[], at(9)), Supported);
         // Strictly before now.
-        assert_eq!(
-            classification_at(Some("deprecated"), Some(at(10)), &[], at(10)),
-            Deprecated
-        );
-        assert_eq!(
-            classification_at(Some("deprecated"), Some(at(10)), &[], at(11)),
-            Expired
-        );
+        assert_eq!(classification_at(Some("deprecated"), Some(at(10)), &[], at(10)), Deprecated);
+        assert_eq!(classification_at(Some("deprecated"), Some(at(10)), &[], at(11)), Expired);
         assert_eq!(
             classification_at(Some("bogus"), Some(at(10)), &[], at(5)),
             CurrentClassification::Unknown("bogus")
@@ -269,11 +248,7 @@ mod tests {
             );
         }
         // The last one taken wins, whatever the order of starts.
-        let lifecycle = [
-            stage("supported", 20),
-            stage("preview", None),
-            stage("deprecated", 30),
-        ];
+        let lifecycle = [stage("supported", 20), stage("preview", None), stage("deprecated", 30)];
         assert_eq!(classification_at(None, None, &lifecycle, at(25)), Preview);
     }
 
@@ -298,11 +273,7 @@ mod tests {
             transitions(None, None, &lifecycle),
             [(at(7), CurrentClassification::Unknown("x"))]
         );
-        let lifecycle = [
-            stage("preview", 10),
-            stage("supported", 20),
-            stage("expired", 40),
-        ];
+        let lifecycle = [stage("preview", 10), stage("supported", 20), stage("expired", 40)];
         let expected = [(at(10), Preview), (at(20), Supported), (at(40), Expired)]
             .map(|(time, to)| (time, CurrentClassification::Known(to)));
         assert_eq!(transitions(None, None, &lifecycle), expected);
@@ -312,10 +283,7 @@ mod tests {
     fn ranks_words() {
         assert!(Classification::ALL.is_sorted());
         for classification in Classification::ALL {
-            assert_eq!(
-                Classification::parse(classification.as_str()),
-                Some(classification)
-            );
+            assert_eq!(Classification::parse(classification.as_str()), Some(classification));
         }
         assert_eq!(classification_rank("Supported"), Unavailable);
         assert_eq!(classification_rank("deprecated"), Deprecated);

@@ -105,18 +105,10 @@ impl fmt::Display for NameFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             NameFault::Empty { part } => write!(f, "{part}is empty"),
-            NameFault::TooLong {
-                part,
-                bytes,
-                most: max_bytes,
-            } => {
+            NameFault::TooLong { part, bytes, most: max_bytes } => {
                 write!(f, "{part}is longer than {max_bytes} bytes ({bytes})")
             }
-            NameFault::BadCharacter {
-                part,
-                found,
-                allowed,
-            } => {
+            NameFault::BadCharacter { part, found, allowed } => {
                 let allowed = match allowed {
                     Alphabet::Label => "lower-case letters, digits and `-`",
                     Alphabet::Subdomain => "lower-case letters, digits, `-` and `.`",
@@ -128,11 +120,7 @@ impl fmt::Display for NameFault {
                 };
                 write!(f, "{part}contains {found}, but may contain only {allowed}")
             }
-            NameFault::BadEdge {
-                part,
-                found,
-                allowed,
-            } => {
+            NameFault::BadEdge { part, found, allowed } => {
                 let (subject, allowed) = match allowed {
                     Alphabet::Label => ("", "a lower-case letter or a digit"),
                     Alphabet::Subdomain => {
@@ -140,10 +128,7 @@ impl fmt::Display for NameFault {
                     }
                     Alphabet::Qualified => ("", "a letter or a digit"),
                 };
-                write!(
-                    f,
-                    "{part}{subject}begins or ends with `{found}` instead of {allowed}"
-                )
+                write!(f, "{part}{subject}begins or ends with `{found}` instead of {allowed}")
             }
             NameFault::EmptyLabel { part } => {
                 write!(f, "{part}has a leading, trailing or repeated dot")
@@ -186,9 +171,7 @@ pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
         Some((_, rest)) if rest.contains('/') => return vec![NameFault::SeveralSlashes],
         Some((prefix, rest)) => {
             if prefix.is_empty() {
-                faults.push(NameFault::Empty {
-                    part: NamePart::Prefix,
-                });
+                faults.push(NameFault::Empty { part: NamePart::Prefix });
             } else {
                 faults.extend(subdomain_part_faults(prefix, NamePart::Prefix));
             }
@@ -224,12 +207,7 @@ pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
     }
     if name.contains('/') {
         // Report the prefix only if the name is otherwise valid.
-        return Some(
-            qualified_name_faults(name)
-                .first()
-                .copied()
-                .unwrap_or(NameFault::Prefixed),
-        );
+        return Some(qualified_name_faults(name).first().copied().unwrap_or(NameFault::Prefixed));
     }
     check_length(name, part, MAX_LABEL_BYTES)
         .or_else(|| check_characters(name, part, Alphabet::Qualified))
@@ -241,9 +219,7 @@ fn subdomain_part_faults(name: &str, part: NamePart) -> impl Iterator<Item = Nam
     } else {
         check_characters(name, part, Alphabet::Subdomain)
     };
-    check_length(name, part, MAX_SUBDOMAIN_BYTES)
-        .into_iter()
-        .chain(form)
+    check_length(name, part, MAX_SUBDOMAIN_BYTES).into_iter().chain(form)
 }
 
 fn check_length(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFault> {
@@ -257,21 +233,13 @@ fn check_length(name: &str, part: NamePart, max_bytes: usize) -> Option<NameFaul
 /// The first invalid character. Any number of them counts as one error.
 fn check_characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<NameFault> {
     if let Some(found) = name.chars().find(|c| !allowed.contains(*c)) {
-        return Some(NameFault::BadCharacter {
-            part,
-            found,
-            allowed,
-        });
+        return Some(NameFault::BadCharacter { part, found, allowed });
     }
     if name.is_empty() {
         return None;
     }
     // The first and last characters are checked for each label of a subdomain.
-    let separator = if allowed == Alphabet::Subdomain {
-        '.'
-    } else {
-        '/'
-    };
+    let separator = if allowed == Alphabet::Subdomain { '.' } else { '/' };
     for label in name.split(separator) {
         if label.is_empty() {
             return Some(NameFault::EmptyLabel { part });
@@ -283,11 +251,7 @@ fn check_characters(name: &str, part: NamePart, allowed: Alphabet) -> Option<Nam
             .chain(label.chars().next_back())
             .find(|c| !allowed.may_be_edge(*c))
         {
-            return Some(NameFault::BadEdge {
-                part,
-                found,
-                allowed,
-            });
+            return Some(NameFault::BadEdge { part, found, allowed });
         }
     }
     None
@@ -325,13 +289,9 @@ mod tests {
             (format!("{}-/{}_", long(253), long(63)), [4, 2, 2, 2]),
         ];
         for (name, expected) in table {
-            let counts = [
-                qualified_name_faults,
-                label_value_faults,
-                subdomain_faults,
-                label_faults,
-            ]
-            .map(|faults| faults(&name).len());
+            let counts =
+                [qualified_name_faults, label_value_faults, subdomain_faults, label_faults]
+                    .map(|faults| faults(&name).len());
             assert_eq!(counts, expected, "{name:?}");
         }
     }
@@ -347,24 +307,13 @@ mod tests {
             ("/a", "is invalid because the part before `/` is empty"),
             ("a/", "is invalid because the part after `/` is empty"),
             ("a/b/c", "contains more than one `/`"),
-            (
-                "a b",
-                "contains a space, but may contain only letters, digits, `-`, `_` and `.`",
-            ),
-            (
-                "a\n",
-                "contains `\\n`, but may contain only letters, digits, `-`, `_` and `.`",
-            ),
-            (
-                "a-",
-                "begins or ends with `-` instead of a letter or a digit",
-            ),
+            ("a b", "contains a space, but may contain only letters, digits, `-`, `_` and `.`"),
+            ("a\n", "contains `\\n`, but may contain only letters, digits, `-`, `_` and `.`"),
+            ("a-", "begins or ends with `-` instead of a letter or a digit"),
         ];
         for (name, clause) in table {
             assert_eq!(
-                unprefixed_fault(name)
-                    .map(|fault| fault.to_string())
-                    .as_deref(),
+                unprefixed_fault(name).map(|fault| fault.to_string()).as_deref(),
                 Some(clause),
                 "{name:?}"
             );

@@ -33,11 +33,8 @@ impl<'t> NamespacedCloudProfile<'t> {
     #[must_use]
     pub fn read(object: Cursor<'t>) -> Self {
         let spec = object.field("spec");
-        let set = |name: &str| {
-            Some(spec.field(name))
-                .filter(|field| field.is_set())
-                .map(Cursor::at)
-        };
+        let set =
+            |name: &str| Some(spec.field(name)).filter(|field| field.is_set()).map(Cursor::at);
         let parent = spec.field("parent");
         Self {
             parent: ParentReference {

@@ -45,10 +45,7 @@ pub fn compare_naturally(a: &str, b: &str) -> Ordering {
 
 /// Splits off the leading number, without leading zeros.
 fn split_number(text: &[u8]) -> (&[u8], &[u8]) {
-    let end = text
-        .iter()
-        .position(|byte| !byte.is_ascii_digit())
-        .unwrap_or(text.len());
+    let end = text.iter().position(|byte| !byte.is_ascii_digit()).unwrap_or(text.len());
     let (digits, rest) = text.split_at(end);
     let zeros = digits.iter().take_while(|digit| **digit == b'0').count();
     (&digits[zeros..], rest)
@@ -65,15 +62,12 @@ mod tests {
 
     #[test]
     fn numbers_count_as_numbers() {
-        let mut names = [
-            "s10", "s9", "s", "s9a", "s09", "a-2-b", "a-10-a", "s10.2", "s10.10", "ä1", "",
-        ];
+        let mut names =
+            ["s10", "s9", "s", "s9a", "s09", "a-2-b", "a-10-a", "s10.2", "s10.10", "ä1", ""];
         names.stable_sort_by(|a, b| compare_naturally(a, b));
         assert_eq!(
             names,
-            [
-                "", "a-2-b", "a-10-a", "s", "s09", "s9", "s9a", "s10", "s10.2", "s10.10", "ä1"
-            ]
+            ["", "a-2-b", "a-10-a", "s", "s09", "s9", "s9a", "s10", "s10.2", "s10.10", "ä1"]
         );
     }
 }

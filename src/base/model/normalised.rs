@@ -23,28 +23,13 @@ pub fn normalised(text: &str) -> Cow<'_, str> {
 /// meets the constraint `op b`, `b` normalised. `None` if `a` is not a version or `op b` is not a
 /// constraint.
 pub fn cmp_normalised(a: &str, op: Operator, b: &str) -> Option<bool> {
-    Some(
-        NormalisedComparison::new(op, b)
-            .constraint?
-            .check(&number(a)?),
-    )
+    Some(NormalisedComparison::new(op, b).constraint?.check(&number(a)?))
 }
 
 /// Parses a normalised version for [`NormalisedComparison`].
 pub fn number(text: &str) -> Option<Version<'static>> {
-    let Version {
-        major,
-        minor,
-        patch,
-        ..
-    } = Version::parse(&normalised(text))?;
-    Some(Version {
-        major,
-        minor,
-        patch,
-        pre: "",
-        build: "",
-    })
+    let Version { major, minor, patch, .. } = Version::parse(&normalised(text))?;
+    Some(Version { major, minor, patch, pre: "", build: "" })
 }
 
 /// The operator and the right side of a normalised comparison, read once for many left sides.
@@ -57,21 +42,15 @@ impl NormalisedComparison {
     /// `op b` of `cmp(a, op, b)`.
     #[must_use]
     pub fn new(op: Operator, b: &str) -> Self {
-        Self {
-            constraint: Constraint::comparison(op, &normalised(b)),
-        }
+        Self { constraint: Constraint::comparison(op, &normalised(b)) }
     }
 
     /// Whether the `number` of a left side meets it; never if the right side is not a version.
     #[must_use]
     pub fn admits(&self, a: &Version<'_>) -> bool {
-        self.constraint.as_ref().is_some_and(|constraint| {
-            constraint.check(&Version {
-                pre: "",
-                build: "",
-                ..*a
-            })
-        })
+        self.constraint
+            .as_ref()
+            .is_some_and(|constraint| constraint.check(&Version { pre: "", build: "", ..*a }))
     }
 }
 

@@ -70,10 +70,7 @@ pub(crate) fn supported_overlaps_in(
         let Some(parsed) = Version::parse(version.version.value) else {
             return Vec::new();
         };
-        minors
-            .entry((parsed.major, parsed.minor))
-            .or_default()
-            .add((index, parsed), version);
+        minors.entry((parsed.major, parsed.minor)).or_default().add((index, parsed), version);
     }
     minors.retain(|_, minor| minor.has_distinct_versions);
     minors.values_mut().for_each(MinorVersionPeers::sort);
@@ -107,11 +104,7 @@ pub(crate) fn supported_overlaps_in(
             let others: BTreeSet<usize> = others.collect();
             others.into_iter().filter_map(reason).collect()
         };
-        overlaps.push(Overlaps {
-            subject,
-            count,
-            peers,
-        });
+        overlaps.push(Overlaps { subject, count, peers });
     }
     overlaps
 }
@@ -154,20 +147,15 @@ impl<'t> MinorVersionPeers<'t> {
     }
 
     fn sort(&mut self) {
-        self.endless
-            .stable_sort_by_key(|(begin, (index, _))| (*begin, *index));
-        self.ended
-            .stable_sort_by_key(|(end, (index, _))| (*end, *index));
+        self.endless.stable_sort_by_key(|(begin, (index, _))| (*begin, *index));
+        self.ended.stable_sort_by_key(|(end, (index, _))| (*end, *index));
     }
 
     /// The peers that overlap with a version, itself among them.
     fn overlapping(&self, version: &ExpirableVersion<'t>) -> Peers<'_, 't> {
         let (endless, ended): (&[_], &[_]) = match find_support_period(version) {
             _ if version.stages().is_empty() => {
-                return Peers {
-                    plain: &self.all,
-                    timed: [&[], &[]],
-                };
+                return Peers { plain: &self.all, timed: [&[], &[]] };
             }
             None => (&[], &[]),
             Some(SupportPeriod { begin, end: None }) => {
@@ -182,16 +170,12 @@ impl<'t> MinorVersionPeers<'t> {
             }
             Some(SupportPeriod { end: Some(end), .. }) => {
                 let end = end.start_time.time();
-                let count = self
-                    .endless
-                    .partition_point(|(begin, _)| begin.is_none() || *begin < end);
+                let count =
+                    self.endless.partition_point(|(begin, _)| begin.is_none() || *begin < end);
                 (self.endless.get(..count).unwrap_or_default(), &[])
             }
         };
-        Peers {
-            plain: &self.without_lifecycle,
-            timed: [endless, ended],
-        }
+        Peers { plain: &self.without_lifecycle, timed: [endless, ended] }
     }
 }
 
@@ -221,10 +205,7 @@ impl<'m, 't> Peers<'m, 't> {
 fn may_be_supported(version: &ExpirableVersion<'_>) -> bool {
     let supported = Classification::Supported.as_str();
     *version.classification == Some(supported)
-        || version
-            .stages()
-            .iter()
-            .any(|stage| *stage.classification == supported)
+        || version.stages().iter().any(|stage| *stage.classification == supported)
 }
 
 fn find_overlap_reason(
@@ -258,9 +239,8 @@ struct SupportPeriod<'a, 't> {
 
 fn find_support_period<'a, 't>(version: &'a ExpirableVersion<'t>) -> Option<SupportPeriod<'a, 't>> {
     let stages = version.stages();
-    let begin = stages
-        .iter()
-        .find(|stage| *stage.classification == Classification::Supported.as_str())?;
+    let begin =
+        stages.iter().find(|stage| *stage.classification == Classification::Supported.as_str())?;
     let end = stages
         .iter()
         .find(|stage| classification_rank(*stage.classification) > Classification::Supported);
@@ -283,9 +263,11 @@ mod tests {
     }
 
     fn moment(seconds: impl Into<Option<i64>>) -> Spanned<TimestampField> {
-        spanned(seconds.into().map_or(TimestampField::Unset, |seconds| {
-            TimestampField::At(Time::from_unix(seconds))
-        }))
+        spanned(
+            seconds.into().map_or(TimestampField::Unset, |seconds| {
+                TimestampField::At(Time::from_unix(seconds))
+            }),
+        )
     }
 
     fn version<'t>(
@@ -323,12 +305,7 @@ mod tests {
         let versions: Vec<_> = versions.iter().collect();
         supported_overlaps(&versions, Time::from_unix(100), usize::MAX)
             .iter()
-            .flat_map(|overlap| {
-                overlap
-                    .peers
-                    .iter()
-                    .map(|(peer, _)| (overlap.subject, *peer))
-            })
+            .flat_map(|overlap| overlap.peers.iter().map(|(peer, _)| (overlap.subject, *peer)))
             .collect()
     }
 
@@ -338,37 +315,19 @@ mod tests {
     fn each_supported_sibling_counts() {
         let versions =
             ["1.30.1", "1.30.2", "1.30.3", "1.31.0"].map(|text| version(text, SUPPORTED, None));
-        assert_eq!(
-            pairs(&versions),
-            [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 1)]
-        );
+        assert_eq!(pairs(&versions), [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 1)]);
     }
 
     #[test]
     fn an_unclassified_version_takes_no_part_whatever_the_order() {
-        assert_eq!(
-            pairs(&[
-                version("1.30.1", None, None),
-                version("1.30.2", SUPPORTED, None)
-            ]),
-            []
-        );
-        assert_eq!(
-            pairs(&[
-                version("1.30.2", SUPPORTED, None),
-                version("1.30.1", None, None)
-            ]),
-            []
-        );
+        assert_eq!(pairs(&[version("1.30.1", None, None), version("1.30.2", SUPPORTED, None)]), []);
+        assert_eq!(pairs(&[version("1.30.2", SUPPORTED, None), version("1.30.1", None, None)]), []);
     }
 
     #[test]
     fn an_expired_version_counts_for_others_but_has_no_finding() {
         assert_eq!(
-            pairs(&[
-                version("1.30.1", SUPPORTED, 50),
-                version("1.30.2", SUPPORTED, None)
-            ]),
+            pairs(&[version("1.30.1", SUPPORTED, 50), version("1.30.2", SUPPORTED, None)]),
             [(1, 0)]
         );
     }
@@ -392,10 +351,7 @@ mod tests {
     #[test]
     fn two_spellings_of_one_version_do_not_overlap() {
         assert_eq!(
-            pairs(&[
-                version("1.30", SUPPORTED, None),
-                version("1.30.0", SUPPORTED, None)
-            ]),
+            pairs(&[version("1.30", SUPPORTED, None), version("1.30.0", SUPPORTED, None)]),
             []
         );
     }
@@ -407,16 +363,11 @@ mod tests {
             version("1.30.100", SUPPORTED, None),
             staged("1.30.101", SUPPORTED, &[("preview", None)]),
         ];
-        let names: Vec<String> = (0..times.len() * (times.len() + 1))
-            .map(|n| format!("1.30.{}", n / 2))
-            .collect();
+        let names: Vec<String> =
+            (0..times.len() * (times.len() + 1)).map(|n| format!("1.30.{}", n / 2)).collect();
         let mut names = names.iter();
         for begin in times {
-            versions.push(staged(
-                names.next().unwrap(),
-                SUPPORTED,
-                &[("supported", begin)],
-            ));
+            versions.push(staged(names.next().unwrap(), SUPPORTED, &[("supported", begin)]));
             for end in times {
                 versions.push(staged(
                     names.next().unwrap(),
@@ -440,11 +391,7 @@ mod tests {
                 .filter_map(|(peer, other)| Some((peer, find_overlap_reason(version, other)?)))
                 .collect();
             if !peers.is_empty() {
-                expected.push(Overlaps {
-                    subject,
-                    count: peers.len(),
-                    peers,
-                });
+                expected.push(Overlaps { subject, count: peers.len(), peers });
             }
         }
         let versions: Vec<_> = versions.iter().collect();
@@ -466,30 +413,15 @@ mod tests {
     fn lifecycles_overlap_by_their_times() {
         let subject = |end| staged("1.30.1", SUPPORTED, end);
         let endless = || subject(&[("supported", Some(10))]);
-        let until = |end| {
-            staged(
-                "1.30.2",
-                None,
-                &[("supported", Some(5)), ("deprecated", end)],
-            )
-        };
+        let until = |end| staged("1.30.2", None, &[("supported", Some(5)), ("deprecated", end)]);
         assert_eq!(pairs(&[endless(), until(Some(20))]), [(0, 1)]);
         assert_eq!(pairs(&[endless(), until(Some(10))]), []);
         assert_eq!(pairs(&[endless(), until(None)]), []);
-        assert_eq!(
-            pairs(&[endless(), staged("1.30.2", None, &[("supported", None)])]),
-            [(0, 1)]
-        );
-        assert_eq!(
-            pairs(&[subject(&[("supported", None)]), until(Some(1))]),
-            [(0, 1)]
-        );
+        assert_eq!(pairs(&[endless(), staged("1.30.2", None, &[("supported", None)])]), [(0, 1)]);
+        assert_eq!(pairs(&[subject(&[("supported", None)]), until(Some(1))]), [(0, 1)]);
         // Two that both end never overlap.
         assert_eq!(
-            pairs(&[
-                subject(&[("supported", Some(10)), ("expired", Some(900))]),
-                until(Some(20))
-            ]),
+            pairs(&[subject(&[("supported", Some(10)), ("expired", Some(900))]), until(Some(20))]),
             []
         );
     }

@@ -24,36 +24,24 @@ enum BorrowedStep<'p> {
 }
 
 impl<'p> Path<'p> {
-    pub const ROOT: Path<'static> = Path {
-        parent: None,
-        step: BorrowedStep::Root,
-    };
+    pub const ROOT: Path<'static> = Path { parent: None, step: BorrowedStep::Root };
 
     /// A top-level field. `name` is one step, even if it contains dots.
     #[must_use]
     pub const fn new(name: &'p str) -> Self {
-        Self {
-            parent: None,
-            step: BorrowedStep::Field(name),
-        }
+        Self { parent: None, step: BorrowedStep::Field(name) }
     }
 
     /// A field, map key or capability name below this path.
     #[must_use]
     pub const fn field(&'p self, name: &'p str) -> Self {
-        Self {
-            parent: Some(self),
-            step: BorrowedStep::Field(name),
-        }
+        Self { parent: Some(self), step: BorrowedStep::Field(name) }
     }
 
     /// An element of the list at this path.
     #[must_use]
     pub const fn index(&'p self, index: usize) -> Self {
-        Self {
-            parent: Some(self),
-            step: BorrowedStep::Index(index),
-        }
+        Self { parent: Some(self), step: BorrowedStep::Index(index) }
     }
 
     /// Appends all steps to `path`, starting at the root.
@@ -320,14 +308,12 @@ impl fmt::Display for Path<'_> {
 /// The path of a printed text, for tests whose names hold no dots and brackets.
 #[cfg(test)]
 pub(crate) fn parse_printed_path(printed: &str) -> FieldPath {
-    let path = printed
-        .split(['.', '['])
-        .fold(FieldPath::ROOT, |path, step| {
-            match step.trim_end_matches(']').parse() {
-                Ok(index) => path.index(index),
-                Err(_) => path.field(step),
-            }
-        });
+    let path = printed.split(['.', '[']).fold(FieldPath::ROOT, |path, step| {
+        match step.trim_end_matches(']').parse() {
+            Ok(index) => path.index(index),
+            Err(_) => path.field(step),
+        }
+    });
     assert_eq!(path, printed);
     path
 }
@@ -344,14 +330,8 @@ mod tests {
             capabilities.index(2).field("name").to_string(),
             "spec.machineCapabilities[2].name"
         );
-        assert_eq!(
-            capabilities.field("").index(0).to_string(),
-            "spec.machineCapabilities[][0]"
-        );
-        assert_eq!(
-            Path::ROOT.field("spec").field("type").to_string(),
-            "spec.type"
-        );
+        assert_eq!(capabilities.field("").index(0).to_string(), "spec.machineCapabilities[][0]");
+        assert_eq!(Path::ROOT.field("spec").field("type").to_string(), "spec.type");
     }
 
     #[test]
@@ -365,10 +345,7 @@ mod tests {
             last(labels.field("seed.gardener.cloud/eu-access")),
             ("seed.gardener.cloud/eu-access".to_owned(), false)
         );
-        assert_eq!(
-            last(labels.field("a.b[0]").index(3)),
-            ("a.b[0]".to_owned(), true)
-        );
+        assert_eq!(last(labels.field("a.b[0]").index(3)), ("a.b[0]".to_owned(), true));
         assert_eq!(last(Path::ROOT), (String::new(), false));
     }
 }

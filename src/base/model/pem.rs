@@ -29,10 +29,9 @@ impl fmt::Display for CertificateFault {
                     found.escape_debug()
                 )
             }
-            CertificateFault::NotX509(reason) => write!(
-                f,
-                "the first PEM block holds no X.509 certificate: {reason}"
-            ),
+            CertificateFault::NotX509(reason) => {
+                write!(f, "the first PEM block holds no X.509 certificate: {reason}")
+            }
         }
     }
 }
@@ -144,20 +143,14 @@ fn read_line(text: &[u8], start: usize) -> (&[u8], usize) {
     if next > start + line.len() {
         line = line.strip_suffix(b"\r").unwrap_or(line);
     }
-    let end = line
-        .iter()
-        .rposition(|byte| !matches!(byte, b' ' | b'\t'))
-        .map_or(0, |last| last + 1);
+    let end =
+        line.iter().rposition(|byte| !matches!(byte, b' ' | b'\t')).map_or(0, |last| last + 1);
     (&line[..end], next)
 }
 
 /// Padded base64 with white space anywhere.
 fn decode_base64(text: &[u8]) -> Option<Vec<u8>> {
-    base64(
-        text.iter()
-            .copied()
-            .filter(|byte| !matches!(byte, b' ' | b'\t' | b'\r' | b'\n')),
-    )
+    base64(text.iter().copied().filter(|byte| !matches!(byte, b' ' | b'\t' | b'\r' | b'\n')))
 }
 
 #[cfg(test)]
@@ -178,11 +171,8 @@ mod tests {
 
     #[test]
     fn finds_the_first_block_as_go_does() {
-        let body = ED25519
-            .lines()
-            .filter(|line| !line.starts_with('-'))
-            .collect::<Vec<_>>()
-            .join("\n");
+        let body =
+            ED25519.lines().filter(|line| !line.starts_with('-')).collect::<Vec<_>>().join("\n");
         let block = |begin: &str, body: &str, end: &str| format!("{begin}\n{body}\n{end}\n");
         let (begin, end) = ("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----");
         let table = [
@@ -201,24 +191,14 @@ mod tests {
             (block(begin, &body, "-----END CERTIFICATE-----x"), "none"),
             (block(begin, &body, "-----END CERTIFICATE----- \t\r"), "ok"),
             (block(begin, &body.replace('\n', " "), end), "ok"),
-            (
-                block(begin, &format!("Key: value\nOther:\n\n{body}"), end),
-                "ok",
-            ),
+            (block(begin, &format!("Key: value\nOther:\n\n{body}"), end), "ok"),
             // Malformed blocks are skipped.
             (block(begin, "A", end) + ED25519, "ok"),
             (format!("{begin}\nAAAA\n{ED25519}"), "ok"),
             // Go gives up where a header swallows the END line.
+            (block(begin, "Key: value", "-----END CERTIFICATE-----: x") + ED25519, "none"),
             (
-                block(begin, "Key: value", "-----END CERTIFICATE-----: x") + ED25519,
-                "none",
-            ),
-            (
-                block(
-                    "-----BEGIN PRIVATE KEY-----",
-                    "AAAA",
-                    "-----END PRIVATE KEY-----",
-                ) + ED25519,
+                block("-----BEGIN PRIVATE KEY-----", "AAAA", "-----END PRIVATE KEY-----") + ED25519,
                 "type \"PRIVATE KEY\"",
             ),
             ("-----BEGIN -----\n-----END -----".to_owned(), "type \"\""),
@@ -252,18 +232,9 @@ mod tests {
             ),
             (pem!("rsa-without-null"), "its RSA key is malformed"),
             (pem!("rsa-exponent-of-65-bits"), "its RSA key is malformed"),
-            (
-                pem!("oid-of-35-bits"),
-                "its issuer or subject cannot be read",
-            ),
-            (
-                pem!("mask-with-gap"),
-                "its extension 2.5.29.30 cannot be read",
-            ),
-            (
-                pem!("relative-distribution-point"),
-                "its extension 2.5.29.31 cannot be read",
-            ),
+            (pem!("oid-of-35-bits"), "its issuer or subject cannot be read"),
+            (pem!("mask-with-gap"), "its extension 2.5.29.30 cannot be read"),
+            (pem!("relative-distribution-point"), "its extension 2.5.29.31 cannot be read"),
         ];
         for (text, expected) in table {
             assert_eq!(verdict(text), expected, "{text}");
@@ -278,10 +249,7 @@ mod tests {
         };
         let der = first_block(ED25519.as_bytes()).unwrap().contents;
         assert_eq!(block(&der), "");
-        assert_eq!(
-            block(&[&der[..], &[0]].concat()),
-            "more data follows the certificate"
-        );
+        assert_eq!(block(&[&der[..], &[0]].concat()), "more data follows the certificate");
         for length in 0..der.len() {
             assert_ne!(block(&der[..length]), "", "{length}");
         }
@@ -328,11 +296,7 @@ mod tests {
             ("AQI_", None),
         ];
         for (text, expected) in table {
-            assert_eq!(
-                decode_base64(text.as_bytes()).as_deref(),
-                expected,
-                "{text:?}"
-            );
+            assert_eq!(decode_base64(text.as_bytes()).as_deref(), expected, "{text:?}");
         }
     }
 }

@@ -36,10 +36,7 @@ pub enum ShapeKind {
         crowd: bool,
     },
     /// A value of the wrong JSON type.
-    WrongType {
-        expected: ExpectedType,
-        found: ActualValue,
-    },
+    WrongType { expected: ExpectedType, found: ActualValue },
     /// An integer that does not fit its field.
     OutOfRange { range: (i64, i64) },
     /// An invalid timestamp.
@@ -151,13 +148,7 @@ const MAX_SUGGESTED_NAMES: usize = 100;
 
 impl<'a> ShapeChecker<'a> {
     fn new(tree: &'a Tree<'a>, preview: bool) -> Self {
-        Self {
-            tree,
-            problems: Vec::new(),
-            unknown: HashSet::new(),
-            preview,
-            ignores_case: false,
-        }
+        Self { tree, problems: Vec::new(), unknown: HashSet::new(), preview, ignores_case: false }
     }
 
     #[inline(always)]
@@ -220,12 +211,7 @@ impl<'a> ShapeChecker<'a> {
     fn map(&mut self, node: NodeId, inner: &Shape, path: &Path<'_>) {
         let tree = self.tree;
         for entry in tree.entries(node) {
-            self.value(
-                entry.value,
-                Some(entry.key),
-                inner,
-                &path.field(tree.key(entry.key)),
-            );
+            self.value(entry.value, Some(entry.key), inner, &path.field(tree.key(entry.key)));
         }
     }
 
@@ -260,13 +246,7 @@ impl<'a> ShapeChecker<'a> {
                     owner: schema.name,
                     crowd: !self.unknown.contains(name),
                 };
-                self.problem(
-                    kind,
-                    entry.value,
-                    Some(entry.key),
-                    tree.span(entry.key),
-                    &path,
-                );
+                self.problem(kind, entry.value, Some(entry.key), tree.span(entry.key), &path);
             }
         }
     }
@@ -279,13 +259,7 @@ impl<'a> ShapeChecker<'a> {
         span: Span,
         path: &Path<'_>,
     ) {
-        self.problems.push(ShapeProblem {
-            kind,
-            field: path.into(),
-            node,
-            key,
-            span,
-        });
+        self.problems.push(ShapeProblem { kind, field: path.into(), node, key, span });
     }
 }
 

@@ -134,33 +134,21 @@ mod tests {
 
     #[test]
     fn two_names_that_are_as_near_leave_open_what_was_meant() {
-        assert_eq!(
-            unique_closest_match("m5.larg", ["m5.large", "m5.huge"]),
-            Some("m5.large")
-        );
+        assert_eq!(unique_closest_match("m5.larg", ["m5.large", "m5.huge"]), Some("m5.large"));
         assert_eq!(unique_closest_match("webb", ["webs", "webc"]), None);
         assert_eq!(unique_closest_match("webb", ["webs", "webc", "web"]), None);
-        assert_eq!(
-            unique_closest_match("webbs", ["web", "webs", "web"]),
-            Some("webs")
-        );
+        assert_eq!(unique_closest_match("webbs", ["web", "webs", "web"]), Some("webs"));
         assert_eq!(unique_closest_match("foo", ["spec"]), None);
     }
 
     #[test]
     fn finds_what_was_meant() {
-        assert_eq!(
-            near("machineTypos", ["machineTypes", "machineImages"]),
-            Some("machineTypes")
-        );
+        assert_eq!(near("machineTypos", ["machineTypes", "machineImages"]), Some("machineTypes"));
         assert_eq!(near("cloudprofile", ["CloudProfile"]), Some("CloudProfile"));
         assert_eq!(near("foo", ["spec", "kind"]), None);
         assert_eq!(near("1.34.2", ["1.35.0", "1.34.3"]), None);
         assert_eq!(near("v1.34.2", ["1.34.2"]), Some("1.34.2"));
-        assert_eq!(
-            near("europ-west1", ["europe-west2", "europe-west1"]),
-            Some("europe-west1")
-        );
+        assert_eq!(near("europ-west1", ["europe-west2", "europe-west1"]), Some("europe-west1"));
         assert_eq!(near("amd46", ["amd64"]), Some("amd64"));
         assert_eq!(near("m.large", ["m5.large"]), Some("m5.large"));
     }

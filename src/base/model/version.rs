@@ -42,10 +42,7 @@ impl<'a> Version<'a> {
     /// Parses the common case of exactly three numbers.
     pub(super) fn parse_plain(text: &str) -> Option<Version<'static>> {
         let is_dot = |byte: u8| byte == b'.';
-        let (first, last) = (
-            text.bytes().position(is_dot)?,
-            text.bytes().rposition(is_dot)?,
-        );
+        let (first, last) = (text.bytes().position(is_dot)?, text.bytes().rposition(is_dot)?);
         Some(Version {
             major: parse_number(&text[..first])?,
             minor: parse_number(text.get(first + 1..last)?)?,
@@ -172,11 +169,7 @@ pub(super) fn cmp_pre_release(left: &str, right: &str) -> Ordering {
 
 /// A run of decimal digits that fits 64 bits. (`u64::from_str` alone would accept a leading `+`.)
 pub(super) fn parse_number(text: &str) -> Option<u64> {
-    if text.bytes().all(|byte| byte.is_ascii_digit()) {
-        text.parse().ok()
-    } else {
-        None
-    }
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
 }
 
 /// Whether a text is a pre-release: identifiers, none of them digits with a leading zero.
@@ -191,10 +184,7 @@ pub(super) fn is_pre_release(text: &str) -> bool {
 
 fn are_identifiers(text: &str) -> bool {
     text.split('.').all(|part| {
-        !part.is_empty()
-            && part
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+        !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     })
 }
 
@@ -231,10 +221,7 @@ mod tests {
             ("1+b-c", Some("1.0.0+b-c")),
             ("18446744073709551615.0.0", Some("18446744073709551615.0.0")),
             ("000000000000000000000000000001", Some("1.0.0")),
-            (
-                "1.0.0-99999999999999999999",
-                Some("1.0.0-99999999999999999999"),
-            ),
+            ("1.0.0-99999999999999999999", Some("1.0.0-99999999999999999999")),
             ("18446744073709551616.0.0", None),
             ("1.0.0-01", None),
             ("1.0.0-a.00", None),
@@ -261,9 +248,7 @@ mod tests {
         ];
         for (text, canonical) in table {
             assert_eq!(
-                Version::parse(text)
-                    .map(|version| version.to_string())
-                    .as_deref(),
+                Version::parse(text).map(|version| version.to_string()).as_deref(),
                 canonical,
                 "{text:?}"
             );
@@ -296,9 +281,7 @@ mod tests {
         ];
         for (i, left) in ascending.iter().enumerate() {
             for (j, right) in ascending.iter().enumerate() {
-                let order = Version::parse(left)
-                    .unwrap()
-                    .cmp(&Version::parse(right).unwrap());
+                let order = Version::parse(left).unwrap().cmp(&Version::parse(right).unwrap());
                 assert_eq!(order, i.cmp(&j), "{left} {right}");
             }
         }

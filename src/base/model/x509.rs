@@ -73,19 +73,13 @@ pub(super) fn validate_certificate(der: &[u8]) -> Result<(), X509Error> {
     let mut reader = DerReader(der);
     let mut parts = reader.list(SEQUENCE).ok_or_else(|| {
         let is_cut = parse_header(der).is_some_and(|(_, start, length)| der.len() - start < length);
-        if is_cut || der.len() < 2 {
-            X509Error::Truncated
-        } else {
-            MALFORMED
-        }
+        if is_cut || der.len() < 2 { X509Error::Truncated } else { MALFORMED }
     })?;
     if !reader.0.is_empty() {
         return Err(X509Error::TrailingData);
     }
     let signed = parts.list(SEQUENCE).ok_or(MALFORMED)?;
-    let algorithm = parts
-        .read(SEQUENCE)
-        .ok_or(Unreadable("signature algorithm"))?;
+    let algorithm = parts.read(SEQUENCE).ok_or(Unreadable("signature algorithm"))?;
     parts.bits().ok_or(Unreadable("signature"))?;
     check_signed(signed, algorithm)
 }
@@ -240,9 +234,7 @@ fn parse_header(data: &[u8]) -> Option<(u8, usize, usize)> {
         return Some((*tag, 2, usize::from(*first)));
     }
     let bytes = rest.get(..usize::from(first & 0x7F))?;
-    let length = bytes
-        .iter()
-        .fold(0, |length, byte| length << 8 | usize::from(*byte));
+    let length = bytes.iter().fold(0, |length, byte| length << 8 | usize::from(*byte));
     let shortest = matches!(bytes, [0x80..=0xFF] | [1..=0xFF, _, ..]) && bytes.len() <= 4;
     shortest.then_some((*tag, 2 + bytes.len(), length))
 }
@@ -277,13 +269,11 @@ fn is_text((tag, data): (u8, &[u8])) -> bool {
         // UTF-8.
         12 => std::str::from_utf8(data).is_ok(),
         // Digits.
-        18 => data
-            .iter()
-            .all(|byte| byte.is_ascii_digit() || *byte == b' '),
+        18 => data.iter().all(|byte| byte.is_ascii_digit() || *byte == b' '),
         // Printable.
-        19 => data
-            .iter()
-            .all(|byte| byte.is_ascii_alphanumeric() || b" '()+,-./:=?*&".contains(byte)),
+        19 => {
+            data.iter().all(|byte| byte.is_ascii_alphanumeric() || b" '()+,-./:=?*&".contains(byte))
+        }
         // Teletex.
         20 => true,
         // ASCII.
@@ -310,12 +300,7 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
     };
     let time = |index: usize| pair(time, century + index);
     // A two-digit year of 00 means 2000, which is a leap year.
-    let year = time(0)
-        + if century == 0 {
-            2000
-        } else {
-            pair(data, 0) * 100
-        };
+    let year = time(0) + if century == 0 { 2000 } else { pair(data, 0) * 100 };
     let (month, day) = (time(2), time(4));
     let is_date =
         (1..=12).contains(&month) && (1..=days_in_month(year.into(), month)).contains(&day);
@@ -383,12 +368,8 @@ type ExtensionValidator = fn(DerReader<'_>) -> bool;
 
 /// The extensions that Go parses. It ignores the others.
 const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
-    (b"\x55\x1d\x0e", "2.5.29.14", |mut value| {
-        value.read(OCTET_STRING).is_some()
-    }),
-    (b"\x55\x1d\x0f", "2.5.29.15", |mut value| {
-        value.bits().is_some()
-    }),
+    (b"\x55\x1d\x0e", "2.5.29.14", |mut value| value.read(OCTET_STRING).is_some()),
+    (b"\x55\x1d\x0f", "2.5.29.15", |mut value| value.bits().is_some()),
     (b"\x55\x1d\x11", "2.5.29.17", |value| {
         is_list(value, |name| {
             name.read_element()
@@ -413,19 +394,12 @@ const EXTENSIONS: [(&[u8], &str, ExtensionValidator); 10] = [
             .list(SEQUENCE)
             .is_some_and(|mut parts| !parts.has(SIMPLE) || parts.read_element().is_some())
     }),
-    (b"\x55\x1d\x25", "2.5.29.37", |value| {
-        is_list(value, |usage| usage.oid().is_some())
+    (b"\x55\x1d\x25", "2.5.29.37", |value| is_list(value, |usage| usage.oid().is_some())),
+    (b"\x2b\x06\x01\x05\x05\x07\x01\x01", "1.3.6.1.5.5.7.1.1", |value| {
+        is_list_of_lists(value, |access| {
+            access.oid().is_some() && (!access.has(SIMPLE + 6) || access.read_element().is_some())
+        })
     }),
-    (
-        b"\x2b\x06\x01\x05\x05\x07\x01\x01",
-        "1.3.6.1.5.5.7.1.1",
-        |value| {
-            is_list_of_lists(value, |access| {
-                access.oid().is_some()
-                    && (!access.has(SIMPLE + 6) || access.read_element().is_some())
-            })
-        },
-    ),
 ];
 
 fn is_list(mut value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
@@ -433,10 +407,7 @@ fn is_list(mut value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) -> bo
 }
 
 fn is_list_of_lists(value: DerReader<'_>, is_valid: impl Fn(&mut DerReader<'_>) -> bool) -> bool {
-    is_list(value, |list| {
-        list.list(SEQUENCE)
-            .is_some_and(|mut entry| is_valid(&mut entry))
-    })
+    is_list(value, |list| list.list(SEQUENCE).is_some_and(|mut entry| is_valid(&mut entry)))
 }
 
 /// Whether all URIs before the first other name can be read.
@@ -461,9 +432,7 @@ fn is_name((tag, name): (u8, &[u8]), is_address: fn(&[u8]) -> bool) -> bool {
 /// Whether this is an IP address followed by a contiguous mask.
 fn is_network(data: &[u8]) -> bool {
     let (_, mask) = data.split_at(data.len() / 2);
-    let zeros = !mask
-        .iter()
-        .fold(u128::MAX, |bits, byte| bits << 8 | u128::from(*byte));
+    let zeros = !mask.iter().fold(u128::MAX, |bits, byte| bits << 8 | u128::from(*byte));
     matches!(data.len(), 8 | 32) && zeros & zeros.wrapping_add(1) == 0
 }
 
@@ -494,9 +463,7 @@ fn is_name_constraints(mut value: DerReader<'_>) -> bool {
             };
             has_subtrees |= !list.0.is_empty();
             let is_subtree = |subtrees: &mut DerReader<'_>| {
-                let name = subtrees
-                    .list(SEQUENCE)
-                    .and_then(|mut subtree| subtree.read_element());
+                let name = subtrees.list(SEQUENCE).and_then(|mut subtree| subtree.read_element());
                 name.is_some_and(|name| is_name(name, is_network))
             };
             if !list.all(is_subtree) {

@@ -44,8 +44,7 @@ pub(crate) struct ShootFeatureGate {
 
 impl ShootFeatureGate {
     pub(crate) fn is_on_by_default(&self, release: GardenerRelease) -> bool {
-        self.enabled_by
-            .is_some_and(|behavior| release.has(behavior))
+        self.enabled_by.is_some_and(|behavior| release.has(behavior))
     }
 }
 
@@ -75,10 +74,7 @@ impl GardenerRelease {
     pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
     /// Stands for [`Self::NEWEST`] or any later release, if the user selects none. It accepts what
     /// one of them accepts.
-    pub(crate) const ASSUMED: Self = Self {
-        is_assumed: true,
-        ..Self::NEWEST
-    };
+    pub(crate) const ASSUMED: Self = Self { is_assumed: true, ..Self::NEWEST };
     /// The last release that added or removed an API field.
     const LAST_FIELD_CHANGE: Self = {
         let mut index = CHANGES.len() - 1;
@@ -94,11 +90,7 @@ impl GardenerRelease {
     /// Returns release 1.`minor`.`patch`.
     #[must_use]
     pub const fn new(minor: u64, patch: u64) -> Self {
-        Self {
-            minor,
-            patch,
-            is_assumed: false,
-        }
+        Self { minor, patch, is_assumed: false }
     }
 
     /// The `x` of `1.x`.
@@ -192,11 +184,7 @@ pub struct ParseReleaseError(String);
 
 impl fmt::Display for ParseReleaseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "`{}` is not a Gardener version; expected one such as 1.145 or v1.145.2",
-            self.0
-        )
+        write!(f, "`{}` is not a Gardener version; expected one such as 1.145 or v1.145.2", self.0)
     }
 }
 

@@ -188,10 +188,7 @@ const fn gate(name: &'static str, enabled_by: Option<Behavior>) -> ShootFeatureG
 
 /// A row after [`RECORDED_MINOR`] that rejects more. It applies only if the user selects a release.
 const fn stricter(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
-    ReleaseChange {
-        is_stricter: true,
-        ..row(minor, effect)
-    }
+    ReleaseChange { is_stricter: true, ..row(minor, effect) }
 }
 
 const fn row(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
@@ -203,10 +200,5 @@ const fn backported(
     backports: &'static [GardenerRelease],
     effect: ReleaseEffect,
 ) -> ReleaseChange {
-    ReleaseChange {
-        release: GardenerRelease::new(minor, 0),
-        backports,
-        effect,
-        is_stricter: false,
-    }
+    ReleaseChange { release: GardenerRelease::new(minor, 0), backports, effect, is_stricter: false }
 }

@@ -13,11 +13,7 @@ pub(crate) struct FilePosition {
 }
 
 impl FilePosition {
-    pub(crate) const START: Self = Self {
-        line: 1,
-        column: 1,
-        byte: 0,
-    };
+    pub(crate) const START: Self = Self { line: 1, column: 1, byte: 0 };
 }
 
 /// The original positions of a text that lacks some lines and some indentation.
@@ -49,11 +45,7 @@ impl LineOrigins {
 
     /// Like [`Self::start_run`], for reformatted text. All of it maps to `start`.
     pub(crate) fn start_reformatted_run(&mut self, offset: usize, start: FilePosition) {
-        self.runs.push(Run {
-            offset: Span::at(offset).start,
-            start,
-            first_indent: None,
-        });
+        self.runs.push(Run { offset: Span::at(offset).start, start, first_indent: None });
     }
 
     /// Records the indentation that was removed from the next line of the current run.
@@ -72,8 +64,7 @@ impl LineOrigins {
         let (start, first) = other.locate(text, range.start);
         self.start_run(offset, start);
         let lines = memchr::memchr_iter(b'\n', &text.as_bytes()[range]).count();
-        self.indents
-            .extend(other.indents.iter().skip(first).take(lines));
+        self.indents.extend(other.indents.iter().skip(first).take(lines));
     }
 
     /// Records that the whole text of `other` was copied to `offset`.
@@ -94,9 +85,7 @@ impl LineOrigins {
 
     /// Also returns the index into `indents` of the next line break.
     fn locate(&self, text: &str, offset: usize) -> (FilePosition, usize) {
-        let index = self
-            .runs
-            .partition_point(|run| run.offset as usize <= offset);
+        let index = self.runs.partition_point(|run| run.offset as usize <= offset);
         let Some(run) = self.runs.get(index.saturating_sub(1)) else {
             return (FilePosition::START, 0);
         };
@@ -116,10 +105,7 @@ impl LineOrigins {
         let removed = self.indents.iter().skip(first as usize).take(lines);
         let removed: usize = removed.map(|indent| usize::from(*indent)).sum();
         let position = FilePosition {
-            byte: run
-                .start
-                .byte
-                .saturating_add(Span::at(before.len() + removed).start),
+            byte: run.start.byte.saturating_add(Span::at(before.len() + removed).start),
             line: run.start.line.saturating_add(Span::at(lines).start),
             column: first_column.saturating_add(Span::at(line.chars().count()).start),
         };

@@ -39,10 +39,7 @@ impl Span {
     #[must_use]
     pub fn new(start: usize, end: usize) -> Self {
         let clamp = |n: usize| u32::try_from(n).unwrap_or(LONGEST).min(LONGEST);
-        Self {
-            start: clamp(start),
-            end: clamp(end),
-        }
+        Self { start: clamp(start), end: clamp(end) }
     }
 
     /// Marks the span as belonging to another file. In a merged NamespacedCloudProfile, this
@@ -50,10 +47,7 @@ impl Span {
     /// file.
     #[must_use]
     pub const fn elsewhere(self) -> Self {
-        Self {
-            start: self.start | OTHER_FILE_BIT,
-            end: self.end | OTHER_FILE_BIT,
-        }
+        Self { start: self.start | OTHER_FILE_BIT, end: self.end | OTHER_FILE_BIT }
     }
 
     /// Whether the span was marked by [`Span::elsewhere`].
@@ -65,10 +59,7 @@ impl Span {
     /// Removes the mark of [`Span::elsewhere`].
     #[must_use]
     pub const fn unmarked(self) -> Self {
-        Self {
-            start: self.start & !OTHER_FILE_BIT,
-            end: self.end & !OTHER_FILE_BIT,
-        }
+        Self { start: self.start & !OTHER_FILE_BIT, end: self.end & !OTHER_FILE_BIT }
     }
 
     /// An empty span, which points between two bytes.
@@ -98,10 +89,7 @@ impl Span {
     /// The smallest span that covers both.
     #[must_use]
     pub fn to(self, other: Self) -> Self {
-        Self {
-            start: self.start.min(other.start),
-            end: self.end.max(other.end),
-        }
+        Self { start: self.start.min(other.start), end: self.end.max(other.end) }
     }
 }
 
@@ -174,10 +162,7 @@ fn relative_to<'p>(path: &'p str, root: &str) -> Option<&'p str> {
 
 /// The number of leading directories that two paths share.
 fn common_directories(a: &str, b: &str) -> usize {
-    split_directories(a)
-        .zip(split_directories(b))
-        .take_while(|(a, b)| a == b)
-        .count()
+    split_directories(a).zip(split_directories(b)).take_while(|(a, b)| a == b).count()
 }
 
 fn split_directories(name: &str) -> impl Iterator<Item = &str> {
@@ -225,20 +210,13 @@ impl Source {
     /// Creates a source with a display name.
     #[must_use]
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
-        Self {
-            name: name.into(),
-            text: Arc::new(text.into()),
-            ..Self::default()
-        }
+        Self { name: name.into(), text: Arc::new(text.into()), ..Self::default() }
     }
 
     /// Sets the file path. It can differ from the display name, which may include a revision.
     #[must_use]
     pub fn at(self, path: impl Into<String>) -> Self {
-        Self {
-            path: Some(path.into()),
-            ..self
-        }
+        Self { path: Some(path.into()), ..self }
     }
 
     /// Records the directory that was searched to find this file.
@@ -262,21 +240,12 @@ impl Source {
     /// Records the kustomization that lists this file as a patch.
     #[must_use]
     pub fn patch_of(self, by: Option<String>) -> Self {
-        Self {
-            patch_of: by,
-            ..self
-        }
+        Self { patch_of: by, ..self }
     }
 
     /// Marks the text as cut from an export. It has either all Shoots or all other objects.
     pub(crate) fn stored(self, origins: LineOrigins, has_shoots: bool) -> Self {
-        Self {
-            stored: Some(Arc::new(StoredText {
-                origins,
-                has_shoots,
-            })),
-            ..self
-        }
+        Self { stored: Some(Arc::new(StoredText { origins, has_shoots })), ..self }
     }
 
     /// Whether the objects in the text are facts about a cluster, rather than manifests.
@@ -290,16 +259,12 @@ impl Source {
 
     /// Whether another file stands in for an object of this one.
     pub(crate) fn is_superseded(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
-        self.superseded
-            .as_ref()
-            .is_some_and(|keys| keys.contains(&key()))
+        self.superseded.as_ref().is_some_and(|keys| keys.contains(&key()))
     }
 
     /// Whether an object of this export also has a manifest.
     pub(crate) fn has_manifest(&self, key: impl FnOnce() -> OwnedObjectKey) -> bool {
-        self.with_manifest
-            .as_ref()
-            .is_some_and(|keys| keys.contains(&key()))
+        self.with_manifest.as_ref().is_some_and(|keys| keys.contains(&key()))
     }
 
     /// Records the encoding of the file.
@@ -316,10 +281,7 @@ impl Source {
     /// A file in which variables were substituted has no inputs.
     #[must_use]
     pub fn rendered(self, inputs: Arc<[FileId]>) -> Self {
-        Self {
-            rendered_from: Some(inputs),
-            ..self
-        }
+        Self { rendered_from: Some(inputs), ..self }
     }
 
     /// Returns the inputs of a rendered text. Such a text must never be written to disk.
@@ -386,18 +348,13 @@ impl Source {
     /// The path relative to the searched directory, or the name of an explicitly listed file.
     #[must_use]
     pub fn place(&self) -> &str {
-        self.root
-            .as_deref()
-            .and_then(|root| relative_to(self.path(), root))
-            .unwrap_or(&self.name)
+        self.root.as_deref().and_then(|root| relative_to(self.path(), root)).unwrap_or(&self.name)
     }
 
     /// Whether the directory search that found this file also covers `other`.
     #[must_use]
     pub fn is_searched_with(&self, other: &Self) -> bool {
-        self.root
-            .as_deref()
-            .is_some_and(|root| relative_to(other.path(), root).is_some())
+        self.root.as_deref().is_some_and(|root| relative_to(other.path(), root).is_some())
     }
 
     /// A sort key that is greater for nearer files: shared leading directories, then shared
@@ -456,9 +413,7 @@ impl Source {
     /// The line of a byte offset, from 0.
     #[must_use]
     pub fn line_index(&self, offset: u32) -> usize {
-        self.line_starts()
-            .partition_point(|start| *start <= offset)
-            .saturating_sub(1)
+        self.line_starts().partition_point(|start| *start <= offset).saturating_sub(1)
     }
 
     /// The bytes of a line (from 0), without its line end.
@@ -466,9 +421,7 @@ impl Source {
     pub fn line_span(&self, line: usize) -> Span {
         let starts = self.line_starts();
         let start = starts.get(line).copied().unwrap_or(0) as usize;
-        let end = starts
-            .get(line + 1)
-            .map_or(self.text.len(), |next| *next as usize);
+        let end = starts.get(line + 1).map_or(self.text.len(), |next| *next as usize);
         let length = self.text[start..end].trim_end_matches(['\n', '\r']).len();
         Span::new(start, start + length)
     }
@@ -493,18 +446,13 @@ impl Source {
             _ => self.characters_before(end) - self.characters_before(start),
         };
         let column = before + 1;
-        LineColumn {
-            line: Span::at(line + 1).start,
-            column,
-        }
+        LineColumn { line: Span::at(line + 1).start, column }
     }
 
     /// The offset of a byte in the file, from which the text of stored objects is cut.
     pub(crate) fn file_offset(&self, offset: u32) -> u32 {
         let stored = self.stored.as_ref();
-        stored.map_or(offset, |stored| {
-            stored.origins.position(&self.text, offset as usize).byte
-        })
+        stored.map_or(offset, |stored| stored.origins.position(&self.text, offset as usize).byte)
     }
 
     /// How many characters begin before a byte offset.
@@ -581,10 +529,7 @@ impl Sources {
     /// Creates an empty collection of files that belong to `deployment`.
     #[must_use]
     pub fn for_deployment(deployment: Deployment) -> Self {
-        Self {
-            deployment,
-            ..Self::default()
-        }
+        Self { deployment, ..Self::default() }
     }
 
     /// Where and how these files are deployed.
@@ -666,10 +611,7 @@ impl Sources {
 
     /// All files with their IDs, in insertion order.
     pub fn iter(&self) -> impl Iterator<Item = (FileId, &Source)> {
-        self.files
-            .iter()
-            .enumerate()
-            .map(|(n, source)| (FileId(Span::at(n).start), &**source))
+        self.files.iter().enumerate().map(|(n, source)| (FileId(Span::at(n).start), &**source))
     }
 
     /// The number of files.

@@ -39,10 +39,8 @@ impl Sources {
     pub(crate) fn record_change(&mut self, old: Option<FileId>, new: Option<FileId>) {
         let changes = Arc::make_mut(self.changes.get_or_insert_default());
         match (old, new) {
-            (Some(old), Some(new)) => changes.extend([
-                (old, FileChange::Before { new }),
-                (new, FileChange::After { old }),
-            ]),
+            (Some(old), Some(new)) => changes
+                .extend([(old, FileChange::Before { new }), (new, FileChange::After { old })]),
             (Some(old), None) => _ = changes.entry(old).or_insert(FileChange::Removed),
             (None, Some(new)) => _ = changes.entry(new).or_insert(FileChange::Added),
             (None, None) => {}

@@ -75,11 +75,7 @@ impl ApplyUnit {
     /// Stands for the deployer's object that applies a directory, if that is not in the repository.
     pub(crate) fn for_directory(path: &str, mode: ApplyMode) -> Self {
         Self {
-            id: UnitId {
-                kind: "the deployer of",
-                namespace: String::new(),
-                name: path.to_owned(),
-            },
+            id: UnitId { kind: "the deployer of", namespace: String::new(), name: path.to_owned() },
             generator: None,
             definition: None,
             mode,

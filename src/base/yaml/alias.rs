@@ -10,11 +10,7 @@ const MAX_EFFECTIVE_DEPTH: usize = 200;
 /// Disconnects all aliases if they exceed the budget, so that nothing can follow them.
 pub(super) fn enforce_budget(tree: &mut Tree<'_>, problems: &mut Vec<SyntaxProblem>) {
     let Some(root) = tree.root else { return };
-    let mut counter = ExpansionCounter {
-        tree,
-        decoded: 1,
-        aliased: 0,
-    };
+    let mut counter = ExpansionCounter { tree, decoded: 1, aliased: 0 };
     let Err((kind, culprit)) = counter.visit(root, 0, false) else {
         return;
     };
@@ -52,11 +48,10 @@ impl ExpansionCounter<'_, '_> {
         match tree.node(id).kind {
             NodeKind::Scalar { .. } | NodeKind::Alias(None) => {}
             NodeKind::Alias(Some(target)) => {
-                self.visit(target, depth + 1, true)
-                    .map_err(|(kind, culprit)| {
-                        // Report the outermost alias, because inner ones can be reached by many paths.
-                        (kind, if through_alias { culprit } else { id })
-                    })?;
+                self.visit(target, depth + 1, true).map_err(|(kind, culprit)| {
+                    // Report the outermost alias, because inner ones can be reached by many paths.
+                    (kind, if through_alias { culprit } else { id })
+                })?;
             }
             NodeKind::Sequence(items) => {
                 for item in items {

@@ -34,9 +34,7 @@ pub fn all_comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<Comment> 
         end = comment.span.end.max(end);
         first
     };
-    filter_comments(hashes, text, documents)
-        .filter(is_first)
-        .collect()
+    filter_comments(hashes, text, documents).filter(is_first).collect()
 }
 
 /// Keeps the candidate `#` positions that are outside scalars.
@@ -46,20 +44,14 @@ fn filter_comments<'t>(
     documents: &[YamlDocument<'_>],
 ) -> impl Iterator<Item = Comment> + use<'t> {
     let searched = if hashes.is_empty() { &[] } else { documents };
-    let mut scalars: Vec<Span> = searched
-        .iter()
-        .flat_map(|document| scalar_spans(document, text))
-        .collect();
+    let mut scalars: Vec<Span> =
+        searched.iter().flat_map(|document| scalar_spans(document, text)).collect();
     scalars.sort_unstable();
     let is_comment = move |hash: &usize| {
         let next = scalars.partition_point(|span| span.start as usize <= *hash);
-        next.checked_sub(1)
-            .is_none_or(|index| scalars[index].end as usize <= *hash)
+        next.checked_sub(1).is_none_or(|index| scalars[index].end as usize <= *hash)
     };
-    hashes
-        .into_iter()
-        .filter(is_comment)
-        .map(|hash| comment_at(text, hash))
+    hashes.into_iter().filter(is_comment).map(|hash| comment_at(text, hash))
 }
 
 /// The comment-opening `#` that precedes `word`, separated only by whitespace.
@@ -78,17 +70,10 @@ fn starts_comment(text: &str, hash: usize) -> bool {
 }
 
 fn comment_at(text: &str, hash: usize) -> Comment {
-    let end = text[hash..]
-        .find(['\n', '\r'])
-        .map_or(text.len(), |length| hash + length);
-    let line = text[..hash]
-        .rfind(['\n', '\r'])
-        .map_or(0, |offset| offset + 1);
+    let end = text[hash..].find(['\n', '\r']).map_or(text.len(), |length| hash + length);
+    let line = text[..hash].rfind(['\n', '\r']).map_or(0, |offset| offset + 1);
     let before = text[line..hash].trim_start_matches('\u{feff}').trim_start();
-    Comment {
-        span: Span::new(hash, end),
-        alone: before.is_empty() || before.starts_with('#'),
-    }
+    Comment { span: Span::new(hash, end), alone: before.is_empty() || before.starts_with('#') }
 }
 
 /// The spans in which `#` is not a comment: all scalars, or the whole document for JSON.
@@ -97,9 +82,7 @@ fn scalar_spans(document: &YamlDocument<'_>, text: &str) -> Vec<Span> {
         return vec![document.span];
     }
     let tree = &document.tree;
-    tree.ids()
-        .filter_map(|id| scalar_content_span(tree, id, text))
-        .collect()
+    tree.ids().filter_map(|id| scalar_content_span(tree, id, text)).collect()
 }
 
 fn scalar_content_span(tree: &Tree<'_>, id: NodeId, text: &str) -> Option<Span> {

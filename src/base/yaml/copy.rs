@@ -33,10 +33,8 @@ impl Tree<'_> {
         edits: &[ValueEdit<'_, S>],
     ) -> Tree<'s> {
         let span = self.span(root);
-        let mut copier = TreeCopier {
-            original: self,
-            copy: Tree::with_capacity(text, span.len(), self.json),
-        };
+        let mut copier =
+            TreeCopier { original: self, copy: Tree::with_capacity(text, span.len(), self.json) };
         copier.copy.substitution = self.substitution;
         copier.copy.root = copier.copy_value(Some(root), span, edits, 0);
         copier.copy
@@ -150,12 +148,9 @@ impl TreeCopier<'_, '_> {
         match value {
             Json::Array(_) | Json::Object(_) => self.copy.push_collection(value.is_array(), span),
             Json::String(text) => {
-                self.copy
-                    .push_scalar(Cow::Borrowed(text), Style::DoubleQuoted, span)
+                self.copy.push_scalar(Cow::Borrowed(text), Style::DoubleQuoted, span)
             }
-            _ => self
-                .copy
-                .push_scalar(value.to_string().into(), Style::Plain, span),
+            _ => self.copy.push_scalar(value.to_string().into(), Style::Plain, span),
         }
     }
 }

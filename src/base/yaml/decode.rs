@@ -30,9 +30,8 @@ pub(crate) fn decode_with_encoding(
     };
     let bytes = error.as_bytes();
     let may_be_legacy = !bytes.starts_with("\u{feff}".as_bytes()) && !bytes.contains(&0);
-    let Some((text, encoding)) = may_be_legacy
-        .then_some(bytes)
-        .and_then(FileEncoding::decode_legacy)
+    let Some((text, encoding)) =
+        may_be_legacy.then_some(bytes).and_then(FileEncoding::decode_legacy)
     else {
         let offset = error.utf8_error().valid_up_to();
         return Err((TextError::Utf8 { offset }, lossy(bytes)));
@@ -50,9 +49,7 @@ fn find_legacy_byte_outside_comments(text: &str, encoding: &FileEncoding) -> Opt
         .map(|(offset, _)| offset)
         .find(|offset| {
             let next = comments.partition_point(|comment| comment.span.range().end <= *offset);
-            comments
-                .get(next)
-                .is_none_or(|comment| !comment.span.range().contains(offset))
+            comments.get(next).is_none_or(|comment| !comment.span.range().contains(offset))
         })
 }
 
@@ -62,10 +59,7 @@ mod tests {
 
     #[test]
     fn utf8_keeps_its_byte_order_mark() {
-        assert_eq!(
-            decode_text("\u{feff}a: ü".as_bytes().to_vec()),
-            Ok("\u{feff}a: ü".to_owned())
-        );
+        assert_eq!(decode_text("\u{feff}a: ü".as_bytes().to_vec()), Ok("\u{feff}a: ü".to_owned()));
     }
 
     #[test]
@@ -82,16 +76,9 @@ mod tests {
 
     #[test]
     fn utf16_requires_a_byte_order_mark() {
-        let little = |text: &str| {
-            text.encode_utf16()
-                .flat_map(u16::to_le_bytes)
-                .collect::<Vec<_>>()
-        };
-        let big = |text: &str| {
-            text.encode_utf16()
-                .flat_map(u16::to_be_bytes)
-                .collect::<Vec<_>>()
-        };
+        let little =
+            |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+        let big = |text: &str| text.encode_utf16().flat_map(u16::to_be_bytes).collect::<Vec<_>>();
         assert_eq!(decode_text(little("\u{feff}a: 1")), Ok("a: 1".to_owned()));
         assert_eq!(decode_text(big("\u{feff}a: 1")), Ok("a: 1".to_owned()));
         assert_eq!(

@@ -43,9 +43,8 @@ pub(super) fn parse_stream<'s>(
         }
         // Estimate the size of the next value from the previous one.
         let rest = text.len() - start;
-        let bytes = documents
-            .last()
-            .map_or(rest, |last: &YamlDocument<'_>| last.span.len().min(rest));
+        let bytes =
+            documents.last().map_or(rest, |last: &YamlDocument<'_>| last.span.len().min(rest));
         let mut parser = JsonParser {
             text,
             offset: start,
@@ -64,15 +63,8 @@ pub(super) fn parse_stream<'s>(
             }
             parser.problems.push(problem);
         }
-        let end = if incomplete {
-            text.len()
-        } else {
-            parser.offset
-        };
-        let empty = parser
-            .tree
-            .root
-            .is_none_or(|root| parser.tree.raw(root, text) == "null");
+        let end = if incomplete { text.len() } else { parser.offset };
+        let empty = parser.tree.root.is_none_or(|root| parser.tree.raw(root, text) == "null");
         if incomplete || !empty {
             parser.problems.stable_sort_by_key(|problem| problem.span);
             let (mut tree, problems) = (parser.tree, parser.problems);
@@ -156,11 +148,7 @@ impl<'s> JsonParser<'s> {
                 let id = self.tree.push_collection(open == b'[', self.since(start));
                 self.tree.root.get_or_insert(id);
                 let first = self.pending.len();
-                let result = if open == b'[' {
-                    self.items(depth)
-                } else {
-                    self.pairs(depth)
-                };
+                let result = if open == b'[' { self.items(depth) } else { self.pairs(depth) };
                 if result.is_err() {
                     self.tree.side_tables_mut().open.push(id);
                     let last = self.tree.ids().next_back();
@@ -239,9 +227,7 @@ impl<'s> JsonParser<'s> {
                 (Err(after_key), Err(parser.unexpected("after object key")))
             };
             let value = value.unwrap_or_else(|offset| {
-                parser
-                    .tree
-                    .push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(offset))
+                parser.tree.push_scalar(Cow::Borrowed(""), Style::Plain, Span::at(offset))
             });
             parser.pending.extend([key, value]);
             result
@@ -299,11 +285,7 @@ impl<'s> JsonParser<'s> {
         while matches!(self.peek(), Some(b'0'..=b'9')) {
             self.offset += 1;
         }
-        if self.offset == start {
-            Err(self.unexpected(context))
-        } else {
-            Ok(())
-        }
+        if self.offset == start { Err(self.unexpected(context)) } else { Ok(()) }
     }
 
     /// A string; borrowed unless it holds escapes.

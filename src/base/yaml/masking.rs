@@ -42,9 +42,7 @@ pub(crate) fn read_with_placeholders<'s>(
             let restored = YamlDocument {
                 index: broken.index,
                 span: candidate.span,
-                tree: candidate
-                    .tree
-                    .with_text(text, &|span| overlaps(&masked.masks, span)),
+                tree: candidate.tree.with_text(text, &|span| overlaps(&masked.masks, span)),
                 problems: candidate.problems,
                 json: candidate.json,
                 incomplete: candidate.incomplete,
@@ -79,22 +77,16 @@ impl MaskedText {
             let mut found: Vec<_> =
                 placeholder::scan_placeholders(template::strip_comment(line)).collect();
             found.retain(|placeholder| placeholder.level <= level);
-            let expressions = found
-                .iter()
-                .map(|placeholder| &line[placeholder.range.clone()]);
+            let expressions = found.iter().map(|placeholder| &line[placeholder.range.clone()]);
             if !is_self_contained(expressions) {
-                masked
-                    .control_flow
-                    .push(Span::new(start, start + line.len()));
+                masked.control_flow.push(Span::new(start, start + line.len()));
                 found.clear();
             }
             let mut end = 0;
             for range in found.into_iter().map(|placeholder| placeholder.range) {
                 masked.text.push_str(&line[end..range.start]);
                 masked.text.extend(std::iter::repeat_n('x', range.len()));
-                masked
-                    .masks
-                    .push(Span::new(start + range.start, start + range.end));
+                masked.masks.push(Span::new(start + range.start, start + range.end));
                 end = range.end;
             }
             masked.text.push_str(&line[end..]);
@@ -136,11 +128,7 @@ fn is_self_contained<'t>(placeholders: impl Iterator<Item = &'t str>) -> bool {
         if !action.ends_with("}}") || action.starts_with(['#', '^', '/']) {
             return false;
         }
-        match action
-            .split([' ', '-', '}', '('])
-            .next()
-            .unwrap_or_default()
-        {
+        match action.split([' ', '-', '}', '(']).next().unwrap_or_default() {
             "end" | "else" if depth == 0 => return false,
             "end" => depth -= 1,
             word if BLOCK_ACTIONS.contains(&word) => depth += 1,
@@ -168,10 +156,7 @@ mod tests {
             ("a: {{ .B }}-ü", json!("{{ .B }}-ü")),
             ("a: [${B}, {{ c }}]", json!(["${B}", "{{ c }}"])),
             ("a: @NAME@", json!("@NAME@")),
-            (
-                "a: \"{{ b | f(\"c\", 1) }}\"",
-                json!("{{ b | f(\"c\", 1) }}"),
-            ),
+            ("a: \"{{ b | f(\"c\", 1) }}\"", json!("{{ b | f(\"c\", 1) }}")),
             ("a:\n  {{ toYaml .B }}", json!("{{ toYaml .B }}")),
             ("a: {{ if .B }}c{{ end }}", json!("{{ if .B }}c{{ end }}")),
         ] {

@@ -48,10 +48,7 @@ fn has_distinct_keys(tree: &Tree<'_>, pairs: &[(NodeId, NodeId)]) -> bool {
     }
     let mut seen = [""; MAX_UNINDEXED_KEYS];
     for (index, (key, _)) in pairs.iter().enumerate() {
-        let Some(text) = tree
-            .obvious_string(*key)
-            .or_else(|| untagged_text(tree, *key))
-        else {
+        let Some(text) = tree.obvious_string(*key).or_else(|| untagged_text(tree, *key)) else {
             return false;
         };
         if text == "<<" || seen[..index].iter().any(|other| strings_equal(other, text)) {
@@ -101,10 +98,9 @@ fn stringify_key<'t>(
     Ok(match tree.scalar(target, text, style) {
         None => (KeyType::None, Cow::Borrowed("")),
         Some(ResolvedScalar::Null) => return Err("null cannot be a key"),
-        Some(ResolvedScalar::Bool(value)) => (
-            KeyType::Bool,
-            Cow::Borrowed(if value { "true" } else { "false" }),
-        ),
+        Some(ResolvedScalar::Bool(value)) => {
+            (KeyType::Bool, Cow::Borrowed(if value { "true" } else { "false" }))
+        }
         Some(ResolvedScalar::Int(value)) if value > i128::from(i64::MAX) => {
             return Err("an integer above 9223372036854775807 cannot be a key");
         }
@@ -114,12 +110,7 @@ fn stringify_key<'t>(
         }
         Some(ResolvedScalar::Text) => (
             KeyType::Text,
-            Cow::Borrowed(
-                tree.side_tables()
-                    .decoded
-                    .get(&target)
-                    .map_or(text, String::as_str),
-            ),
+            Cow::Borrowed(tree.side_tables().decoded.get(&target).map_or(text, String::as_str)),
         ),
     })
 }
@@ -167,12 +158,7 @@ impl CollectedEntries {
             self.index.insert(text.clone(), self.entries.len());
         }
         self.entries.push(entry);
-        self.origins.push(EntryOrigin {
-            key_type,
-            text,
-            first: entry.key,
-            explicit,
-        });
+        self.origins.push(EntryOrigin { key_type, text, first: entry.key, explicit });
     }
 
     /// Adds an entry of the map itself; returns the one that it repeats.
@@ -189,9 +175,7 @@ impl CollectedEntries {
         self.changed = true;
         self.entries[index] = entry;
         let origin = &mut self.origins[index];
-        let repeated = origin
-            .explicit
-            .then_some((origin.first, origin.key_type != key_type));
+        let repeated = origin.explicit.then_some((origin.first, origin.key_type != key_type));
         if repeated.is_none() {
             origin.first = entry.key;
         }
@@ -249,10 +233,7 @@ pub(super) fn apply_merge_keys(
         if let Some((first, random)) =
             collected.set(MappingEntry { key, value }, key_type, text.clone())
         {
-            let kind = ProblemKind::DuplicateKey {
-                key: text.into_owned(),
-                random,
-            };
+            let kind = ProblemKind::DuplicateKey { key: text.into_owned(), random };
             problems.push(SyntaxProblem {
                 kind,
                 span: tree.span(key),
@@ -264,9 +245,7 @@ pub(super) fn apply_merge_keys(
         tree.side_tables_mut().key_texts.extend(converted_keys);
     }
     if collected.changed {
-        tree.side_tables_mut()
-            .effective
-            .insert(mapping, collected.entries);
+        tree.side_tables_mut().effective.insert(mapping, collected.entries);
     }
 }
 

@@ -145,10 +145,7 @@ fn read_with<'s>(
                 .iter_mut()
                 .find(|problem| matches!(problem.kind, ProblemKind::Syntax(_)))
             {
-                *problem = SyntaxProblem {
-                    related: Some(problem.span),
-                    ..json
-                };
+                *problem = SyntaxProblem { related: Some(problem.span), ..json };
             } else if ["//", "/*"]
                 .iter()
                 .any(|comment| text[json.span.range().start..].starts_with(comment))
@@ -160,10 +157,8 @@ fn read_with<'s>(
             }
         }
         document.problems.stable_sort_by_key(|problem| problem.span);
-        let empty = document
-            .tree
-            .root()
-            .is_none_or(|root| document.tree.value(root) == NodeValue::Null);
+        let empty =
+            document.tree.root().is_none_or(|root| document.tree.value(root) == NodeValue::Null);
         if empty && document.problems.is_empty() {
             continue;
         }

@@ -44,12 +44,8 @@ fn apply_sign(sign: &str, magnitude: u64) -> Option<i128> {
 /// Whether the text matches `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`.
 pub(super) fn is_float(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let digits = |from: usize| {
-        bytes[from..]
-            .iter()
-            .take_while(|byte| byte.is_ascii_digit())
-            .count()
-    };
+    let digits =
+        |from: usize| bytes[from..].iter().take_while(|byte| byte.is_ascii_digit()).count();
     let mut offset = usize::from(matches!(bytes.first(), Some(b'-' | b'+')));
     let integer_digits = digits(offset);
     offset += integer_digits;
@@ -64,11 +60,7 @@ pub(super) fn is_float(text: &str) -> bool {
     }
     if matches!(bytes.get(offset), Some(b'e' | b'E')) {
         offset += 1 + usize::from(matches!(bytes.get(offset + 1), Some(b'-' | b'+')));
-        let exponent = if offset <= bytes.len() {
-            digits(offset)
-        } else {
-            0
-        };
+        let exponent = if offset <= bytes.len() { digits(offset) } else { 0 };
         if exponent == 0 {
             return false;
         }
@@ -84,11 +76,7 @@ pub(super) fn json_float(value: f64) -> String {
     if absolute != 0.0 && !(1e-6..1e21).contains(&absolute) {
         let text = format!("{value:e}");
         // Rust writes `1e23`, Go `1e+23`.
-        return if text.contains("e-") {
-            text
-        } else {
-            text.replace('e', "e+")
-        };
+        return if text.contains("e-") { text } else { text.replace('e', "e+") };
     }
     // `{}` never writes an exponent, and -0 as `-0`, like Go.
     format!("{value}")
@@ -97,10 +85,7 @@ pub(super) fn json_float(value: f64) -> String {
 /// A float that serves as a key: the shortest form that a 32-bit float needs, in `%g`, and YAML's
 /// words for infinities and NaN.
 pub(super) fn key_float(value: f64) -> String {
-    #[allow(
-        clippy::cast_possible_truncation,
-        reason = "the lost digits are what kubectl loses"
-    )]
+    #[allow(clippy::cast_possible_truncation, reason = "the lost digits are what kubectl loses")]
     let value = value as f32;
     if value.is_nan() {
         return ".nan".to_owned();
@@ -140,14 +125,8 @@ mod tests {
         ] {
             assert_eq!(parse_integer(text), Some(value), "{text}");
         }
-        assert_eq!(
-            parse_integer("18446744073709551615"),
-            Some(i128::from(u64::MAX))
-        );
-        assert_eq!(
-            parse_integer("-9223372036854775808"),
-            Some(i128::from(i64::MIN))
-        );
+        assert_eq!(parse_integer("18446744073709551615"), Some(i128::from(u64::MAX)));
+        assert_eq!(parse_integer("-9223372036854775808"), Some(i128::from(i64::MIN)));
         for text in [
             "",
             "+",
@@ -166,21 +145,14 @@ mod tests {
             assert_eq!(parse_integer(text), None, "{text}");
         }
         assert_eq!(
-            (
-                parse_binary("-1"),
-                parse_binary("+1"),
-                parse_binary("--1"),
-                parse_binary("")
-            ),
+            (parse_binary("-1"), parse_binary("+1"), parse_binary("--1"), parse_binary("")),
             (Some(-1), Some(1), None, None)
         );
     }
 
     #[test]
     fn floats_are_recognised() {
-        for text in [
-            ".5", "1.", "1.5", "1e3", "1E+3", "-1.5e-3", "+.5", "08", "1.e1",
-        ] {
+        for text in [".5", "1.", "1.5", "1e3", "1E+3", "-1.5e-3", "+.5", "08", "1.e1"] {
             assert!(is_float(text), "{text}");
         }
         for text in ["", ".", "-", "1e", "1e+", ".e3", "1.2.3", "1x", "e1", "1,0"] {

@@ -38,9 +38,7 @@ impl Placeholder {
     /// The name under which the `variables` setting defines it.
     pub(crate) fn name<'t>(&self, text: &'t str) -> &'t str {
         let text = &text[self.range.clone()];
-        let inner = text
-            .strip_prefix("__")
-            .and_then(|rest| rest.strip_suffix("__"));
+        let inner = text.strip_prefix("__").and_then(|rest| rest.strip_suffix("__"));
         let is_delimiter = |character: char| !character.is_alphanumeric() && character != '_';
         inner.unwrap_or_else(|| text.trim_matches(is_delimiter))
     }
@@ -102,9 +100,9 @@ fn match_start(rest: &str, previous: Option<u8>) -> Option<(usize, Substitution)
         b'$' if !rest.starts_with("$(") && !is_in_word && previous != Some(b'$') => {
             match_variable(rest)
         }
-        b'<' | b'$' | b'(' | b'@' | b'%' => delimited
-            .into_iter()
-            .find_map(|(open, close)| match_delimited(rest, open, close)),
+        b'<' | b'$' | b'(' | b'@' | b'%' => {
+            delimited.into_iter().find_map(|(open, close)| match_delimited(rest, open, close))
+        }
         _ => None,
     }
 }
@@ -141,8 +139,7 @@ fn match_variable(rest: &str) -> Option<(usize, Substitution)> {
         true => Substitution::AmbiguousMarkers,
         false => Substitution::Expressions,
     };
-    name.starts_with(|first: char| first.is_ascii_alphabetic())
-        .then_some((1 + name.len(), level))
+    name.starts_with(|first: char| first.is_ascii_alphabetic()).then_some((1 + name.len(), level))
 }
 
 fn match_word(rest: &str) -> Option<(usize, Substitution)> {
@@ -188,9 +185,7 @@ pub(crate) fn may_have_markers(text: &str) -> bool {
     // Most files need no scan.
     (memchr::memchr3_iter(b'<', b'$', b'_', bytes).any(is_opening)
         || memchr::memchr3_iter(b'@', b'%', b'(', bytes).any(is_opening)
-        || ["REPLACE", "CHANGE", "PLACEHOLDER"]
-            .into_iter()
-            .any(contains))
+        || ["REPLACE", "CHANGE", "PLACEHOLDER"].into_iter().any(contains))
         && scan_placeholders(text).any(is_marker)
 }
 
@@ -278,10 +273,7 @@ mod tests {
             ("ci-CLUSTER_NAME", AmbiguousMarkers, "CLUSTER_NAME"),
         ] {
             let found = find_placeholders(value, AmbiguousMarkers);
-            let found: Vec<_> = found
-                .iter()
-                .map(|one| (one.level, one.name(value)))
-                .collect();
+            let found: Vec<_> = found.iter().map(|one| (one.level, one.name(value))).collect();
             assert_eq!(found, [(level, name)], "{value}");
             assert!(find_placeholders(value, Decryption).is_empty(), "{value}");
         }

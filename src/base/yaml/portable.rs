@@ -35,10 +35,7 @@ pub(super) fn check_scalar(
             ));
         }
         Style::Plain if flow && text.contains('?') => {
-            problems.push(unportable_problem(
-                "an unquoted `?` in a flow collection",
-                span,
-            ));
+            problems.push(unportable_problem("an unquoted `?` in a flow collection", span));
         }
         _ => {}
     }
@@ -48,18 +45,11 @@ pub(super) fn check_scalar(
 /// an indentation indicator, kubectl takes that tab for indentation.
 pub(super) fn leading_tab_in_block(text: &str, header: usize) -> Option<SyntaxProblem> {
     let (header_line, body) = text.get(header..)?.split_once(['\n', '\r'])?;
-    let indicators = header_line
-        .strip_prefix(['|', '>'])?
-        .trim_start_matches(['+', '-']);
+    let indicators = header_line.strip_prefix(['|', '>'])?.trim_start_matches(['+', '-']);
     let content = body.trim_start_matches([' ', '\n', '\r']);
     let tab = text.len() - content.len();
     (content.starts_with('\t') && !indicators.starts_with(|c: char| c.is_ascii_digit())).then(
-        || {
-            unportable_problem(
-                "a tab at the start of a block scalar",
-                Span::new(tab, tab + 1),
-            )
-        },
+        || unportable_problem("a tab at the start of a block scalar", Span::new(tab, tab + 1)),
     )
 }
 
@@ -100,9 +90,7 @@ pub(super) fn check_tag(bytes: &[u8], span: Span) -> Option<SyntaxProblem> {
     let blank = bytes.get(end).is_none_or(u8::is_ascii_whitespace);
     // The character that follows may have several bytes.
     let is_inside = |offset: &usize| bytes.get(*offset).is_some_and(|byte| byte & 0xC0 == 0x80);
-    let after = (end + 1..)
-        .find(|offset| !is_inside(offset))
-        .unwrap_or(end + 1);
+    let after = (end + 1..).find(|offset| !is_inside(offset)).unwrap_or(end + 1);
     (!blank).then(|| unportable_problem("a tag without a space after it", Span::new(end, after)))
 }
 
@@ -145,9 +133,8 @@ pub(super) fn check_characters(
     let stopped = problems
         .iter()
         .any(|problem| matches!(problem.kind, ProblemKind::Syntax(_) | ProblemKind::GaveUp));
-    let inside = outside_quotes(breaks, tree)
-        .into_iter()
-        .filter(|(_, in_scalar)| *in_scalar || stopped);
+    let inside =
+        outside_quotes(breaks, tree).into_iter().filter(|(_, in_scalar)| *in_scalar || stopped);
     problems.extend(inside.map(|(span, _)| {
         unportable_problem("a character that YAML 1.1 reads as a line break", span)
     }));
@@ -172,9 +159,8 @@ fn find_unusual_characters(text: &str, chunk: Span) -> (Vec<LocatedChar>, Option
     let bytes = &text.as_bytes()[..chunk.end as usize];
     let mut breaks: Vec<LocatedChar> = Vec::new();
     let mut offset = chunk.start as usize;
-    while let Some(distance) = bytes[offset..]
-        .iter()
-        .position(|byte| !matches!(byte, b' '..=b'~' | b'\n' | b'\r' | b'\t'))
+    while let Some(distance) =
+        bytes[offset..].iter().position(|byte| !matches!(byte, b' '..=b'~' | b'\n' | b'\r' | b'\t'))
     {
         offset += distance;
         let Some(character) = text[offset..].chars().next() else {
@@ -204,10 +190,8 @@ fn outside_quotes(mut breaks: Vec<LocatedChar>, tree: &Tree<'_>) -> Vec<(Span, b
         if let NodeKind::Scalar { style, .. } = tree.node(id).kind {
             let span = tree.span(id);
             let quoted = matches!(style, Style::SingleQuoted | Style::DoubleQuoted);
-            while let Some((line_break, character)) = breaks
-                .get(next)
-                .copied()
-                .filter(|(line_break, _)| line_break.start < span.end)
+            while let Some((line_break, character)) =
+                breaks.get(next).copied().filter(|(line_break, _)| line_break.start < span.end)
             {
                 let inside = line_break.start >= span.start;
                 if !(quoted && inside && character != '\u{85}') {
@@ -217,11 +201,8 @@ fn outside_quotes(mut breaks: Vec<LocatedChar>, tree: &Tree<'_>) -> Vec<(Span, b
             }
         }
     }
-    outside.extend(
-        breaks
-            .drain(next.min(breaks.len())..)
-            .map(|(line_break, _)| (line_break, false)),
-    );
+    outside
+        .extend(breaks.drain(next.min(breaks.len())..).map(|(line_break, _)| (line_break, false)));
     outside
 }
 
@@ -273,9 +254,7 @@ pub(super) fn check_tabs(
             _ => {}
         }
     }
-    tabs[next..]
-        .iter_mut()
-        .for_each(|tab| tab.preceding_scalar = last);
+    tabs[next..].iter_mut().for_each(|tab| tab.preceding_scalar = last);
     let columns = parent_columns(bytes, tree, &tabs);
     for tab in tabs.iter().filter(|tab| !tab.harmless) {
         let deep = tab.preceding_scalar.is_some_and(|scalar| {
@@ -313,11 +292,7 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
             offset += 1;
         }
         if offset == tab {
-            tabs.push(LeadingTab {
-                at: offset,
-                harmless: false,
-                preceding_scalar: None,
-            });
+            tabs.push(LeadingTab { at: offset, harmless: false, preceding_scalar: None });
         }
         let Some(end) = memchr::memchr2(b'\n', b'\r', &bytes[tab..]) else {
             break;
@@ -332,11 +307,8 @@ fn leading_tabs(bytes: &[u8], start: usize) -> Vec<LeadingTab> {
 
 /// The columns of the collections that hold the scalars before tabs.
 fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMap<NodeId, usize> {
-    let scalars: BTreeSet<NodeId> = tabs
-        .iter()
-        .filter(|tab| !tab.harmless)
-        .filter_map(|tab| tab.preceding_scalar)
-        .collect();
+    let scalars: BTreeSet<NodeId> =
+        tabs.iter().filter(|tab| !tab.harmless).filter_map(|tab| tab.preceding_scalar).collect();
     let mut columns = BTreeMap::new();
     if scalars.is_empty() {
         return columns;
@@ -350,9 +322,9 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMa
         };
         match tree.node(id).kind {
             NodeKind::Sequence(items) => items.iter().for_each(note),
-            NodeKind::Mapping(pairs) => pairs
-                .iter()
-                .for_each(|(key, value)| [key, value].into_iter().for_each(&mut note)),
+            NodeKind::Mapping(pairs) => {
+                pairs.iter().for_each(|(key, value)| [key, value].into_iter().for_each(&mut note))
+            }
             _ => {}
         }
     }

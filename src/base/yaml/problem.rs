@@ -14,11 +14,7 @@ pub struct SyntaxProblem {
 
 impl SyntaxProblem {
     pub(super) fn new(kind: ProblemKind, span: Span) -> Self {
-        Self {
-            kind,
-            span,
-            related: None,
-        }
+        Self { kind, span, related: None }
     }
 }
 
@@ -76,9 +72,6 @@ impl ProblemKind {
     /// Whether the problem makes kubectl reject the document.
     #[must_use]
     pub fn rejects(&self) -> bool {
-        !matches!(
-            self,
-            Self::IgnoredContent | Self::DuplicateKey { .. } | Self::LateMerge { .. }
-        )
+        !matches!(self, Self::IgnoredContent | Self::DuplicateKey { .. } | Self::LateMerge { .. })
     }
 }

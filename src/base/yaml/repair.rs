@@ -21,17 +21,11 @@ pub(super) struct SyntaxRepair {
 
 impl SyntaxRepair {
     fn insert(offset: usize, with: &'static str) -> Self {
-        Self {
-            span: Span::at(offset),
-            with,
-        }
+        Self { span: Span::at(offset), with }
     }
 
     fn replace(offset: usize, length: usize, with: &'static str) -> Self {
-        Self {
-            span: Span::new(offset, offset + length),
-            with,
-        }
+        Self { span: Span::new(offset, offset + length), with }
     }
 }
 
@@ -88,11 +82,7 @@ impl RepairSet {
             offset = edit.span.end as usize;
         }
         repaired.push_str(&text[offset..range.end as usize]);
-        RepairedInput {
-            text: Cow::Owned(repaired),
-            base,
-            edits,
-        }
+        RepairedInput { text: Cow::Owned(repaired), base, edits }
     }
 }
 
@@ -131,19 +121,14 @@ pub(super) fn repair_parse_error(
             vec![SyntaxRepair::insert(offset, " ")]
         }
         ErrorKind::PlainScalarStartsWithDashFlowIndicator if bytes.get(offset) == Some(&b'-') => {
-            vec![
-                SyntaxRepair::insert(offset, "'"),
-                SyntaxRepair::insert(offset + 1, "'"),
-            ]
+            vec![SyntaxRepair::insert(offset, "'"), SyntaxRepair::insert(offset + 1, "'")]
         }
         ErrorKind::InvalidTagTerminator => repair_tag(bytes, offset),
         ErrorKind::UnknownQuotedScalarEscape => repair_escaped_apostrophes(bytes, offset),
         ErrorKind::TabInBlockIndentation if flow => {
             let line = offset.min(end) - tokens::byte_column(bytes, offset.min(end));
-            let indentation = bytes[line..]
-                .iter()
-                .take_while(|byte| matches!(byte, b' ' | b'\t'))
-                .count();
+            let indentation =
+                bytes[line..].iter().take_while(|byte| matches!(byte, b' ' | b'\t')).count();
             (line..line + indentation)
                 .filter(|offset| bytes[*offset] == b'\t')
                 .map(|offset| SyntaxRepair::replace(offset, 1, " "))
@@ -179,10 +164,7 @@ fn repair_tag(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
 fn repair_escaped_apostrophes(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
     let mut edits = Vec::new();
     let mut next = offset + 1;
-    while let Some(length) = bytes
-        .get(next..)
-        .and_then(|rest| memchr::memchr2(b'"', b'\\', rest))
-    {
+    while let Some(length) = bytes.get(next..).and_then(|rest| memchr::memchr2(b'"', b'\\', rest)) {
         let position = next + length;
         if bytes[position] == b'"' {
             break;
@@ -200,11 +182,7 @@ pub(super) fn repair_alias_key(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair>
     let colon = anchor_name_end(bytes, offset + 1);
     let is_key =
         colon > offset + 1 && bytes.get(colon) == Some(&b':') && is_blank(bytes.get(colon + 1));
-    if is_key {
-        vec![SyntaxRepair::insert(colon, " ")]
-    } else {
-        Vec::new()
-    }
+    if is_key { vec![SyntaxRepair::insert(colon, " ")] } else { Vec::new() }
 }
 
 /// `&name:text`, outside of brackets: the name ends where kubectl's ends, and text follows.
@@ -213,11 +191,7 @@ pub(super) fn repair_anchor(bytes: &[u8], offset: usize) -> Vec<SyntaxRepair> {
     let text_follows = end > offset + 1
         && matches!(bytes.get(end), Some(b':' | b'?'))
         && !is_blank(bytes.get(end + 1));
-    if text_follows {
-        vec![SyntaxRepair::insert(end, " ")]
-    } else {
-        Vec::new()
-    }
+    if text_follows { vec![SyntaxRepair::insert(end, " ")] } else { Vec::new() }
 }
 
 fn anchor_name_end(bytes: &[u8], from: usize) -> usize {
@@ -243,9 +217,8 @@ pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> 
         return Vec::new();
     }
     let mut scalar_end = end;
-    while let Some(byte) = bytes
-        .get(scalar_end)
-        .filter(|byte| !is_blank(Some(byte)) && !b",?[]{}".contains(byte))
+    while let Some(byte) =
+        bytes.get(scalar_end).filter(|byte| !is_blank(Some(byte)) && !b",?[]{}".contains(byte))
     {
         if *byte == b':' && is_blank(bytes.get(scalar_end + 1)) {
             break;
@@ -254,25 +227,17 @@ pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> 
     }
     // Between quotes it would have to be written differently.
     let raw = &bytes[start..scalar_end];
-    let quote = match (
-        raw.contains(&b'\''),
-        raw.contains(&b'"') || raw.contains(&b'\\'),
-    ) {
+    let quote = match (raw.contains(&b'\''), raw.contains(&b'"') || raw.contains(&b'\\')) {
         (false, _) => "'",
         (true, false) => "\"",
         (true, true) => return Vec::new(),
     };
-    vec![
-        SyntaxRepair::insert(start, quote),
-        SyntaxRepair::insert(scalar_end, quote),
-    ]
+    vec![SyntaxRepair::insert(start, quote), SyntaxRepair::insert(scalar_end, quote)]
 }
 
 /// Characters that end a line in YAML 1.1.
 pub(super) fn repair_line_breaks(spans: impl Iterator<Item = Span>) -> Vec<SyntaxRepair> {
-    spans
-        .map(|span| SyntaxRepair { span, with: "\n" })
-        .collect()
+    spans.map(|span| SyntaxRepair { span, with: "\n" }).collect()
 }
 
 /// Whether this is whitespace or the end of the input.
@@ -298,9 +263,8 @@ mod tests {
         ));
         let repaired = repairs.apply(text, Span::new(0, text.len()));
         assert_eq!(repaired.text, "a: ['-', b] #c");
-        let original: Vec<usize> = (0..=repaired.text.len())
-            .map(|offset| repaired.original(offset))
-            .collect();
+        let original: Vec<usize> =
+            (0..=repaired.text.len()).map(|offset| repaired.original(offset)).collect();
         assert_eq!(original, [0, 1, 2, 3, 4, 4, 5, 5, 6, 7, 8, 9, 9, 10, 11]);
         assert!(!repairs.add(vec![SyntaxRepair::insert(9, " ")], text.len()));
     }

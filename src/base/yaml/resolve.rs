@@ -86,17 +86,11 @@ pub(super) fn resolve_plain(text: &str) -> ResolvedScalar {
 fn underscored_fraction(text: &str) -> ResolvedScalar {
     let bytes = text.as_bytes();
     let digit = |offset: Option<usize>| {
-        offset
-            .and_then(|offset| bytes.get(offset))
-            .is_some_and(u8::is_ascii_digit)
+        offset.and_then(|offset| bytes.get(offset)).is_some_and(u8::is_ascii_digit)
     };
     let are_between_digits = memchr::memchr_iter(b'_', bytes)
         .all(|offset| digit(offset.checked_sub(1)) && digit(Some(offset + 1)));
-    if are_between_digits {
-        parse_float(&without_underscores(text))
-    } else {
-        ResolvedScalar::Text
-    }
+    if are_between_digits { parse_float(&without_underscores(text)) } else { ResolvedScalar::Text }
 }
 
 /// Resolves a scalar that starts with a digit or sign, ignoring all underscores.
@@ -130,11 +124,7 @@ fn parse_float(text: &str) -> ResolvedScalar {
 }
 
 fn without_underscores(text: &str) -> std::borrow::Cow<'_, str> {
-    if text.contains('_') {
-        text.replace('_', "").into()
-    } else {
-        text.into()
-    }
+    if text.contains('_') { text.replace('_', "").into() } else { text.into() }
 }
 
 /// Resolves a scalar with an explicit tag (`docs/gardener/reading.md#tags`). On a mismatch, the
@@ -146,11 +136,7 @@ pub(super) fn resolve_tagged<'t>(tag: &'t str, text: &str) -> Result<ResolvedSca
     let resolved = match name {
         "int" | "bool" | "null" | "float" => resolve_plain(text),
         "timestamp" => {
-            return if is_timestamp(text) {
-                Ok(ResolvedScalar::Text)
-            } else {
-                Err(name)
-            };
+            return if is_timestamp(text) { Ok(ResolvedScalar::Text) } else { Err(name) };
         }
         _ => return Ok(ResolvedScalar::Text),
     };
@@ -203,9 +189,7 @@ fn is_timestamp(text: &str) -> bool {
     };
     let field = |text: &str, low: u32, high: u32| -> Option<u32> {
         let sized = (1..=2).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
-        text.parse()
-            .ok()
-            .filter(|value| sized && (low..=high).contains(value))
+        text.parse().ok().filter(|value| sized && (low..=high).contains(value))
     };
     if year.len() != 4 || !year.bytes().all(|byte| byte.is_ascii_digit()) {
         return false;

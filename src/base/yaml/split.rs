@@ -34,34 +34,21 @@ pub(super) fn split_chunks(text: &str, from: usize) -> Vec<Chunk> {
                 let problem = SyntaxProblem::new(ProblemKind::Separator, span);
                 if closes {
                     // kubectl fails on this line before it parses the preceding chunk.
-                    chunks.push(Chunk {
-                        span: Span::new(start, line),
-                        separator: Some(problem),
-                    });
+                    chunks.push(Chunk { span: Span::new(start, line), separator: Some(problem) });
                 } else {
                     separator = Some(problem);
                 }
                 // Content on such a line, as YAML allows it, belongs to the document that the line
                 // opens.
-                start = if rest.starts_with([' ', '\t']) {
-                    line
-                } else {
-                    next
-                };
+                start = if rest.starts_with([' ', '\t']) { line } else { next };
             } else if closes {
-                chunks.push(Chunk {
-                    span: Span::new(start, line),
-                    separator: separator.take(),
-                });
+                chunks.push(Chunk { span: Span::new(start, line), separator: separator.take() });
                 start = next;
             }
         }
     }
     if start < bytes.len() || separator.is_some() {
-        chunks.push(Chunk {
-            span: Span::new(start, bytes.len()),
-            separator,
-        });
+        chunks.push(Chunk { span: Span::new(start, bytes.len()), separator });
     }
     chunks
 }
@@ -79,14 +66,8 @@ mod tests {
 
     #[test]
     fn lines_of_dashes_separate() {
-        assert_eq!(
-            cut("a: 1\n---\nb: 2\n"),
-            [("a: 1\n", false), ("b: 2\n", false)]
-        );
-        assert_eq!(
-            cut("---\na: 1\n--- # next\r\nb: 2"),
-            [("---\na: 1\n", false), ("b: 2", false)]
-        );
+        assert_eq!(cut("a: 1\n---\nb: 2\n"), [("a: 1\n", false), ("b: 2\n", false)]);
+        assert_eq!(cut("---\na: 1\n--- # next\r\nb: 2"), [("---\na: 1\n", false), ("b: 2", false)]);
         assert_eq!(cut(" ---\na: |\n  ---\n"), [(" ---\na: |\n  ---\n", false)]);
         assert_eq!(cut(""), []);
         assert_eq!(cut("---\n---\n"), [("---\n", false)]);
@@ -94,10 +75,7 @@ mod tests {
 
     #[test]
     fn a_separator_with_content_invalidates_the_preceding_chunk() {
-        assert_eq!(
-            cut("a: 1\n---x\nb: 2\n"),
-            [("a: 1\n", true), ("b: 2\n", false)]
-        );
+        assert_eq!(cut("a: 1\n---x\nb: 2\n"), [("a: 1\n", true), ("b: 2\n", false)]);
         assert_eq!(cut("--- {a: 1}\n"), [("--- {a: 1}\n", true)]);
         assert_eq!(cut("----\n"), [("", true)]);
         assert_eq!(cut("----\n---\na: 1\n"), [("---\na: 1\n", true)]);

@@ -43,10 +43,7 @@ pub struct TemplateMarker {
 pub fn may_be_template(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_opening = |offset: usize| {
-        matches!(
-            bytes.get(offset..offset + 2),
-            Some(b"{{" | b"{%" | b"${" | b"<%")
-        )
+        matches!(bytes.get(offset..offset + 2), Some(b"{{" | b"{%" | b"${" | b"<%"))
     };
     memchr::memchr3_iter(b'{', b'$', b'<', bytes).any(is_opening)
         || memchr::memmem::find(bytes, ENCRYPTED.as_bytes()).is_some()
@@ -65,9 +62,7 @@ fn encrypted_value(line: &str) -> Option<(TemplateEngine, usize, usize)> {
 /// Returns the length of the encrypted value that `rest` starts with.
 pub(super) fn match_encrypted_value(rest: &str) -> Option<usize> {
     let data = rest.strip_prefix(ENCRYPTED)?;
-    let end = data
-        .find(['[', ']'])
-        .filter(|end| data[*end..].starts_with(']'))?;
+    let end = data.find(['[', ']']).filter(|end| data[*end..].starts_with(']'))?;
     Some(ENCRYPTED.len() + end + 1)
 }
 
@@ -103,13 +98,9 @@ pub fn templates(text: &str) -> impl Iterator<Item = TemplateMarker> {
         let begin = start;
         start += line.len();
         let code = strip_comment(line);
-        let (engine, from, to) = find_marker(code)
-            .or_else(|| bare_variable(code))
-            .or_else(|| encrypted_value(code))?;
-        Some(TemplateMarker {
-            engine,
-            span: Span::new(begin + from, begin + to),
-        })
+        let (engine, from, to) =
+            find_marker(code).or_else(|| bare_variable(code)).or_else(|| encrypted_value(code))?;
+        Some(TemplateMarker { engine, span: Span::new(begin + from, begin + to) })
     })
 }
 
@@ -159,9 +150,7 @@ pub(super) fn match_expression(rest: &str) -> Option<(TemplateEngine, usize)> {
         _ => return None,
     };
     // A longer action is unlikely to be a typo.
-    let cut = (2..=LONGEST.min(rest.len()))
-        .rev()
-        .find(|cut| rest.is_char_boundary(*cut))?;
+    let cut = (2..=LONGEST.min(rest.len())).rev().find(|cut| rest.is_char_boundary(*cut))?;
     let inner = &rest[2..cut];
     let end = inner.find(close);
     let action = match engine {
@@ -180,9 +169,7 @@ pub(super) fn match_expression(rest: &str) -> Option<(TemplateEngine, usize)> {
 
 /// Whether the inside of double braces reads like an action and not like a flow map.
 fn go_action(inner: &str, closed: bool) -> bool {
-    let command = inner
-        .trim_start_matches(['-', '~', '#', '/', '>', '^', '&', '!', '*'])
-        .trim();
+    let command = inner.trim_start_matches(['-', '~', '#', '/', '>', '^', '&', '!', '*']).trim();
     if inner.starts_with("/*") || inner.starts_with("- /*") {
         return true;
     }
@@ -252,33 +239,13 @@ mod tests {
     #[test]
     fn markers_are_found() {
         for (text, engine, marker) in [
-            (
-                "a: {{ .Values.x }}\n",
-                TemplateEngine::Go,
-                "{{ .Values.x }}",
-            ),
-            (
-                "a: \"{{ .Values.x | quote }}\"\n",
-                TemplateEngine::Go,
-                "{{ .Values.x | quote }}",
-            ),
-            (
-                "{{- if .x }}\na: 1\n{{- end }}\n",
-                TemplateEngine::Go,
-                "{{- if .x }}",
-            ),
-            (
-                "a: {{ printf \"a: {b}\" }}",
-                TemplateEngine::Go,
-                "{{ printf \"a: {b}\" }}",
-            ),
+            ("a: {{ .Values.x }}\n", TemplateEngine::Go, "{{ .Values.x }}"),
+            ("a: \"{{ .Values.x | quote }}\"\n", TemplateEngine::Go, "{{ .Values.x | quote }}"),
+            ("{{- if .x }}\na: 1\n{{- end }}\n", TemplateEngine::Go, "{{- if .x }}"),
+            ("a: {{ printf \"a: {b}\" }}", TemplateEngine::Go, "{{ printf \"a: {b}\" }}"),
             ("{{/* note */}}", TemplateEngine::Go, "{{/* note */}}"),
             ("a: {{x}}", TemplateEngine::Go, "{{x}}"),
-            (
-                "{% for x in y %}",
-                TemplateEngine::Jinja,
-                "{% for x in y %}",
-            ),
+            ("{% for x in y %}", TemplateEngine::Jinja, "{% for x in y %}"),
             ("ü: ${HOME}/x", TemplateEngine::Shell, "${HOME}"),
             ("a: <%= b %>", TemplateEngine::Erb, "<%= b %>"),
             ("a: it's # no\nb: '# ${c}'", TemplateEngine::Shell, "${c}"),

@@ -16,17 +16,13 @@ impl Tree<'_> {
         match self.value(id) {
             NodeValue::Null | NodeValue::Invalid => Json::Null,
             NodeValue::Bool(value) => Json::Bool(value),
-            NodeValue::Int(_) | NodeValue::Float(_) => self
-                .number_text(id)
-                .parse::<Number>()
-                .map_or(Json::Null, Json::Number),
+            NodeValue::Int(_) | NodeValue::Float(_) => {
+                self.number_text(id).parse::<Number>().map_or(Json::Null, Json::Number)
+            }
             NodeValue::String(text) => Json::String(text.to_owned()),
-            NodeValue::Sequence => Json::Array(
-                self.items(id)
-                    .iter()
-                    .map(|item| self.to_json(*item))
-                    .collect(),
-            ),
+            NodeValue::Sequence => {
+                Json::Array(self.items(id).iter().map(|item| self.to_json(*item)).collect())
+            }
             NodeValue::Mapping => {
                 let mut map = Map::new();
                 for entry in self.entries(id) {
@@ -51,10 +47,7 @@ impl Tree<'_> {
                 // Of duplicate keys, the last one counts.
                 entries.all(|(index, (own, theirs))| {
                     is_same(own.value, theirs.value)
-                        || self
-                            .keys(id)
-                            .skip(index + 1)
-                            .any(|key| key == self.key(own.key))
+                        || self.keys(id).skip(index + 1).any(|key| key == self.key(own.key))
                 })
             }
             _ => self.to_json(id) == other.to_json(other_id),
@@ -205,10 +198,7 @@ const ESCAPED: [bool; 256] = {
     let mut escaped = [false; 256];
     let mut byte = 0;
     while byte < 256 {
-        escaped[byte] = matches!(
-            byte as u8,
-            0..b' ' | b'"' | b'\\' | b'<' | b'>' | b'&' | 0xE2
-        );
+        escaped[byte] = matches!(byte as u8, 0..b' ' | b'"' | b'\\' | b'<' | b'>' | b'&' | 0xE2);
         byte += 1;
     }
     escaped
@@ -218,10 +208,7 @@ const ESCAPED: [bool; 256] = {
 fn string_size(text: &str) -> u64 {
     let mut size = text.len() as u64 + 2;
     // Most strings need no escaping.
-    if !text
-        .bytes()
-        .fold(false, |any, byte| any | ESCAPED[usize::from(byte)])
-    {
+    if !text.bytes().fold(false, |any, byte| any | ESCAPED[usize::from(byte)]) {
         return size;
     }
     for (offset, byte) in text.bytes().enumerate() {

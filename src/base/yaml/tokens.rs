@@ -47,10 +47,8 @@ fn find_after_properties(
         } else if indicators.contains(&byte) {
             offset += 1;
         } else if matches!(byte, b'&' | b'!') {
-            offset += bytes[offset..end]
-                .iter()
-                .take_while(|byte| !byte.is_ascii_whitespace())
-                .count();
+            offset +=
+                bytes[offset..end].iter().take_while(|byte| !byte.is_ascii_whitespace()).count();
         } else {
             return None;
         }
@@ -60,11 +58,7 @@ fn find_after_properties(
 /// The offset just after the colon that follows a key, or the key's end when there is none.
 pub(super) fn after_colon(bytes: &[u8], key_end: usize, end: usize) -> usize {
     let offset = next_token(bytes, key_end, end);
-    if offset < end && bytes[offset] == b':' {
-        offset + 1
-    } else {
-        key_end
-    }
+    if offset < end && bytes[offset] == b':' { offset + 1 } else { key_end }
 }
 
 /// The offset just after the dash whose item is missing.
@@ -73,11 +67,7 @@ pub(super) fn after_dash(bytes: &[u8], from: usize, offset: usize) -> usize {
     while end > from && matches!(bytes[end - 1], b' ' | b'\t') {
         end -= 1;
     }
-    if end > from && bytes[end - 1] == b'-' {
-        end
-    } else {
-        offset
-    }
+    if end > from && bytes[end - 1] == b'-' { end } else { offset }
 }
 
 /// The content after the end of a document, skipping whitespace and `...` markers.

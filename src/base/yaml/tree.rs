@@ -307,10 +307,7 @@ impl<'s> Tree<'s> {
         for node in &self.nodes {
             if node.content.kind_code() == PackedContent::OWNED
                 && let Some(own) = self.owned_scalars.get_mut(node.content.number() as usize)
-                && differs(Span {
-                    start: node.start,
-                    end: own.end,
-                })
+                && differs(Span { start: node.start, end: own.end })
             {
                 own.text = None;
             }
@@ -389,11 +386,8 @@ impl<'s> Tree<'s> {
         if length >= PackedContent::LONG {
             return self.push_own(style, None, span);
         }
-        let is_text = !self.json
-            && self
-                .text
-                .get(span.range())
-                .is_some_and(|text| !may_be_typed(text));
+        let is_text =
+            !self.json && self.text.get(span.range()).is_some_and(|text| !may_be_typed(text));
         self.push(PackedContent::source(style, is_text, length), span.start)
     }
 
@@ -409,19 +403,9 @@ impl<'s> Tree<'s> {
 
     /// A collection whose children come later: see [`Tree::set_children`].
     pub(super) fn push_collection(&mut self, sequence: bool, span: Span) -> NodeId {
-        let kind_code = if sequence {
-            PackedContent::ITEMS
-        } else {
-            PackedContent::PAIRS
-        };
-        self.ranges.push(ChildRange {
-            end: span.end,
-            ..ChildRange::default()
-        });
-        self.push(
-            PackedContent::new(kind_code, next_index(&self.ranges) - 1),
-            span.start,
-        )
+        let kind_code = if sequence { PackedContent::ITEMS } else { PackedContent::PAIRS };
+        self.ranges.push(ChildRange { end: span.end, ..ChildRange::default() });
+        self.push(PackedContent::new(kind_code, next_index(&self.ranges) - 1), span.start)
     }
 
     pub(super) fn push_alias(&mut self, target: Option<NodeId>, span: Span) -> NodeId {
@@ -509,9 +493,7 @@ impl<'s> Tree<'s> {
     fn inside(&self, span: Span, style: Style) -> &'s str {
         let (start, end) = (span.start as usize, span.end as usize);
         let quote = style.quote() as usize;
-        self.text
-            .get(start + quote..end - quote)
-            .unwrap_or_default()
+        self.text.get(start + quote..end - quote).unwrap_or_default()
     }
 
     /// Whether a node is a list or a map, and which.
@@ -585,10 +567,7 @@ impl<'s> Tree<'s> {
             PackedContent::ALIAS => self.aliases.get(index).map(|alias| alias.end),
             _ => self.ranges.get(index).map(|range| range.end),
         };
-        Span {
-            start,
-            end: end.unwrap_or(start),
-        }
+        Span { start, end: end.unwrap_or(start) }
     }
 
     /// Compares a plain scalar with `text`. Returns `None` for any other node.
@@ -607,10 +586,7 @@ impl<'s> Tree<'s> {
         if content.kind_code() != PackedContent::PAIRS {
             return &[];
         }
-        slice_children(
-            &self.pairs,
-            self.ranges.get(content.number() as usize).copied(),
-        )
+        slice_children(&self.pairs, self.ranges.get(content.number() as usize).copied())
     }
 
     /// How many nodes there are.

@@ -21,9 +21,7 @@ impl Iterator for MappingEntries<'_> {
     #[inline]
     fn next(&mut self) -> Option<MappingEntry> {
         match self {
-            Self::Written(pairs) => pairs
-                .next()
-                .map(|&(key, value)| MappingEntry { key, value }),
+            Self::Written(pairs) => pairs.next().map(|&(key, value)| MappingEntry { key, value }),
             Self::Effective(entries) => entries.next().copied(),
         }
     }
@@ -105,12 +103,9 @@ impl Tree<'_> {
             Some(ResolvedScalar::Int(value)) => NodeValue::Int(value),
             Some(ResolvedScalar::Float(value)) if value.is_finite() => NodeValue::Float(value),
             Some(ResolvedScalar::Float(_)) => NodeValue::Invalid,
-            Some(ResolvedScalar::Text) => NodeValue::String(
-                self.side_tables()
-                    .decoded
-                    .get(&id)
-                    .map_or(text, String::as_str),
-            ),
+            Some(ResolvedScalar::Text) => {
+                NodeValue::String(self.side_tables().decoded.get(&id).map_or(text, String::as_str))
+            }
         }
     }
 
@@ -153,11 +148,9 @@ impl Tree<'_> {
         }
         let target = self.target(id);
         match self.node(target).kind {
-            NodeKind::Scalar { text, .. } => self
-                .side_tables()
-                .decoded
-                .get(&target)
-                .map_or(text, String::as_str),
+            NodeKind::Scalar { text, .. } => {
+                self.side_tables().decoded.get(&target).map_or(text, String::as_str)
+            }
             _ => "",
         }
     }
@@ -176,9 +169,7 @@ impl Tree<'_> {
     pub fn has_null_items(&self) -> bool {
         // Cached, because it is needed for every object of a potentially large List.
         *self.null_items.get_or_init(|| {
-            self.all_items()
-                .iter()
-                .any(|item| self.value(*item) == NodeValue::Null)
+            self.all_items().iter().any(|item| self.value(*item) == NodeValue::Null)
         })
     }
 
@@ -198,11 +189,8 @@ impl Tree<'_> {
 
     /// The entries that are overridden by a duplicate key.
     pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
-        let effective = self
-            .side_tables()
-            .effective
-            .get(&self.target(id))
-            .map_or(&[][..], Vec::as_slice);
+        let effective =
+            self.side_tables().effective.get(&self.target(id)).map_or(&[][..], Vec::as_slice);
         let pairs = match effective {
             [] => &[],
             _ => self.written_pairs(self.target(id)),
@@ -212,10 +200,7 @@ impl Tree<'_> {
                 .iter()
                 .any(|kept| kept.key != entry.key && self.key(kept.key) == self.key(entry.key))
         };
-        pairs
-            .iter()
-            .map(|&(key, value)| MappingEntry { key, value })
-            .filter(is_replaced)
+        pairs.iter().map(|&(key, value)| MappingEntry { key, value }).filter(is_replaced)
     }
 
     /// The effective entry of a map under a key, as the server sees keys.
@@ -228,10 +213,7 @@ impl Tree<'_> {
             match self.plain_scalar_equals(candidate, key) {
                 Some(false) => {}
                 Some(true) => {
-                    return Some(MappingEntry {
-                        key: candidate,
-                        value,
-                    });
+                    return Some(MappingEntry { key: candidate, value });
                 }
                 None => return self.find_entry(mapping, key),
             }
@@ -242,7 +224,6 @@ impl Tree<'_> {
     /// The general case of [`Self::get`]: quoted or converted keys, aliases and merges.
     #[inline(never)]
     fn find_entry(&self, mapping: NodeId, key: &str) -> Option<MappingEntry> {
-        self.entries(mapping)
-            .find(|entry| strings_equal(self.key(entry.key), key))
+        self.entries(mapping).find(|entry| strings_equal(self.key(entry.key), key))
     }
 }

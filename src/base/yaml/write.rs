@@ -28,11 +28,7 @@ pub fn write(value: &Json) -> std::io::Result<String> {
     }
     let escaped = serialize_value(&mark_invisible_characters(value))?.replace(ESCAPED_MARK, "\\U");
     // Skip escaping if the input itself contains the marker.
-    Ok(if parse_values(&escaped) == parse_values(&text) {
-        escaped
-    } else {
-        text
-    })
+    Ok(if parse_values(&escaped) == parse_values(&text) { escaped } else { text })
 }
 
 fn serialize_value(value: &Json) -> std::io::Result<String> {
@@ -81,9 +77,8 @@ fn mark_invisible_characters(value: &Json) -> Json {
         Json::String(text) => Json::String(mark(text)),
         Json::Array(items) => items.iter().map(mark_invisible_characters).collect(),
         Json::Object(entries) => {
-            let marked = entries
-                .iter()
-                .map(|(key, value)| (mark(key), mark_invisible_characters(value)));
+            let marked =
+                entries.iter().map(|(key, value)| (mark(key), mark_invisible_characters(value)));
             Json::Object(marked.collect())
         }
         Json::Null | Json::Bool(_) | Json::Number(_) => value.clone(),
@@ -102,9 +97,7 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
         for (path, comment) in comments {
             if let Some(offset) = find_value_offset(&document.tree, root, path) {
                 insertions.push((
-                    text[offset..]
-                        .find('\n')
-                        .map_or(text.len(), |end| offset + end),
+                    text[offset..].find('\n').map_or(text.len(), |end| offset + end),
                     comment,
                 ));
             }
@@ -122,11 +115,7 @@ pub fn annotate(text: String, comments: &[(Vec<AnnotationStep>, String)]) -> Str
         copied = offset;
     }
     annotated.push_str(&text[copied..]);
-    if parse_values(&annotated) == value {
-        annotated
-    } else {
-        text
-    }
+    if parse_values(&annotated) == value { annotated } else { text }
 }
 
 fn parse_values(text: &str) -> Vec<Option<Json>> {
@@ -138,13 +127,12 @@ fn find_value_offset(tree: &Tree<'_>, root: NodeId, path: &[AnnotationStep]) -> 
     let (mut node, mut offset) = (root, 0);
     for step in path {
         (node, offset) = match step {
-            AnnotationStep::Key(name) => tree
-                .get(node, name)
-                .map(|entry| (entry.value, tree.span(entry.key).start))?,
-            AnnotationStep::Item(index) => tree
-                .items(node)
-                .get(*index)
-                .map(|item| (*item, tree.span(*item).start))?,
+            AnnotationStep::Key(name) => {
+                tree.get(node, name).map(|entry| (entry.value, tree.span(entry.key).start))?
+            }
+            AnnotationStep::Item(index) => {
+                tree.items(node).get(*index).map(|item| (*item, tree.span(*item).start))?
+            }
         };
     }
     Some(offset as usize)

@@ -47,31 +47,20 @@ pub(super) fn admit_requests(
     settings: &Settings,
 ) -> Vec<Vec<Finding>> {
     let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
-    let previous = requests
-        .iter()
-        .filter_map(|request| request.previous.as_ref());
+    let previous = requests.iter().filter_map(|request| request.previous.as_ref());
     let stored = Landscape::from_objects(previous.map(|content| content.item()));
-    let updated = input
-        .items
-        .iter()
-        .zip(requests)
-        .filter(|(_, request)| request.previous.is_some());
+    let updated =
+        input.items.iter().zip(requests).filter(|(_, request)| request.previous.is_some());
     let mut pairing = KnownPairing::default();
     pairing.stored.extend(
-        updated
-            .zip(&stored.items)
-            .map(|((new, _), old)| (new.object_id(), old.object_id())),
+        updated.zip(&stored.items).map(|((new, _), old)| (new.object_id(), old.object_id())),
     );
     let pairs = StoredObjects::known(&input, &stored, &pairing);
     let snapshot = Snapshot::new(&input, context, sources, &settings.provider_rules)
         .with_preview(settings.preview);
 
-    let positions: HashMap<_, usize> = input
-        .items
-        .iter()
-        .map(DecodedObject::subject_id)
-        .zip(0..)
-        .collect();
+    let positions: HashMap<_, usize> =
+        input.items.iter().map(DecodedObject::subject_id).zip(0..).collect();
     let mut findings = vec![Vec::new(); requests.len()];
     for mut finding in lint::validate_objects(&snapshot, &stored, &pairs, projects, settings) {
         if (is_rejection(&finding) || describes_change(&finding, settings.operation))

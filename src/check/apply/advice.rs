@@ -25,9 +25,7 @@ fn retry_rejected<'r, 'a>(
         .filter(|result| result.is_rejected() && result.request.kind() == kind)
         .collect();
     let requests: Vec<_> = rejected.iter().map(|result| result.request).collect();
-    let responses = requests
-        .chunks(BATCH_SIZE)
-        .flat_map(|batch| store.dry_run(batch));
+    let responses = requests.chunks(BATCH_SIZE).flat_map(|batch| store.dry_run(batch));
     rejected.into_iter().zip(responses).collect()
 }
 
@@ -112,10 +110,7 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
                 {
                     let text = "the previous revision already has this error. It blocks every \
                                 update of the object, even if the rule is ignored";
-                    finding.related.push(Label {
-                        place,
-                        text: text.to_owned(),
-                    });
+                    finding.related.push(Label { place, text: text.to_owned() });
                 }
             }
         }
@@ -137,19 +132,11 @@ pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], stor
         let old = StoredObject::from_manifest(old);
         let (request, _) = merge_request(result.request, Some(&old), ApplyMode::Replace);
         let twins = store.validate(&[&request]).concat();
-        let labels: HashMap<_, _> = twins
-            .iter()
-            .filter_map(|twin| Some((&twin.message, twin.related.first()?)))
-            .collect();
-        for finding in result
-            .findings
-            .iter_mut()
-            .filter(|finding| is_removal(finding))
-        {
-            if let Some((label, &twin)) = finding
-                .related
-                .first_mut()
-                .zip(labels.get(&finding.message))
+        let labels: HashMap<_, _> =
+            twins.iter().filter_map(|twin| Some((&twin.message, twin.related.first()?))).collect();
+        for finding in result.findings.iter_mut().filter(|finding| is_removal(finding)) {
+            if let Some((label, &twin)) =
+                finding.related.first_mut().zip(labels.get(&finding.message))
             {
                 label.clone_from(twin);
             } else {
@@ -177,10 +164,8 @@ pub(super) fn explain_profile_restrictions<'a>(
             continue;
         }
         for (result, (response, _)) in retry_rejected(results, kind, before) {
-            let had_profile = result
-                .request
-                .referenced_profile()
-                .is_some_and(|name| !created.contains(&name));
+            let had_profile =
+                result.request.referenced_profile().is_some_and(|name| !created.contains(&name));
             if response.status == ApplyStatus::Stored && had_profile {
                 apply_order::report_before_profile(result.request.manifest, &mut result.findings);
             }
@@ -205,17 +190,14 @@ pub(super) fn report_order<'a>(
     before: &Store<'a>,
     findings: &mut Vec<Finding>,
 ) {
-    let stored: Vec<_> = results
-        .iter()
-        .filter(|result| result.status == ApplyStatus::Stored)
-        .collect();
+    let stored: Vec<_> =
+        results.iter().filter(|result| result.status == ApplyStatus::Stored).collect();
     let passes = stored.iter().map(|result| result.pass).max().unwrap_or(0);
     let mut steps: Vec<Vec<ApplyRequest<'a>>> = Vec::new();
     for pass in 1..=passes {
         for kind in ObjectKind::ALL {
-            let step = stored
-                .iter()
-                .filter(|result| result.pass == pass && result.request.kind() == kind);
+            let step =
+                stored.iter().filter(|result| result.pass == pass && result.request.kind() == kind);
             steps.push(step.map(|result| result.request).collect());
         }
     }
@@ -230,33 +212,19 @@ pub(super) fn report_order<'a>(
                 .map(|(request, _)| *request)
         })
     };
-    let retried = stored
-        .iter()
-        .find(|result| result.pass > 1)
-        .map(|result| result.request);
-    let mut later_batches = steps
-        .iter()
-        .skip(1)
-        .flat_map(|step| step.chunks(BATCH_SIZE));
+    let retried = stored.iter().find(|result| result.pass > 1).map(|result| result.request);
+    let mut later_batches = steps.iter().skip(1).flat_map(|step| step.chunks(BATCH_SIZE));
     let Some(dependent) = retried.or_else(|| later_batches.find_map(depends_on_earlier_step))
     else {
         return;
     };
     let child_kind = ObjectKind::NamespacedCloudProfile.as_str();
-    let waits_for_status = steps.iter().skip(1).flatten().any(|request| {
-        request
-            .referenced_profile()
-            .is_some_and(|name| name.0 == child_kind)
-    });
-    let steps: Vec<Vec<&DecodedObject<'_>>> = steps
+    let waits_for_status = steps
         .iter()
-        .map(|step| step.iter().map(|request| request.manifest).collect())
-        .collect();
-    apply_order::report(
-        dependent.manifest,
-        &steps,
-        retried.is_some(),
-        waits_for_status,
-        findings,
-    );
+        .skip(1)
+        .flatten()
+        .any(|request| request.referenced_profile().is_some_and(|name| name.0 == child_kind));
+    let steps: Vec<Vec<&DecodedObject<'_>>> =
+        steps.iter().map(|step| step.iter().map(|request| request.manifest).collect()).collect();
+    apply_order::report(dependent.manifest, &steps, retried.is_some(), waits_for_status, findings);
 }

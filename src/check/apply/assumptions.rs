@@ -27,10 +27,7 @@ pub(super) fn assume_stored_shoots<'a>(
     requests: &[ApplyRequest<'a>],
 ) -> HashMap<usize, Vec<Finding>> {
     let mut findings = HashMap::new();
-    for request in requests
-        .iter()
-        .filter(|request| request.kind() == ObjectKind::Shoot)
-    {
+    for request in requests.iter().filter(|request| request.kind() == ObjectKind::Shoot) {
         let is_assumed = store.export(request.id).is_none();
         let Some(mut stored) = store.get(request.id).filter(|_| is_assumed).cloned() else {
             continue;
@@ -40,10 +37,7 @@ pub(super) fn assume_stored_shoots<'a>(
             continue;
         }
         let versions = ShootVersions::read(old.cursor());
-        let omitted = versions
-            .fields
-            .iter()
-            .filter(|field| field.version.is_empty());
+        let omitted = versions.fields.iter().filter(|field| field.version.is_empty());
         stored.assumed_versions = omitted.map(VersionField::managed_path).collect();
         if old.is_decoded() && new.is_decoded() && !old.is_equivalent(new) {
             let provider_type = *field_at(new.cursor(), "spec.provider.type").string();
@@ -130,9 +124,7 @@ pub(super) fn apply_without_guessing<'a>(
     let is_rejected_profile =
         |result: &AppliedObject<'a>| result.is_rejected() && !result.is_shoot();
     if !assumed.results.iter().any(is_rejected_profile)
-        || before
-            .iter()
-            .all(|(_, object)| object.assumed_versions.is_empty())
+        || before.iter().all(|(_, object)| object.assumed_versions.is_empty())
     {
         return assumed;
     }
@@ -143,11 +135,7 @@ pub(super) fn apply_without_guessing<'a>(
             continue;
         }
         let profile: &DecodedObject<'a> = result.request.manifest;
-        for rejection in assumed
-            .findings
-            .iter()
-            .filter(|finding| is_rejection(finding))
-        {
+        for rejection in assumed.findings.iter().filter(|finding| is_rejection(finding)) {
             let findings = if rejection.rule == removed_in_use::RULE.name {
                 &mut certain.possible_users
             } else {

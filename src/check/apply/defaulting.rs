@@ -46,13 +46,7 @@ impl<'a> Store<'a> {
             let mut overlay = request.object.overlay_copy();
             if item.body.profile().is_some() {
                 let previous = request.previous.as_ref().map(|content| content.item());
-                default_profile(
-                    &mut overlay,
-                    item,
-                    previous.as_ref(),
-                    already_exist,
-                    settings,
-                );
+                default_profile(&mut overlay, item, previous.as_ref(), already_exist, settings);
             } else if let Some(catalog) =
                 readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
             {
@@ -70,10 +64,7 @@ impl<'a> Store<'a> {
                 overlays.insert(Arc::clone(&overlay));
                 overlay
             });
-            defaulted.push(StoredObject {
-                overlay: Some(overlay),
-                ..request.object.clone()
-            });
+            defaulted.push(StoredObject { overlay: Some(overlay), ..request.object.clone() });
         }
         defaulted
     }
@@ -87,11 +78,7 @@ pub(super) fn readable_profile<'a>(
     snapshot.require_unambiguous(shoot).ok()?;
     let (index, profile) = snapshot.referred().of(shoot)?;
     let is_readable = first_unreadable_field(shoot).is_none()
-        && profile
-            .as_ref()
-            .ok()?
-            .unread(SHOOT_RELEVANT_FIELDS)
-            .is_none();
+        && profile.as_ref().ok()?.unread(SHOOT_RELEVANT_FIELDS).is_none();
     is_readable.then_some(index)
 }
 

@@ -38,14 +38,10 @@ pub(super) fn report_version_changes<'a>(
             continue;
         }
         let is_predictable = has_readable_spec(old.base) && has_readable_spec(manifest);
-        let applied = old
-            .last_applied
-            .map(|manifest| ShootVersions::read(manifest.cursor()));
+        let applied = old.last_applied.map(|manifest| ShootVersions::read(manifest.cursor()));
         let kept = KeptFields::for_object(manifest, before.sources);
         let contents = [old.content(), new.content()];
-        let [old, new] = contents
-            .each_ref()
-            .map(|content| ShootVersions::read(content.cursor()));
+        let [old, new] = contents.each_ref().map(|content| ShootVersions::read(content.cursor()));
         for field in &ShootVersions::read(manifest.cursor()).fields {
             let Some(stored) = old.get(field).filter(|stored| stored.is_complete()) else {
                 continue;
@@ -136,9 +132,7 @@ pub(super) fn reapply_shoots<'a>(
     results: &mut [AppliedObject<'a>],
     store: &Store<'a>,
 ) -> Store<'a> {
-    let was_retried = results
-        .iter()
-        .any(|result| result.pass > 1 && !result.is_rejected());
+    let was_retried = results.iter().any(|result| result.pass > 1 && !result.is_rejected());
     let shoots: Vec<_> = results
         .iter_mut()
         .filter(|result| result.is_shoot() && !result.is_rejected())
@@ -162,13 +156,10 @@ pub(super) fn reapply_shoots<'a>(
 /// Where a rejected profile points to a Shoot's partial version, says which version that
 /// Shoot is assumed to run.
 pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
-    let profiles = results
-        .iter_mut()
-        .filter(|result| result.is_rejected() && !result.is_shoot());
+    let profiles = results.iter_mut().filter(|result| result.is_rejected() && !result.is_shoot());
     let mut labels: HashMap<Place, Vec<&mut String>> = HashMap::new();
-    for label in profiles
-        .flat_map(|result| &mut result.findings)
-        .flat_map(|finding| &mut finding.related)
+    for label in
+        profiles.flat_map(|result| &mut result.findings).flat_map(|finding| &mut finding.related)
     {
         labels.entry(label.place).or_default().push(&mut label.text);
     }
@@ -182,10 +173,7 @@ pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], st
         let content = shoot.content();
         let written = ShootVersions::read(shoot.base.cursor());
         for stored in &ShootVersions::read(content.cursor()).fields {
-            let place = Place {
-                file: shoot.base.file,
-                span: stored.version.span,
-            };
+            let place = Place { file: shoot.base.file, span: stored.version.span };
             for text in labels.remove(&place).unwrap_or_default() {
                 if let Some(written) = written.get(stored).filter(|field| field.is_partial()) {
                     *text += &format!(

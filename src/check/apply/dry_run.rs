@@ -25,9 +25,8 @@ pub(super) fn dry_run_all<'a>(
         .filter(|request| store.get(request.id).is_none())
         .map(|request| object_name(request.manifest))
         .collect();
-    let batches = requests
-        .chunk_by(|a, b| a.kind() == b.kind())
-        .flat_map(|kind| kind.chunks(BATCH_SIZE));
+    let batches =
+        requests.chunk_by(|a, b| a.kind() == b.kind()).flat_map(|kind| kind.chunks(BATCH_SIZE));
     let responses = batches.flat_map(|batch| store.dry_run(batch)).zip(requests);
     responses
         .map(|((mut response, _), request)| {
@@ -113,11 +112,7 @@ pub(super) fn resend_unchanged<'a>(
 
 fn shares_dry_run_with_parent(child: ApplyRequest<'_>, store: &Store<'_>) -> bool {
     child.referenced_profile().is_some_and(|(kind, _, name)| {
-        let parent = OwnedObjectKey {
-            kind,
-            namespace: String::new(),
-            name: name.to_owned(),
-        };
+        let parent = OwnedObjectKey { kind, namespace: String::new(), name: name.to_owned() };
         let child = Slot::new(&child.manifest.object.owned_key(), store.sources);
         child.shares_dry_run(Slot::new(&parent, store.sources))
     })

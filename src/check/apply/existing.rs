@@ -19,15 +19,9 @@ pub(crate) fn simulate_over_base<'a>(
     is_incomplete: bool,
 ) -> Simulation<'a> {
     store.is_incomplete = is_incomplete;
-    let base = BaseDeployment {
-        store: store.clone(),
-        changes,
-        exports,
-        findings: OnceCell::new(),
-    };
-    let mut simulation = simulate(store, changes, exports, &|object| {
-        base.explains_rejection(object)
-    });
+    let base = BaseDeployment { store: store.clone(), changes, exports, findings: OnceCell::new() };
+    let mut simulation =
+        simulate(store, changes, exports, &|object| base.explains_rejection(object));
     for object in &mut simulation.objects {
         let existing = base.take_existing(object);
         if !existing.is_empty() {

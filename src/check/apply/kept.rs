@@ -52,11 +52,7 @@ impl KeptFields {
         let (stored, written) = (to_json(stored), to_json(manifest));
         let mut values = Vec::new();
         for pointer in &self.0 {
-            let root = KeptValue {
-                path: FieldPath::default(),
-                stored: &stored,
-                written: &written,
-            };
+            let root = KeptValue { path: FieldPath::default(), stored: &stored, written: &written };
             root.collect(pointer, &mut values);
         }
         values.retain(|value| value.stored != value.written);
@@ -112,11 +108,7 @@ impl KeptValue<'_> {
                 None => stored_items.get(index),
             };
             if let Some(stored) = stored.filter(|_| selects_item(segment, index)) {
-                let item = Self {
-                    path: self.path.clone().index(index),
-                    stored,
-                    written,
-                };
+                let item = Self { path: self.path.clone().index(index), stored, written };
                 item.collect(rest, values);
             }
         }

@@ -21,9 +21,7 @@ impl Store<'_> {
     /// Maintains every Shoot once. The controller sends all updates of a Shoot in one request, so
     /// none of them takes effect if admission rejects it.
     pub fn run_maintenance(&mut self) {
-        let shoots = self
-            .iter()
-            .filter(|(_, object)| object.kind() == ObjectKind::Shoot);
+        let shoots = self.iter().filter(|(_, object)| object.kind() == ObjectKind::Shoot);
         let ids: Vec<usize> = shoots.map(|(id, _)| id).collect();
         let mut requests = Vec::new();
         self.forecast_updates(&ids, &mut |id, updates| {
@@ -53,18 +51,12 @@ impl Store<'_> {
         visit: &mut dyn FnMut(usize, &[VersionUpdate<'_>]),
     ) {
         for batch in ids.chunks(BATCH_SIZE) {
-            let (ids, shoots): (Vec<usize>, _) = batch
-                .iter()
-                .filter_map(|&id| Some((id, self.get(id)?.content())))
-                .unzip();
+            let (ids, shoots): (Vec<usize>, _) =
+                batch.iter().filter_map(|&id| Some((id, self.get(id)?.content()))).unzip();
             let (shoots, profiles) = (MaterializedObjects(shoots), self.profiles());
             let (shoots, profiles) = (shoots.landscape(), profiles.landscape());
-            let snapshot = Snapshot::new(
-                &shoots,
-                &profiles,
-                self.sources,
-                &self.settings.provider_rules,
-            );
+            let snapshot =
+                Snapshot::new(&shoots, &profiles, self.sources, &self.settings.provider_rules);
             let matchers = snapshot.referred().matchers(self.settings.preview);
             let now = self.settings.now;
             let planners = lint::build_planners(&matchers, now);

@@ -42,17 +42,12 @@ impl<'a> ApplyRequest<'a> {
             }
             ObjectSpec::Shoot(None) | ObjectSpec::CloudProfile(_) => return None,
         };
-        let namespace = if kind.namespaced() {
-            self.manifest.object.namespace()
-        } else {
-            ""
-        };
+        let namespace = if kind.namespaced() { self.manifest.object.namespace() } else { "" };
         Some((kind.as_str(), namespace, name))
     }
 
     pub(super) fn refers_to_any(&self, profiles: &HashSet<ObjectName<'a>>) -> bool {
-        self.referenced_profile()
-            .is_some_and(|name| profiles.contains(&name))
+        self.referenced_profile().is_some_and(|name| profiles.contains(&name))
     }
 }
 
@@ -107,10 +102,7 @@ impl<'a> StoredObject<'a> {
                 overlay.reset(&field.path());
             }
         }
-        Self {
-            overlay: Some(Arc::new(overlay)),
-            ..self.clone()
-        }
+        Self { overlay: Some(Arc::new(overlay)), ..self.clone() }
     }
 
     /// Builds the complete content of the object.
@@ -129,11 +121,7 @@ impl<'a> StoredObject<'a> {
 
     /// The content without the overlay, which costs nothing to build.
     pub(crate) fn base_content(&self) -> ObjectContent<'a> {
-        ObjectContent {
-            base: self.base,
-            lookup_file: self.lookup_file,
-            edited: None,
-        }
+        ObjectContent { base: self.base, lookup_file: self.lookup_file, edited: None }
     }
 }
 
@@ -188,12 +176,6 @@ impl<'a> MergedRequest<'a> {
         object: StoredObject<'a>,
         previous: Option<ObjectContent<'a>>,
     ) -> Self {
-        Self {
-            id,
-            content: object.content(),
-            object,
-            previous,
-            findings: Vec::new(),
-        }
+        Self { id, content: object.content(), object, previous, findings: Vec::new() }
     }
 }

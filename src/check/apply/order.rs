@@ -71,11 +71,7 @@ pub(super) fn require_order<'a>(results: &mut [AppliedObject<'a>], before: &Stor
     if has_cycle || pending.first().map(kind) == pending.last().map(kind) {
         return;
     }
-    let mut rollout = Rollout {
-        store: before.clone(),
-        pending,
-        dependencies,
-    };
+    let mut rollout = Rollout { store: before.clone(), pending, dependencies };
     while !rollout.pending.is_empty() {
         let round = rollout.send();
         if !rollout.commit(&round) {
@@ -136,10 +132,7 @@ impl<'a> Rollout<'a> {
         }
         let (requests, pending) = (list_requests(&ready), list_requests(&self.pending));
         let responses = dry_run_all(&self.store, &requests, &pending);
-        Round {
-            sent: ready.into_iter().zip(responses).collect(),
-            waiting,
-        }
+        Round { sent: ready.into_iter().zip(responses).collect(), waiting }
     }
 
     /// Stores the objects that get through, and returns whether there are any.
@@ -153,8 +146,7 @@ impl<'a> Rollout<'a> {
         });
         let accepted: Vec<_> = accepted.map(|(object, _)| *object).collect();
         let positions: HashSet<_> = accepted.iter().map(|object| object.position).collect();
-        self.pending
-            .retain(|object| !positions.contains(&object.position));
+        self.pending.retain(|object| !positions.contains(&object.position));
         if !self.pending.is_empty() {
             self.store.apply_revision(&list_requests(&accepted));
         }
@@ -234,15 +226,9 @@ impl<'a> Round<'a> {
         Some(match wait {
             Wait::EarlierWave => (format!("{unit} applies {name} later"), false),
             Wait::Unit(other) => {
-                let state = if other.is_suspended {
-                    "the suspended "
-                } else {
-                    ""
-                };
-                let reason = format!(
-                    "{unit} waits for {state}{} before it applies {name}",
-                    other.id
-                );
+                let state = if other.is_suspended { "the suspended " } else { "" };
+                let reason =
+                    format!("{unit} waits for {state}{} before it applies {name}", other.id);
                 (reason, other.is_suspended)
             }
         })

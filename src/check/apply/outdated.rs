@@ -66,13 +66,9 @@ impl<'t> OutdatedExports<'t> {
             if !edits.unattributed.is_empty() {
                 result.unattributed.push((position, edits.unattributed));
             }
-            let content = edits
-                .overlay
-                .apply_to(export.document, export.text, export.object.node);
+            let content = edits.overlay.apply_to(export.document, export.text, export.object.node);
             result.contents.insert(position, content);
-            result
-                .outdated
-                .extend(edits.is_outdated.then_some(position));
+            result.outdated.extend(edits.is_outdated.then_some(position));
         }
         if !result.contents.is_empty() {
             let updated = result.update(exports);
@@ -82,12 +78,8 @@ impl<'t> OutdatedExports<'t> {
                 result.contents.remove(&position);
             }
             let contents = &result.contents;
-            result
-                .outdated
-                .retain(|position| contents.contains_key(position));
-            result
-                .unattributed
-                .retain(|(position, _)| contents.contains_key(position));
+            result.outdated.retain(|position| contents.contains_key(position));
+            result.unattributed.retain(|(position, _)| contents.contains_key(position));
         }
         result
     }
@@ -167,27 +159,16 @@ fn compare_with_base(
     let recorded = documents
         .first()
         .filter(|document| base.apply_mode(sources) == ApplyMode::Client && document.readable())
-        .and_then(|document| {
-            Some(Cursor::new(
-                &document.tree,
-                annotation,
-                document.tree.root()?,
-            ))
-        });
+        .and_then(|document| Some(Cursor::new(&document.tree, annotation, document.tree.root()?)));
     let forms = ObjectForms {
         stored: export.cursor(),
         recorded,
         base: base.cursor(),
-        changed: change
-            .new
-            .filter(|_| change.is_changed)
-            .map(DecodedObject::cursor),
+        changed: change.new.filter(|_| change.is_changed).map(DecodedObject::cursor),
     };
     let mut edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
     let kept = KeptFields::for_object(base, sources);
     edits.overlay.retain(|path| !kept.contains(path));
-    edits
-        .unattributed
-        .retain(|path| !kept.contains(path.steps()));
+    edits.unattributed.retain(|path| !kept.contains(path.steps()));
     (edits.is_reverted || !edits.overlay.is_empty()).then_some(edits)
 }

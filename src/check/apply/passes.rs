@@ -92,27 +92,21 @@ impl<'a> Store<'a> {
 
     /// Replaces all objects at once, and validates each against the new state of the others.
     fn replace_all(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<AppliedObject<'a>> {
-        let merged: Vec<_> = requests
-            .iter()
-            .map(|request| self.merge(*request).0)
-            .collect();
+        let merged: Vec<_> = requests.iter().map(|request| self.merge(*request).0).collect();
         for request in &merged {
             self.set(request.id, Some(request.object.clone()));
         }
         let findings = self.validate(&merged.iter().collect::<Vec<_>>());
-        let results = requests
-            .iter()
-            .zip(findings)
-            .map(|(&request, findings)| AppliedObject {
-                request,
-                status: if findings.iter().any(is_rejection) {
-                    ApplyStatus::Rejected
-                } else {
-                    ApplyStatus::Stored
-                },
-                pass: 1,
-                findings,
-            });
+        let results = requests.iter().zip(findings).map(|(&request, findings)| AppliedObject {
+            request,
+            status: if findings.iter().any(is_rejection) {
+                ApplyStatus::Rejected
+            } else {
+                ApplyStatus::Stored
+            },
+            pass: 1,
+            findings,
+        });
         results.collect()
     }
 }

@@ -60,9 +60,8 @@ pub(super) fn merge_fields<'a>(
             let current = ShootVersions::read(previous.cursor());
             for wanted in &ShootVersions::read(manifest.cursor()).fields {
                 let path = wanted.managed_path();
-                let Some(current) = current
-                    .get(wanted)
-                    .filter(|_| stored.foreign_fields.contains(&path))
+                let Some(current) =
+                    current.get(wanted).filter(|_| stored.foreign_fields.contains(&path))
                 else {
                     continue;
                 };
@@ -87,10 +86,7 @@ pub(super) fn merge_fields<'a>(
         merged.overlay = Some(Arc::new(overlay));
         merged.assumed_versions.clone_from(&stored.assumed_versions);
     }
-    let merged = MergedRequest {
-        findings,
-        ..MergedRequest::new(request.id, merged, previous)
-    };
+    let merged = MergedRequest { findings, ..MergedRequest::new(request.id, merged, previous) };
     (merged, conflicts)
 }
 
@@ -117,9 +113,7 @@ fn repopulate_fields(
             continue;
         };
         let json = value.tree().to_json(node);
-        let text = json
-            .as_str()
-            .map_or_else(|| json.to_string(), str::to_owned);
+        let text = json.as_str().map_or_else(|| json.to_string(), str::to_owned);
         overlay.set(field.path.into(), json);
         if mode.is_server_side() && field.has_foreign_owner(stored) {
             continue;
@@ -146,14 +140,9 @@ pub(super) fn foreign_fields<'a>(
     export: &DecodedObject<'a>,
     last_applied: Option<&DecodedObject<'a>>,
 ) -> Vec<String> {
-    let managers = export
-        .cursor()
-        .field("metadata")
-        .field("managedFields")
-        .list(|entry| entry);
-    let applied = last_applied
-        .map(|manifest| ShootVersions::read(manifest.cursor()))
-        .unwrap_or_default();
+    let managers = export.cursor().field("metadata").field("managedFields").list(|entry| entry);
+    let applied =
+        last_applied.map(|manifest| ShootVersions::read(manifest.cursor())).unwrap_or_default();
     let stored = ShootVersions::read(export.cursor());
     let foreign = stored.fields.iter().filter(|field| {
         let is_owned = managers.iter().any(|entry| {

@@ -83,13 +83,7 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
                 continue;
             }
             if let Some(entry) = find_retained_entry(&merged[object], field.steps()) {
-                explain_entry(
-                    finding,
-                    &merged[object],
-                    entry,
-                    export,
-                    store.mode_of(manifest),
-                );
+                explain_entry(finding, &merged[object], entry, export, store.mode_of(manifest));
             } else if let Some(fields) = stale.get(enclosing_entry(field.steps())) {
                 suspects.push(Suspect {
                     object,
@@ -125,10 +119,7 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
                 without_fields(&merged[group[0].object], fields, store)
             });
             let requests: Vec<_> = requests.collect();
-            for (group, findings) in groups
-                .iter()
-                .zip(store.validate(&Vec::from_iter(&requests)))
-            {
+            for (group, findings) in groups.iter().zip(store.validate(&Vec::from_iter(&requests))) {
                 let remaining = index_findings(&findings);
                 for suspect in *group {
                     let finding = &mut results[suspect.object].findings[suspect.finding];
@@ -145,9 +136,7 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
 }
 
 fn index_findings(findings: &[Finding]) -> HashSet<(&'static str, &FieldPath)> {
-    let keys = findings
-        .iter()
-        .map(|finding| (finding.rule, &finding.field));
+    let keys = findings.iter().map(|finding| (finding.rule, &finding.field));
     keys.collect()
 }
 
@@ -159,10 +148,7 @@ fn without_fields<'a, 'f>(
     let paths: HashSet<&[PathStep]> = fields.map(|field| field.path.steps()).collect();
     let mut overlay = merged.object.overlay_copy();
     overlay.retain(|path| !(1..=path.len()).any(|length| paths.contains(&path[..length])));
-    let object = StoredObject {
-        overlay: Some(Arc::new(overlay)),
-        ..merged.object.clone()
-    };
+    let object = StoredObject { overlay: Some(Arc::new(overlay)), ..merged.object.clone() };
     let previous = store.get(merged.id).map(StoredObject::content);
     MergedRequest::new(merged.id, object, previous)
 }
@@ -245,10 +231,7 @@ fn explain_entry(
     }
     let name = quoted(name);
     finding.related.push(Label {
-        place: Place {
-            file: export.file,
-            span: stored.field(key).string().span,
-        },
+        place: Place { file: export.file, span: stored.field(key).string().span },
         text: format!("{name} is only in the stored object"),
     });
     let mut help = format!(
@@ -289,9 +272,7 @@ fn find_retained_entry<'p>(
 ) -> Option<&'p [PathStep]> {
     let written = count_present_steps(merged.object.base.cursor(), path);
     let entry = path.get(..=written)?;
-    let is_entry = entry
-        .last_chunk::<2>()
-        .is_some_and(|pair| is_merged_entry(pair));
+    let is_entry = entry.last_chunk::<2>().is_some_and(|pair| is_merged_entry(pair));
     (is_entry && count_present_steps(merged.content.cursor(), entry) == entry.len())
         .then_some(entry)
 }
@@ -302,9 +283,8 @@ fn find_stale_fields(
     replacement: Cursor<'_>,
 ) -> HashMap<Vec<PathStep>, Vec<StaleField>> {
     let value_at = |object: Cursor<'_>, path: &[PathStep]| {
-        let node = path
-            .iter()
-            .try_fold(object.node()?, |node, step| step.node(object.tree(), node))?;
+        let node =
+            path.iter().try_fold(object.node()?, |node, step| step.node(object.tree(), node))?;
         Some(object.tree().to_json(node))
     };
     let mut stale: HashMap<_, Vec<StaleField>> = HashMap::new();

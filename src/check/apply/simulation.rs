@@ -32,18 +32,11 @@ pub(crate) struct ObjectChange<'a> {
 impl<'a> ObjectChange<'a> {
     /// An object that exists, and is the same in both revisions.
     pub(crate) fn context(item: &'a DecodedObject<'a>) -> Self {
-        Self {
-            old: Some(item),
-            new: Some(item),
-            is_changed: false,
-            is_selected: false,
-        }
+        Self { old: Some(item), new: Some(item), is_changed: false, is_selected: false }
     }
 
     fn is_shoot(&self) -> bool {
-        self.new
-            .or(self.old)
-            .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
+        self.new.or(self.old).is_some_and(|item| item.object.kind == ObjectKind::Shoot)
     }
 }
 
@@ -168,17 +161,12 @@ pub(super) fn simulate<'a>(
     }
 
     let mut before = store;
-    let AppliedRevision {
-        results: mut objects,
-        store: after,
-        possible_users,
-    } = assumptions::apply_without_guessing(&mut before, &requests);
+    let AppliedRevision { results: mut objects, store: after, possible_users } =
+        assumptions::apply_without_guessing(&mut before, &requests);
     if is_merging {
         explain_results(&mut objects, &before, &after, is_existing, &mut findings);
         assumptions::add_findings(&mut objects, assumed);
-        for object in objects
-            .iter_mut()
-            .filter(|object| before.export(object.request.id).is_none())
+        for object in objects.iter_mut().filter(|object| before.export(object.request.id).is_none())
         {
             if let Some(old) = changes[object.request.id].old {
                 unknown_stored_state::downgrade_expired_overrides(
@@ -257,10 +245,7 @@ fn load_exports<'a>(
         if let Some(manifest) =
             manifest.filter(|item| !item.is_stored_state(store.sources) || change.is_selected)
         {
-            manifests
-                .entry(object_name(manifest))
-                .or_default()
-                .push((id, manifest));
+            manifests.entry(object_name(manifest)).or_default().push((id, manifest));
         }
     }
     for export in exports {
@@ -296,9 +281,7 @@ fn effective_requests<'a>(
             .any(|change| change.is_changed && change.is_selected && !change.is_shoot());
     let requests = changes.iter().enumerate().filter_map(|(id, change)| {
         // An export describes a stored object. Nobody applies it.
-        let manifest = change
-            .new
-            .filter(|new| !new.is_stored_state(store.sources))?;
+        let manifest = change.new.filter(|new| !new.is_stored_state(store.sources))?;
         let has_effect = change.is_changed
             || store.export(id).is_some()
             || resolves_again
@@ -327,11 +310,7 @@ fn default_existing<'a>(store: &mut Store<'a>, requests: &[ApplyRequest<'a>]) {
             .iter()
             .filter(|request| store.export(request.id).is_none())
             .filter_map(|request| {
-                Some(MergedRequest::new(
-                    request.id,
-                    store.get(request.id)?.clone(),
-                    None,
-                ))
+                Some(MergedRequest::new(request.id, store.get(request.id)?.clone(), None))
             })
             .collect();
         for (request, object) in existing.iter().zip(store.with_defaults(&existing, true)) {

@@ -66,10 +66,7 @@ impl<'a> DeploymentPath<'a> {
                 }
             }
         }
-        Self {
-            sources,
-            last_waves,
-        }
+        Self { sources, last_waves }
     }
 
     /// Whether the object of a `rejection` has to be applied before a changed one is.

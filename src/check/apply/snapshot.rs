@@ -53,11 +53,8 @@ impl<'a> StoredForms<'a> {
         let simulation = (!self.objects.is_empty())
             .then(|| simulate_update(&update, snapshot.sources, settings));
         let shoots = simulation.as_ref().map(|simulation| {
-            let mut requests: Vec<_> = simulation
-                .objects
-                .iter()
-                .map(|object| object.request)
-                .collect();
+            let mut requests: Vec<_> =
+                simulation.objects.iter().map(|object| object.request).collect();
             requests.retain(|request| {
                 request.kind() == ObjectKind::Shoot && simulation.export(request.id).is_some()
             });
@@ -69,9 +66,6 @@ impl<'a> StoredForms<'a> {
                 replace_rejections(simulation, findings);
             }
         });
-        AppliedSnapshot {
-            outcome,
-            shoots: shoots.unwrap_or_default(),
-        }
+        AppliedSnapshot { outcome, shoots: shoots.unwrap_or_default() }
     }
 }

@@ -148,23 +148,22 @@ impl<'a> Store<'a> {
         let mut admitted = self.validate(&changed);
         self.drop_unmerged_errors(&changed, &mut admitted);
         let mut admitted = admitted.into_iter();
-        let responses = conflicts
-            .into_iter()
-            .zip(needs_admission)
-            .zip(requests.iter().zip(merged))
-            .map(|((mut findings, is_changed), (request, merged))| {
-                if is_changed {
-                    findings = admitted.next().unwrap_or_default();
-                    findings.extend(merged.findings);
-                    self.check_transport(*request, &mut findings);
-                }
-                let status = match (findings.iter().any(is_rejection), is_changed) {
-                    (true, _) => ApplyStatus::Rejected,
-                    (false, true) => ApplyStatus::Stored,
-                    (false, false) => ApplyStatus::Unchanged,
-                };
-                ApplyResponse { status, findings }
-            });
+        let responses =
+            conflicts.into_iter().zip(needs_admission).zip(requests.iter().zip(merged)).map(
+                |((mut findings, is_changed), (request, merged))| {
+                    if is_changed {
+                        findings = admitted.next().unwrap_or_default();
+                        findings.extend(merged.findings);
+                        self.check_transport(*request, &mut findings);
+                    }
+                    let status = match (findings.iter().any(is_rejection), is_changed) {
+                        (true, _) => ApplyStatus::Rejected,
+                        (false, true) => ApplyStatus::Stored,
+                        (false, false) => ApplyStatus::Unchanged,
+                    };
+                    ApplyResponse { status, findings }
+                },
+            );
         responses.zip(defaulted).collect()
     }
 
@@ -182,9 +181,7 @@ impl<'a> Store<'a> {
         }
         let confirmed = self.validate(&Vec::from_iter(&merged));
         for (findings, confirmed) in unmerged.into_iter().zip(&confirmed) {
-            let confirmed = confirmed
-                .iter()
-                .map(|finding| (finding.rule, &finding.field));
+            let confirmed = confirmed.iter().map(|finding| (finding.rule, &finding.field));
             let confirmed: HashSet<_> = confirmed.collect();
             findings.retain(|finding| {
                 finding.origin == Origin::Decode
@@ -214,10 +211,7 @@ impl<'a> Store<'a> {
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (usize, &StoredObject<'a>)> {
-        self.objects
-            .iter()
-            .enumerate()
-            .filter_map(|(id, object)| Some((id, object.as_ref()?)))
+        self.objects.iter().enumerate().filter_map(|(id, object)| Some((id, object.as_ref()?)))
     }
 
     /// The export from which a stored object was loaded, if any.
@@ -228,9 +222,7 @@ impl<'a> Store<'a> {
 
     /// All stored CloudProfiles and NamespacedCloudProfiles.
     pub(super) fn profiles(&self) -> MaterializedObjects<'a> {
-        let profiles = self
-            .iter()
-            .filter(|(_, object)| object.kind() != ObjectKind::Shoot);
+        let profiles = self.iter().filter(|(_, object)| object.kind() != ObjectKind::Shoot);
         MaterializedObjects(profiles.map(|(_, object)| object.content()).collect())
     }
 
@@ -250,10 +242,7 @@ impl<'a> Store<'a> {
             let others = self.admission_context(&group);
             let mut context = others.landscape();
             context.hides_objects = self.is_incomplete;
-            let settings = Settings {
-                operation,
-                ..self.settings.clone()
-            };
+            let settings = Settings { operation, ..self.settings.clone() };
             for (position, new_findings) in positions.into_iter().zip(admit_requests(
                 &group,
                 &context,
@@ -273,11 +262,7 @@ impl<'a> Store<'a> {
             let stored = self.get(*id)?;
             // Findings are matched to their object by its subject, which copies share.
             let _ = stored.base.subject();
-            Some(MergedRequest::new(
-                *id,
-                stored.clone(),
-                Some(stored.content()),
-            ))
+            Some(MergedRequest::new(*id, stored.clone(), Some(stored.content())))
         };
         let mut findings = Vec::with_capacity(ids.len());
         for batch in ids.chunks(BATCH_SIZE) {
@@ -285,10 +270,7 @@ impl<'a> Store<'a> {
             let stored: Vec<_> = requests.iter().flatten().collect();
             let mut new_findings = self.validate(&stored).into_iter();
             findings.extend(requests.iter().map(|request| {
-                request
-                    .as_ref()
-                    .and_then(|_| new_findings.next())
-                    .unwrap_or_default()
+                request.as_ref().and_then(|_| new_findings.next()).unwrap_or_default()
             }));
         }
         findings
@@ -320,10 +302,7 @@ impl<'a> Store<'a> {
         let (Some(stored), Some(previous)) = (self.get(request.id), &request.previous) else {
             return false;
         };
-        if !stored
-            .last_applied
-            .is_some_and(|manifest| manifest.is_equivalent(defaulted.base))
-        {
+        if !stored.last_applied.is_some_and(|manifest| manifest.is_equivalent(defaulted.base)) {
             return false;
         }
         if stored.kind() != ObjectKind::Shoot {

@@ -68,11 +68,7 @@ pub fn rejections_caused_by(
     is_replaced: impl Fn(FileId) -> bool,
     settings: &Settings,
 ) -> Vec<Finding> {
-    let settings = Settings {
-        operation: Operation::Update,
-        silences: false,
-        ..settings.clone()
-    };
+    let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
     let (old, context): (Vec<&ParsedFile<'_>>, Vec<_>) =
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
@@ -82,11 +78,7 @@ pub fn rejections_caused_by(
         findings
     };
     let after = errors(edited);
-    if after.is_empty() {
-        after
-    } else {
-        lint::introduced_errors(&errors(&old), after)
-    }
+    if after.is_empty() { after } else { lint::introduced_errors(&errors(&old), after) }
 }
 
 pub(super) fn simulate_update<'a>(
@@ -97,12 +89,7 @@ pub(super) fn simulate_update<'a>(
     let mut store = Store::new(sources, settings);
     store.operation_if_absent = Operation::Update;
     let is_incomplete = update.input.hides_objects || update.context.hides_objects;
-    simulate_changes(
-        store,
-        &object_changes(update),
-        update.exports,
-        is_incomplete,
-    )
+    simulate_changes(store, &object_changes(update), update.exports, is_incomplete)
 }
 
 pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Finding>) {
@@ -113,13 +100,9 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     let validated = simulation.objects.iter().filter(|object| {
         object.status != ApplyStatus::Unchanged || simulation.export(object.request.id).is_some()
     });
-    let subjects: HashSet<_> = validated
-        .map(|object| object.request.manifest.subject_id())
-        .collect();
-    let rejections = simulation
-        .objects
-        .iter()
-        .flat_map(|object| &object.findings);
+    let subjects: HashSet<_> =
+        validated.map(|object| object.request.manifest.subject_id()).collect();
+    let rejections = simulation.objects.iter().flat_map(|object| &object.findings);
     let oversized: HashSet<_> = rejections
         .filter(|finding| finding.rule == client_side_apply::RULE.name)
         .map(|finding| finding.place)
@@ -131,9 +114,7 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     let superseded = findings.extract_if(.., |finding| {
         subjects.contains(&finding.subject_id()) && is_from_store(finding)
     });
-    let fixes: HashMap<_, _> = superseded
-        .map(|finding| (key(&finding), finding.fix))
-        .collect();
+    let fixes: HashMap<_, _> = superseded.map(|finding| (key(&finding), finding.fix)).collect();
     findings.append(&mut simulation.findings);
     findings.append(&mut simulation.possible_users);
     // The API server validates some fields twice.
@@ -158,11 +139,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
     let old_kinds: Vec<_> = ObjectKind::ALL
         .into_iter()
         .filter(|kind| {
-            update
-                .old
-                .items
-                .iter()
-                .any(|old| old.object.kind == *kind || old.source.was_searched())
+            update.old.items.iter().any(|old| old.object.kind == *kind || old.source.was_searched())
                 && !update.old.hides_objects
                 && update.pairs.ambiguous.is_empty()
         })
@@ -193,10 +170,7 @@ fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
         .items
         .iter()
         .filter(|old| old.body.profile().is_some() && !paired.contains(&old.object_id()));
-    changes.extend(unpaired.map(|old| ObjectChange {
-        new: None,
-        ..ObjectChange::context(old)
-    }));
+    changes.extend(unpaired.map(|old| ObjectChange { new: None, ..ObjectChange::context(old) }));
     changes.extend(update.context.items.iter().map(ObjectChange::context));
     changes
 }

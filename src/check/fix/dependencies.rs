@@ -38,13 +38,7 @@ impl JobScope {
     }
 
     pub(crate) fn job<'a>(&'a self, job: FixJob<'a>, files: &'a BTreeSet<FileId>) -> FixJob<'a> {
-        FixJob {
-            judged: &self.targets,
-            context: &self.context,
-            old: &self.old,
-            files,
-            ..job
-        }
+        FixJob { judged: &self.targets, context: &self.context, old: &self.old, files, ..job }
     }
 }
 
@@ -54,27 +48,15 @@ impl FileDependencies {
         let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
         let current = Manifests::with_preview(&files[0], &files[1], preview);
         let stored = Manifests::with_preview(&files[2], [], preview);
-        let (snapshot, stored_snapshot) = (
-            current.snapshot(sources, rules),
-            stored.snapshot(sources, rules),
-        );
+        let (snapshot, stored_snapshot) =
+            (current.snapshot(sources, rules), stored.snapshot(sources, rules));
         let targets = snapshot.input;
         let mut dependencies = Self {
             is_indivisible: job.judged.len() == 1 && !job.old.is_empty(),
-            exports: sources
-                .deployment()
-                .stored_files
-                .iter()
-                .copied()
-                .map(FileId)
-                .collect(),
+            exports: sources.deployment().stored_files.iter().copied().map(FileId).collect(),
             ..Self::default()
         };
-        for item in targets
-            .all()
-            .iter()
-            .chain(snapshot.objects())
-            .chain(stored_snapshot.objects())
+        for item in targets.all().iter().chain(snapshot.objects()).chain(stored_snapshot.objects())
         {
             for profile in snapshot.candidates(item) {
                 dependencies.add(item.file, profile.file);
@@ -88,11 +70,7 @@ impl FileDependencies {
         let pairs = StoredObjects::new(targets, stored_snapshot.input);
         for item in &targets.items {
             if let Some(stored) = pairs.of(item) {
-                dependencies
-                    .replaces
-                    .entry(item.file)
-                    .or_default()
-                    .insert(stored.file);
+                dependencies.replaces.entry(item.file).or_default().insert(stored.file);
             }
         }
         dependencies
@@ -126,28 +104,16 @@ impl FileDependencies {
         }
         let affected = self.dependents(files);
         let mut required = self.dependencies(&(&affected | &self.exports));
-        let old: BTreeSet<FileId> = required
-            .iter()
-            .filter_map(|file| self.replaces.get(file))
-            .flatten()
-            .copied()
-            .collect();
+        let old: BTreeSet<FileId> =
+            required.iter().filter_map(|file| self.replaces.get(file)).flatten().copied().collect();
         let old = self.dependencies(&(&old | &self.exports));
         required.extend(&old);
         let select = |inputs: &[InputFile], files: &BTreeSet<FileId>| {
-            inputs
-                .iter()
-                .filter(|input| files.contains(&input.file))
-                .copied()
-                .collect()
+            inputs.iter().filter(|input| files.contains(&input.file)).copied().collect()
         };
         let mut context: Vec<InputFile> = select(job.judged, &(&required - &affected));
         context.append(&mut select(job.context, &required));
-        JobScope {
-            targets: select(job.judged, &affected),
-            context,
-            old: select(job.old, &old),
-        }
+        JobScope { targets: select(job.judged, &affected), context, old: select(job.old, &old) }
     }
 }
 

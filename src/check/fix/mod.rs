@@ -62,11 +62,7 @@ pub struct FixResult {
 
 impl FixResult {
     fn unfixed(sources: &Sources, outcome: LintOutcome) -> Self {
-        Self {
-            sources: sources.clone(),
-            outcome,
-            fixed: BTreeMap::new(),
-        }
+        Self { sources: sources.clone(), outcome, fixed: BTreeMap::new() }
     }
 
     /// Updates the remaining findings after an edit of `sources`.
@@ -149,10 +145,7 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         .filter(|input| input.fault.is_none() && job.files.contains(&input.file))
         .map(|input| input.file)
         .collect();
-    let job = FixJob {
-        files: &changeable,
-        ..job
-    };
+    let job = FixJob { files: &changeable, ..job };
     let versions = write_running_versions(sources, outcome, job);
     let mut result = fix_in_rounds(&versions.sources, versions.outcome, job);
     for (file, findings) in versions.fixed {
@@ -165,16 +158,10 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
 fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     let mut fixed = FixResult::unfixed(sources, outcome);
     let fixable = fixed.outcome.findings.iter().filter(|finding| {
-        !is_drift(finding)
-            && finding
-                .fix
-                .as_ref()
-                .is_some_and(|fix| fix.safe || job.with_unsafe)
+        !is_drift(finding) && finding.fix.as_ref().is_some_and(|fix| fix.safe || job.with_unsafe)
     });
-    let mut pending_files: BTreeSet<FileId> = fixable
-        .map(|finding| finding.place.file)
-        .filter(|file| job.files.contains(file))
-        .collect();
+    let mut pending_files: BTreeSet<FileId> =
+        fixable.map(|finding| finding.place.file).filter(|file| job.files.contains(file)).collect();
     if pending_files.is_empty() {
         return fixed;
     }
@@ -189,68 +176,39 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
             _ => lint_job(&fixed.sources, scoped_job),
         });
         let before = later.as_ref().unwrap_or(&fixed.outcome);
-        let (fixed_files, after) = FixRound {
-            sources: &fixed.sources,
-            before,
-            job: scoped_job,
-        }
-        .fix_files(&dependencies);
+        let (fixed_files, after) =
+            FixRound { sources: &fixed.sources, before, job: scoped_job }.fix_files(&dependencies);
         // Without fixes, the previous result still applies.
         let after = if fixed_files.is_empty() { later } else { after };
         cached_outcome = after.map(|outcome| (scope, outcome));
         let changed: BTreeSet<FileId> = fixed_files.iter().map(|result| result.file).collect();
         for result in fixed_files {
             fixed.sources.replace(result.file, result.text);
-            fixed
-                .fixed
-                .entry(result.file)
-                .or_default()
-                .extend(result.findings);
+            fixed.fixed.entry(result.file).or_default().extend(result.findings);
         }
         // Retry rejected fixes only in files that this round affected.
-        pending_files = dependencies
-            .dependents(&changed)
-            .intersection(job.files)
-            .copied()
-            .collect();
+        pending_files =
+            dependencies.dependents(&changed).intersection(job.files).copied().collect();
         if pending_files.is_empty() {
             break;
         }
     }
     if !fixed.fixed.is_empty() {
         let complete = cached_outcome.filter(|(scope, _)| scope.is_whole(job));
-        fixed.revert_regressions(
-            &dependencies,
-            sources,
-            job,
-            complete.map(|(_, outcome)| outcome),
-        );
+        fixed.revert_regressions(&dependencies, sources, job, complete.map(|(_, outcome)| outcome));
     }
     fixed
 }
 
 fn lint_job(sources: &Sources, job: FixJob<'_>) -> LintOutcome {
-    lint_applied(
-        sources,
-        job.judged,
-        job.context,
-        job.old,
-        job.settings,
-        &mut |_, _| {},
-    )
+    lint_applied(sources, job.judged, job.context, job.old, job.settings, &mut |_, _| {})
 }
 
 /// Counts the errors per file and rule.
 fn count_errors(outcome: &LintOutcome) -> BTreeMap<(FileId, &'static str), usize> {
     let mut counts = BTreeMap::new();
-    for finding in outcome
-        .findings
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error)
-    {
-        *counts
-            .entry((finding.place.file, finding.rule))
-            .or_default() += 1;
+    for finding in outcome.findings.iter().filter(|finding| finding.severity == Severity::Error) {
+        *counts.entry((finding.place.file, finding.rule)).or_default() += 1;
     }
     counts
 }
@@ -290,33 +248,19 @@ fn group_by_file(candidates: Vec<FixCandidate<'_>>) -> BTreeMap<FileId, Vec<FixC
 impl<'a> FixRound<'a> {
     fn reject(&self, candidate: &FixCandidate<'_>, rejected: &mut BTreeSet<FindingKey>) {
         rejected.extend(
-            candidate
-                .findings
-                .iter()
-                .map(|index| finding_key(&self.before.findings[*index])),
+            candidate.findings.iter().map(|index| finding_key(&self.before.findings[*index])),
         );
     }
 
     /// The running versions that [`write_running_versions`] has left alone.
     fn list_drifts(&self) -> BTreeSet<FindingKey> {
         let findings = self.before.findings.iter();
-        findings
-            .filter(|finding| is_drift(finding))
-            .map(finding_key)
-            .collect()
+        findings.filter(|finding| is_drift(finding)).map(finding_key).collect()
     }
 
     fn select_candidates(&self, rejected: &BTreeSet<FindingKey>) -> Vec<FixCandidate<'a>> {
-        let FixJob {
-            files, with_unsafe, ..
-        } = self.job;
-        select_fixes(
-            &self.before.findings,
-            self.sources,
-            files,
-            with_unsafe,
-            rejected,
-        )
+        let FixJob { files, with_unsafe, .. } = self.job;
+        select_fixes(&self.before.findings, self.sources, files, with_unsafe, rejected)
     }
 
     /// Keeps the fixes that have no side effects on their file.
@@ -347,40 +291,25 @@ impl<'a> FixRound<'a> {
         let files_to_fix: BTreeSet<FileId> =
             selected.iter().map(|candidate| candidate.file).collect();
         if let (Some(only_file), 1) = (files_to_fix.first(), files_to_fix.len()) {
-            return FixRound {
-                job: FixJob {
-                    files: &files_to_fix,
-                    ..self.job
-                },
-                ..self
-            }
-            .fix_file(*only_file)
-            .map_or_else(Default::default, |(file, after)| (vec![file], Some(after)));
+            return FixRound { job: FixJob { files: &files_to_fix, ..self.job }, ..self }
+                .fix_file(*only_file)
+                .map_or_else(Default::default, |(file, after)| (vec![file], Some(after)));
         }
         let mut together = self.without_side_effects(selected, &mut rejected);
-        let mut alone: BTreeSet<FileId> = rejected
-            .difference(&self.list_drifts())
-            .map(|(file, ..)| *file)
-            .collect();
+        let mut alone: BTreeSet<FileId> =
+            rejected.difference(&self.list_drifts()).map(|(file, ..)| *file).collect();
         together.retain(|candidate| !alone.contains(&candidate.file));
         let mut after = None;
         if !together.is_empty() {
             match self.attempt(&together, 0) {
                 Ok(outcome) => after = Some(outcome),
-                Err(FailedAttempt {
-                    files: regressed_files,
-                    ..
-                }) => {
+                Err(FailedAttempt { files: regressed_files, .. }) => {
                     let causes = dependencies.dependencies(&regressed_files);
                     let files = together.iter().map(|candidate| candidate.file);
                     let tried_files: BTreeSet<FileId> = files.collect();
                     let blamed: BTreeSet<FileId> =
                         tried_files.intersection(&causes).copied().collect();
-                    alone.append(&mut if blamed.is_empty() {
-                        tried_files
-                    } else {
-                        blamed
-                    });
+                    alone.append(&mut if blamed.is_empty() { tried_files } else { blamed });
                     together.retain(|candidate| !alone.contains(&candidate.file));
                 }
             }
@@ -394,12 +323,9 @@ impl<'a> FixRound<'a> {
             let files = BTreeSet::from([file]);
             let scope = dependencies.scope_for(&files, self.job);
             let job = scope.job(self.job, &files);
-            let result = FixRound {
-                before: &lint_job(self.sources, job),
-                job,
-                sources: self.sources,
-            }
-            .fix_file(file);
+            let result =
+                FixRound { before: &lint_job(self.sources, job), job, sources: self.sources }
+                    .fix_file(file);
             fixed_files.extend(result.map(|(fixed_file, _)| fixed_file));
         }
         (fixed_files, after)
@@ -447,11 +373,7 @@ impl<'a> FixRound<'a> {
             .iter()
             .flat_map(|candidate| &candidate.findings)
             .map(|index| self.before.findings[*index].clone());
-        Some(FixedFile {
-            file,
-            text,
-            findings: findings.collect(),
-        })
+        Some(FixedFile { file, text, findings: findings.collect() })
     }
 
     /// Applies fixes and lints the result. Those from index `new` onwards are unverified.
@@ -466,17 +388,14 @@ impl<'a> FixRound<'a> {
         let mut patches = BTreeMap::new();
         let mut sources = self.sources.clone();
         for (file, fixes) in group_by_file(fixes.to_vec()) {
-            let (patch, text) = self
-                .apply_fixes(file, &fixes)
-                .ok_or_else(FailedAttempt::default)?;
+            let (patch, text) =
+                self.apply_fixes(file, &fixes).ok_or_else(FailedAttempt::default)?;
             patches.insert(file, patch);
             sources.replace(file, text);
         }
         let outcome = lint_job(&sources, self.job);
-        let fixed: BTreeSet<usize> = fixes
-            .iter()
-            .flat_map(|candidate| candidate.findings.iter().copied())
-            .collect();
+        let fixed: BTreeSet<usize> =
+            fixes.iter().flat_map(|candidate| candidate.findings.iter().copied()).collect();
         let regressions = self.new_findings(&outcome, &patches, &fixed);
         if regressions.is_empty() {
             return Ok(outcome);
@@ -493,15 +412,10 @@ impl<'a> FixRound<'a> {
                     .iter()
                     .any(|finding| index.is_below(&self.before.findings[*finding]))
         };
-        let fixes = (new..fixes.len())
-            .filter(|index| to_blame(&fixes[*index]))
-            .collect();
+        let fixes = (new..fixes.len()).filter(|index| to_blame(&fixes[*index])).collect();
         Err(FailedAttempt {
             fixes,
-            files: regressions
-                .iter()
-                .map(|finding| finding.place.file)
-                .collect(),
+            files: regressions.iter().map(|finding| finding.place.file).collect(),
         })
     }
 
@@ -535,12 +449,8 @@ impl<'a> FixRound<'a> {
         let mut places: BTreeMap<(FileId, &str, u32), usize> = BTreeMap::new();
         for finding in old().filter(|finding| take_one(&mut counts, &finding_key(finding))) {
             let start = finding.place.span.start;
-            let start = patches
-                .get(&finding.place.file)
-                .map_or(start, |patch| patch.moved(start));
-            *places
-                .entry((finding.place.file, finding.rule, start))
-                .or_default() += 1;
+            let start = patches.get(&finding.place.file).map_or(start, |patch| patch.moved(start));
+            *places.entry((finding.place.file, finding.rule, start)).or_default() += 1;
         }
         let removed: HashSet<(FileId, &str)> = fixed
             .iter()

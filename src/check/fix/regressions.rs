@@ -21,11 +21,8 @@ impl<'a> RegressionIndex<'a> {
         findings.stable_sort_by_key(|finding| finding.place.span);
         let mut index = Self::default();
         for finding in findings {
-            let (file, span, steps) = (
-                finding.place.file,
-                finding.place.span,
-                finding.field.steps(),
-            );
+            let (file, span, steps) =
+                (finding.place.file, finding.place.span, finding.field.steps());
             let spans = index.spans.entry(file).or_default();
             let end = spans.last().map_or(span.end, |last| last.end.max(span.end));
             spans.push(Span { end, ..span });
@@ -46,10 +43,6 @@ impl<'a> RegressionIndex<'a> {
 
     /// Whether there is a new finding at or below the field of `fixed`.
     pub(crate) fn is_below(&self, fixed: &Finding) -> bool {
-        self.fields.contains(&(
-            fixed.place.file,
-            fixed.subject.document,
-            fixed.field.steps(),
-        ))
+        self.fields.contains(&(fixed.place.file, fixed.subject.document, fixed.field.steps()))
     }
 }

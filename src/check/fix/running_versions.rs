@@ -44,20 +44,11 @@ pub(super) fn write_running_versions(
     job: FixJob<'_>,
 ) -> FixResult {
     let drifts = LintOutcome {
-        findings: outcome
-            .findings
-            .iter()
-            .filter(|finding| is_drift(finding))
-            .cloned()
-            .collect(),
+        findings: outcome.findings.iter().filter(|finding| is_drift(finding)).cloned().collect(),
         ..LintOutcome::default()
     };
     let mut result = FixResult::unfixed(sources, outcome);
-    let round = FixRound {
-        sources,
-        before: &drifts,
-        job,
-    };
+    let round = FixRound { sources, before: &drifts, job };
     let mut rejected = BTreeSet::new();
     let candidates = round.without_side_effects(round.select_candidates(&rejected), &mut rejected);
     let by_file = group_by_file(candidates).into_iter();

@@ -22,12 +22,7 @@ pub(super) struct FixCandidate<'f> {
 pub(super) type FindingKey = (FileId, &'static str, FieldPath, String);
 
 pub(super) fn finding_key(finding: &Finding) -> FindingKey {
-    (
-        finding.place.file,
-        finding.rule,
-        finding.field.clone(),
-        finding.message.clone(),
-    )
+    (finding.place.file, finding.rule, finding.field.clone(), finding.message.clone())
 }
 
 /// Selects fixes in the order of their findings, safe ones first.
@@ -47,10 +42,8 @@ pub(super) fn select_fixes<'f>(
     for safe in levels {
         for (index, finding) in findings.iter().enumerate() {
             let file = finding.place.file;
-            let Some(fix) = finding
-                .fix
-                .as_ref()
-                .filter(|fix| fix.safe == *safe && !fix.edits.is_empty())
+            let Some(fix) =
+                finding.fix.as_ref().filter(|fix| fix.safe == *safe && !fix.edits.is_empty())
             else {
                 continue;
             };
@@ -69,22 +62,14 @@ pub(super) fn select_fixes<'f>(
                 continue;
             }
             let text = sources.get(file).text();
-            let shared = shared
-                .entry(file)
-                .or_insert_with(|| find_aliased_values(text));
-            let shared = shared
-                .get(finding.subject.document)
-                .map_or(&[][..], Vec::as_slice);
+            let shared = shared.entry(file).or_insert_with(|| find_aliased_values(text));
+            let shared = shared.get(finding.subject.document).map_or(&[][..], Vec::as_slice);
             if !all_aliases_need_fix(finding, &fix.edits, shared, &by_rule) {
                 continue;
             }
             taken.extend(fix.edits.iter().map(|edit| edit.span));
             by_edits.insert(edits, chosen.len());
-            chosen.push(FixCandidate {
-                file,
-                edits: &fix.edits,
-                findings: vec![index],
-            });
+            chosen.push(FixCandidate { file, edits: &fix.edits, findings: vec![index] });
         }
     }
     chosen
@@ -94,25 +79,15 @@ pub(super) fn select_fixes<'f>(
 type EditSignature<'f> = Vec<(Span, &'f str)>;
 
 fn edit_signature(edits: &[Edit]) -> EditSignature<'_> {
-    let mut edits: Vec<_> = edits
-        .iter()
-        .map(|edit| (edit.span, edit.text.as_str()))
-        .collect();
+    let mut edits: Vec<_> = edits.iter().map(|edit| (edit.span, edit.text.as_str())).collect();
     edits.sort_unstable();
     edits
 }
 
 /// The selected spans are disjoint, so only the nearest ones can conflict.
 fn is_taken(taken: &BTreeSet<Span>, span: Span) -> bool {
-    let last = Span {
-        start: span.end,
-        end: u32::MAX,
-    };
-    taken
-        .range(..=last)
-        .rev()
-        .take(3)
-        .any(|other| spans_conflict(*other, span))
+    let last = Span { start: span.end, end: u32::MAX };
+    taken.range(..=last).rev().take(3).any(|other| spans_conflict(*other, span))
 }
 
 /// An anchored value and its aliases.
@@ -139,10 +114,7 @@ pub(super) fn find_aliased_values(text: &str) -> Vec<Vec<AliasedValue>> {
         documents.push(
             aliases
                 .into_iter()
-                .map(|(target, aliases)| AliasedValue {
-                    span: tree.span(target),
-                    aliases,
-                })
+                .map(|(target, aliases)| AliasedValue { span: tree.span(target), aliases })
                 .collect(),
         );
     }

@@ -39,29 +39,15 @@ impl<'a> UpdateConflicts<'a> {
         };
         let (input, context): (&'a Landscape<'a>, &'a Landscape<'a>) =
             (snapshot.input, snapshot.context);
-        if !input
-            .items
-            .iter()
-            .chain(&context.items)
-            .any(may_have_conflicts)
-        {
+        if !input.items.iter().chain(&context.items).any(may_have_conflicts) {
             return Self::default();
         }
-        let before = Snapshot::new(
-            stored,
-            snapshot.context,
-            snapshot.sources,
-            &settings.provider_rules,
-        );
+        let before =
+            Snapshot::new(stored, snapshot.context, snapshot.sources, &settings.provider_rules);
         let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
         let (mut conflicts_by_profile, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
         let mut possible_users = Vec::new();
-        for uses in snapshot
-            .uses_as_written()
-            .profiles
-            .iter()
-            .filter(|uses| uses.asked)
-        {
+        for uses in snapshot.uses_as_written().profiles.iter().filter(|uses| uses.asked) {
             let Some(old) = pairs.of(uses.item) else {
                 continue;
             };
@@ -79,9 +65,8 @@ impl<'a> UpdateConflicts<'a> {
                 if !pools.is_empty() {
                     pinned_pools.insert(uses.item.object_id(), (old, pools));
                 }
-                possible_users.extend(find_possible_users(
-                    snapshot, specs, uses, &conflicts, settings,
-                ));
+                possible_users
+                    .extend(find_possible_users(snapshot, specs, uses, &conflicts, settings));
             }
             if !conflicts.is_empty() {
                 conflicts_by_profile.insert(uses.item.object_id(), (old, conflicts));
@@ -95,11 +80,7 @@ impl<'a> UpdateConflicts<'a> {
             keep_certain(&mut conflicts_by_profile, ambiguities);
             keep_certain(&mut pinned_pools, ambiguities);
         }
-        Self {
-            in_use: conflicts_by_profile,
-            pinned_pools,
-            possible_users,
-        }
+        Self { in_use: conflicts_by_profile, pinned_pools, possible_users }
     }
 
     pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
@@ -132,9 +113,8 @@ fn keep_certain<'a>(
     ambiguities: &ProfileAmbiguities<'a>,
 ) {
     let has_conflict = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
-        let conflicts = conflicts_by_profile
-            .get(&profile.object_id())
-            .map(|(_, conflicts)| conflicts);
+        let conflicts =
+            conflicts_by_profile.get(&profile.object_id()).map(|(_, conflicts)| conflicts);
         let is_same = |other: &UsageConflict<'a>| {
             other.what == conflict.what && other.user.is_same_object(conflict.user)
         };
@@ -143,10 +123,7 @@ fn keep_certain<'a>(
     let is_uncertain = |conflict: &UsageConflict<'a>| {
         let ambiguity = ambiguities.for_user(conflict.user);
         ambiguity.is_some_and(|ambiguity| {
-            !ambiguity
-                .profiles
-                .iter()
-                .all(|profile| has_conflict(profile, conflict))
+            !ambiguity.profiles.iter().all(|profile| has_conflict(profile, conflict))
         })
     };
     let uncertain: Vec<Vec<bool>> = conflicts_by_profile
@@ -172,29 +149,15 @@ fn find_possible_users<'a>(
     {
         return Vec::new();
     }
-    let parent = snapshot
-        .parent_of(uses.item)
-        .ok()
-        .map(|parent| &parent.profile);
-    let definite: HashSet<_> = conflicts
-        .iter()
-        .map(|conflict| conflict.user.object_id())
-        .collect();
+    let parent = snapshot.parent_of(uses.item).ok().map(|parent| &parent.profile);
+    let definite: HashSet<_> = conflicts.iter().map(|conflict| conflict.user.object_id()).collect();
     let mut partial = unchecked::find_partial_version_users((old, new), parent, uses, settings.now);
     // Shoots with a conflict or an unreadable field are already reported.
     partial.retain(|shoot| !definite.contains(&shoot.object_id()) && is_fully_readable(shoot));
-    let orphans = snapshot
-        .orphaned_shoots(uses.item)
-        .into_iter()
-        .map(Uncertainty::MissingProfile);
+    let orphans = snapshot.orphaned_shoots(uses.item).into_iter().map(Uncertainty::MissingProfile);
     orphans
         .chain(partial.into_iter().map(Uncertainty::PartialVersion))
-        .chain(
-            snapshot
-                .ties()
-                .of(uses.item)
-                .map(Uncertainty::AmbiguousProfile),
-        )
+        .chain(snapshot.ties().of(uses.item).map(Uncertainty::AmbiguousProfile))
         .filter_map(|reason| {
             Some(UnreadableUser {
                 place: match &reason {

@@ -88,13 +88,8 @@ pub(super) fn find_unreadable_users<'a>(
     // Syntax errors in the input are already reported as findings.
     let mut problems = landscape.input_problems();
     problems.retain(|problem| matches!(problem, Uncertainty::UnknownKind(_)));
-    problems.extend(
-        snapshot
-            .context
-            .input_problems()
-            .into_iter()
-            .filter(Uncertainty::hides_objects),
-    );
+    problems
+        .extend(snapshot.context.input_problems().into_iter().filter(Uncertainty::hides_objects));
     for place in problems.iter().filter_map(Uncertainty::place) {
         users.push(UnreadableUser {
             place,

@@ -73,11 +73,7 @@ impl<'a> DecodingCheck<'_, 'a> {
             {
                 run_other_kind_rules(other, &mut findings);
             }
-            for item in landscape
-                .items
-                .iter()
-                .filter(|item| is_checked(item.file, item.document))
-            {
+            for item in landscape.items.iter().filter(|item| is_checked(item.file, item.document)) {
                 self.check_object(item, sources, &mut findings);
             }
         }
@@ -92,14 +88,9 @@ impl<'a> DecodingCheck<'_, 'a> {
     fn check_object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
         let mut findings = Vec::new();
         // The provider determines how `providerConfig` is decoded and what its type is called.
-        let extension = if item.shape.is_empty() {
-            None
-        } else {
-            self.parents.provided(item, sources)
-        };
-        let part = extension
-            .as_ref()
-            .and_then(|extension| extension.decoded(item));
+        let extension =
+            if item.shape.is_empty() { None } else { self.parents.provided(item, sources) };
+        let part = extension.as_ref().and_then(|extension| extension.decoded(item));
         let view = ObjectView {
             item,
             old: None,
@@ -132,30 +123,20 @@ static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));
 
 pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) {
-    for document in file
-        .documents
-        .iter()
-        .filter(|document| !file.strangers.contains(&document.index))
+    for document in
+        file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
     {
-        let template = file
-            .template
-            .filter(|template| template.document == document.index);
+        let template = file.template.filter(|template| template.document == document.index);
         let view = DocumentView {
             document,
             text: file.text,
             template,
             templated: file.is_broken_template(document),
         };
-        let subject = Arc::new(Subject {
-            document: document.index,
-            ..Subject::default()
-        });
+        let subject = Arc::new(Subject { document: document.index, ..Subject::default() });
         for rule in DOCUMENT_RULES.iter() {
             if let RuleCheck::Document(check) = rule.check {
-                check(
-                    &view,
-                    &mut rule.reporter(file.file, &subject, &FieldPath::ROOT, out),
-                );
+                check(&view, &mut rule.reporter(file.file, &subject, &FieldPath::ROOT, out));
             }
         }
     }

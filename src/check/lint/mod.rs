@@ -174,11 +174,7 @@ fn check_snapshot<'a>(
     }
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
-    BatchResult {
-        findings,
-        partial,
-        possible_users: run.conflicts.possible_users.clone(),
-    }
+    BatchResult { findings, partial, possible_users: run.conflicts.possible_users.clone() }
 }
 
 /// Filters, sorts and counts the findings.
@@ -229,10 +225,7 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
             .filter(|document| document.incomplete || !document.readable())
             .map(|document| (file.file, document.index))
     });
-    let patches = landscape
-        .patches
-        .iter()
-        .map(|patch| (patch.file, patch.document.index));
+    let patches = landscape.patches.iter().map(|patch| (patch.file, patch.document.index));
     let unknown = landscape
         .others
         .iter()
@@ -266,13 +259,8 @@ struct LintContext<'a> {
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
 fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Finding>) {
-    let view = ObjectView {
-        item,
-        old: None,
-        part: None,
-        apply_mode: ApplyMode::default(),
-        settings,
-    };
+    let view =
+        ObjectView { item, old: None, part: None, apply_mode: ApplyMode::default(), settings };
     let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(true)) {
         if let RuleCheck::Object(check) = rule.check {
@@ -298,16 +286,8 @@ fn lint_object<'a>(
         ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
     };
     let extension = run.parents.provided(item, run.sources);
-    let part = extension
-        .as_ref()
-        .and_then(|extension| extension.decoded(item));
-    let view = ObjectView {
-        item,
-        old,
-        part,
-        apply_mode: item.apply_mode(run.sources),
-        settings,
-    };
+    let part = extension.as_ref().and_then(|extension| extension.decoded(item));
+    let view = ObjectView { item, old, part, apply_mode: item.apply_mode(run.sources), settings };
     let rejected = run_object_rules(item, &view, run, &mut findings);
     let unread = extension::unreadable_profile_fields(item, extension.as_ref());
     let unread_parent = parent.map(|matched| matched.parent.unread());
@@ -355,15 +335,7 @@ fn lint_object<'a>(
             if let Some(written) = item.shoot() {
                 is_complete = run.shoots.has_readable_profile(item, &written);
                 let input = (run.sources.deployment(), &rejected);
-                shoot::lint_shoot(
-                    item,
-                    &written,
-                    old,
-                    run.shoots,
-                    settings,
-                    input,
-                    &mut findings,
-                );
+                shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut findings);
             }
         }
     }
@@ -373,12 +345,10 @@ fn lint_object<'a>(
         rules::provider::uncertain_rejection::downgrade_profile_errors(item, old, findings);
     }
     // Computed once, because it scans all decoding problems.
-    let decoding_stage = extension
-        .as_ref()
-        .and_then(|extension| extension.stage_of_decoding(item, false));
-    for finding in findings
-        .iter_mut()
-        .filter(|finding| decoding::is_in_provider_config(finding, item))
+    let decoding_stage =
+        extension.as_ref().and_then(|extension| extension.stage_of_decoding(item, false));
+    for finding in
+        findings.iter_mut().filter(|finding| decoding::is_in_provider_config(finding, item))
     {
         finding.origin = Origin::Provider;
         finding.stage = decoding_stage;
@@ -418,17 +388,12 @@ fn run_object_rules<'a>(
         .iter()
         .filter_map(|finding| finding.meant.as_ref())
         .map(|path| relative_path(path, item));
-    let provider_fields = part
-        .map_or(&[][..], |part| &part.problems)
-        .iter()
-        .map(|problem| problem.field.clone());
+    let provider_fields =
+        part.map_or(&[][..], |part| &part.problems).iter().map(|problem| problem.field.clone());
     // The same goes for a field that a duplicate key overwrites, or that a patch adds.
     let replaced = duplicate_keys::overwritten_fields(item.document, item.object.node);
     item.refused.and(
-        misspelled
-            .chain(provider_fields)
-            .chain(replaced)
-            .chain(run.patches.added_fields(item)),
+        misspelled.chain(provider_fields).chain(replaced).chain(run.patches.added_fields(item)),
     )
 }
 
@@ -450,10 +415,8 @@ fn lint_cloud_profile<'a>(
     let mutated = overwrites.then(|| profile.clone());
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
-    let (mut rejected, mut unread) = (
-        Cow::Borrowed(unreadable.rejected),
-        Cow::Borrowed(unreadable.own),
-    );
+    let (mut rejected, mut unread) =
+        (Cow::Borrowed(unreadable.rejected), Cow::Borrowed(unreadable.own));
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
         let dropped = DroppedVersions::on_create(&profile, settings.now);
@@ -490,9 +453,7 @@ fn lint_cloud_profile<'a>(
     });
     let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
-        let mut reporter = rule
-            .reporter_of(item, &mut findings)
-            .rewritten(rewriting.as_ref());
+        let mut reporter = rule.reporter_of(item, &mut findings).rewritten(rewriting.as_ref());
         match (&rule.check, old) {
             (
                 RuleCheck::CloudProfile(check)
@@ -513,26 +474,16 @@ fn lint_cloud_profile<'a>(
             worker::add_to(&mut core);
             core
         });
-        let extended = core
-            .as_ref()
-            .map(|core| Vocabulary::new(&core.machine_capabilities));
+        let extended = core.as_ref().map(|core| Vocabulary::new(&core.machine_capabilities));
         let view = ProfileView {
             profile: core.as_ref().unwrap_or(&profile),
             vocabulary: extended.as_ref().unwrap_or(vocabulary),
             ..view
         };
-        findings.extend(provider::validate_profile_config(
-            &view,
-            extension,
-            mutated.as_ref(),
-        ));
+        findings.extend(provider::validate_profile_config(&view, extension, mutated.as_ref()));
     }
     drop_follow_up_errors(&mut findings, item, rejected);
-    UnreadableParts {
-        own: &unread,
-        ..unreadable
-    }
-    .retain_certain(&mut findings);
+    UnreadableParts { own: &unread, ..unreadable }.retain_certain(&mut findings);
     findings
 }
 
@@ -547,18 +498,11 @@ fn drop_follow_up_errors(
     let is_unreadable = |problem: &&ShapeProblem| {
         matches!(
             problem.kind,
-            ShapeKind::WrongType {
-                found: ActualValue::List | ActualValue::Map,
-                ..
-            }
+            ShapeKind::WrongType { found: ActualValue::List | ActualValue::Map, .. }
         )
     };
-    let spans: HashSet<Span> = item
-        .shape
-        .iter()
-        .filter(is_unreadable)
-        .map(|problem| problem.span)
-        .collect();
+    let spans: HashSet<Span> =
+        item.shape.iter().filter(is_unreadable).map(|problem| problem.span).collect();
     let covers = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
     let follows = |finding: &Finding| {
         spans.contains(&finding.place.span)

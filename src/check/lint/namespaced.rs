@@ -73,10 +73,8 @@ impl ChildFindings {
         findings.extend(new);
         let rejected = RejectedValues::new(&findings, objects);
         let mut later = HashSet::new();
-        for finding in late
-            .into_iter()
-            .chain(self.afterwards)
-            .filter(|finding| !rejected.covers(finding))
+        for finding in
+            late.into_iter().chain(self.afterwards).filter(|finding| !rejected.covers(finding))
         {
             if later.insert((finding.rule, finding.place, finding.field.clone())) {
                 findings.push(finding.deferred());
@@ -125,11 +123,7 @@ struct RejectedValues {
 
 impl RejectedValues {
     fn new(findings: &[Finding], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
-        let rejected = || {
-            findings
-                .iter()
-                .filter(|finding| finding.error_type.is_some())
-        };
+        let rejected = || findings.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
             let text = objects.into_iter().flatten().find(|item| {
@@ -158,10 +152,7 @@ impl RejectedValues {
     fn covers(&self, finding: &Finding) -> bool {
         let value = (finding.place, finding.field.last_name().to_owned());
         self.values.contains(&value)
-            || self
-                .inside
-                .iter()
-                .any(|bytes| bytes.strictly_contains(finding.place))
+            || self.inside.iter().any(|bytes| bytes.strictly_contains(finding.place))
     }
 }
 
@@ -185,13 +176,8 @@ pub fn validate_child<'a>(
         && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
             .has_versions()
     {
-        let create = Settings {
-            operation: Operation::Create,
-            ..settings.clone()
-        };
-        result.keep_certain(validate_operation(
-            item, child, extension, None, parents, &create,
-        ));
+        let create = Settings { operation: Operation::Create, ..settings.clone() };
+        result.keep_certain(validate_operation(item, child, extension, None, parents, &create));
     }
     result
 }
@@ -204,12 +190,7 @@ fn validate_operation<'a>(
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
 ) -> ChildFindings {
-    let stored = old.and_then(|item| {
-        Some(StoredNamespaced {
-            item,
-            child: as_namespaced(item)?,
-        })
-    });
+    let stored = old.and_then(|item| Some(StoredNamespaced { item, child: as_namespaced(item)? }));
     let spec = parent.map_or_else(
         || child.spec.clone(),
         |matched| ProfileExtension::spec_of_child(extension, child, &matched.parent.vocabulary),
@@ -219,10 +200,7 @@ fn validate_operation<'a>(
         rewriting,
         ..NamespacedView::new(item, child, spec.clone(), stored, settings)
     };
-    let mut result = ChildFindings {
-        own: validate_alone(&own),
-        ..ChildFindings::default()
-    };
+    let mut result = ChildFindings { own: validate_alone(&own), ..ChildFindings::default() };
     let broken = undecodable_spans(item);
     result.own.retain(|finding| !broken.contains(finding.place));
     // Admission cannot be predicted if the object, its parent or the stored object is partly
@@ -245,17 +223,8 @@ fn validate_operation<'a>(
 fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     let item = view.item;
-    let part = ValidatedPart::Namespaced {
-        update: view.old.is_some(),
-    };
-    run_spec_rules(
-        view,
-        &view.prepared.profile,
-        &Vocabulary::default(),
-        part,
-        None,
-        &mut findings,
-    );
+    let part = ValidatedPart::Namespaced { update: view.old.is_some() };
+    run_spec_rules(view, &view.prepared.profile, &Vocabulary::default(), part, None, &mut findings);
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         if let RuleCheck::Namespaced(check) = rule.check {
             let reporter = rule.reporter_of(item, &mut findings);
@@ -279,10 +248,7 @@ fn validate_with_parent<'a>(
     result: &mut ChildFindings,
 ) {
     let item = own.item;
-    let view = AdmissionView {
-        known: Some(parents.profiles()),
-        ..AdmissionView::new(own, parent)
-    };
+    let view = AdmissionView { known: Some(parents.profiles()), ..AdmissionView::new(own, parent) };
     let mut findings = run_admission_rules(&view);
     let Some(family) = &view.family else {
         (result.admission, result.stage) = (findings, Some(ChildAdmissionStep::Parent));
@@ -492,10 +458,7 @@ impl SpanSet {
             end = span.end.max(end);
             (span.start, end)
         });
-        Self {
-            file,
-            ends: ends.collect(),
-        }
+        Self { file, ends: ends.collect() }
     }
 
     fn contains(&self, Place { file, span }: Place) -> bool {

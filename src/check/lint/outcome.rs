@@ -54,11 +54,7 @@ impl LintOutcome {
 
     /// Moves findings in rendered text to the files that it was rendered from, where possible.
     pub(crate) fn trace_rendered(&mut self, sources: &Sources) {
-        if self
-            .files
-            .iter()
-            .all(|file| sources.get(*file).rendered_from().is_none())
-        {
+        if self.files.iter().all(|file| sources.get(*file).rendered_from().is_none()) {
             return;
         }
         let map = SourceMap::exact(sources);
@@ -80,8 +76,7 @@ impl LintOutcome {
                 finding.field_and_message(),
             ))
         });
-        self.findings
-            .stable_sort_by_key(|finding| finding.place.file);
+        self.findings.stable_sort_by_key(|finding| finding.place.file);
         self.recount();
     }
 
@@ -89,10 +84,7 @@ impl LintOutcome {
     pub(crate) fn recount(&mut self) {
         let summary = &mut self.summary;
         [summary.errors, summary.warnings, summary.notes] = Severity::ALL.map(|severity| {
-            self.findings
-                .iter()
-                .filter(|finding| finding.severity == severity)
-                .count()
+            self.findings.iter().filter(|finding| finding.severity == severity).count()
         });
         summary.files = self.files.len();
         summary.fixable = Fixable::from_findings(&self.findings);
@@ -181,10 +173,7 @@ impl Fixable {
     /// Counts the available fixes.
     pub(crate) fn from_findings<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
         let mut counts = Self::default();
-        for fix in findings
-            .into_iter()
-            .filter_map(|finding| finding.fix.as_ref())
-        {
+        for fix in findings.into_iter().filter_map(|finding| finding.fix.as_ref()) {
             if fix.safe {
                 counts.safe += 1;
             } else {

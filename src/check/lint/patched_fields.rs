@@ -13,14 +13,8 @@ pub(super) struct ShootPatches<'a>(HashMap<&'a str, Vec<&'a DecodedObject<'a>>>)
 impl<'a> ShootPatches<'a> {
     pub(crate) fn new(patches: &'a [DecodedObject<'a>]) -> Self {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::new();
-        for patch in patches
-            .iter()
-            .filter(|patch| patch.object.kind == ObjectKind::Shoot)
-        {
-            by_name
-                .entry(*patch.object.meta.name)
-                .or_default()
-                .push(patch);
+        for patch in patches.iter().filter(|patch| patch.object.kind == ObjectKind::Shoot) {
+            by_name.entry(*patch.object.meta.name).or_default().push(patch);
         }
         Self(by_name)
     }
@@ -28,10 +22,7 @@ impl<'a> ShootPatches<'a> {
     /// The fields that `base` omits and one of its patches sets.
     pub(crate) fn added_fields(&self, base: &DecodedObject<'a>) -> Vec<FieldPath> {
         let meta = &base.object.meta;
-        let patches = self
-            .0
-            .get(*meta.name)
-            .filter(|_| base.object.kind == ObjectKind::Shoot);
+        let patches = self.0.get(*meta.name).filter(|_| base.object.kind == ObjectKind::Shoot);
         let mut added = Vec::new();
         for patch in patches.into_iter().flatten() {
             let namespaces = [*meta.namespace, *patch.object.meta.namespace];

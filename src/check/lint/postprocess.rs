@@ -44,11 +44,7 @@ pub(super) fn build_outcome(
     drop_rejected_shadows(&mut findings);
     tracker.recount(&findings);
     add_anchors(&mut findings);
-    let items = objects
-        .iter()
-        .copied()
-        .chain(&landscape.patches)
-        .chain(&context.items);
+    let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
     let mut suppressions = match settings.silences {
         true => SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources),
         false => SuppressionIndex::default(),
@@ -138,11 +134,8 @@ fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
         finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
     };
     if findings.iter().any(shadows) {
-        let rejected: HashSet<(FileId, FieldPath)> = findings
-            .iter()
-            .filter(forbidden)
-            .filter_map(entry)
-            .collect();
+        let rejected: HashSet<(FileId, FieldPath)> =
+            findings.iter().filter(forbidden).filter_map(entry).collect();
         findings.retain(|finding| {
             !shadows(finding) || !rejected.contains(&(finding.place.file, finding.field.clone()))
         });
@@ -194,18 +187,15 @@ fn count_parsers(files: &[&ParsedFile<'_>]) -> ParserCounts {
 
 fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
     let owned = |text: Option<&str>| text.map(str::to_owned);
-    let foreign = landscape
-        .others
-        .iter()
-        .filter_map(|other| match &other.what {
-            OtherKind::Foreign(foreign) => Some(SkippedDocument {
-                file: other.file,
-                document: other.document.index,
-                api_version: owned(*foreign.api_version),
-                kind: owned(foreign.kind),
-            }),
-            OtherKind::Unknown(_) | OtherKind::List(_) => None,
-        });
+    let foreign = landscape.others.iter().filter_map(|other| match &other.what {
+        OtherKind::Foreign(foreign) => Some(SkippedDocument {
+            file: other.file,
+            document: other.document.index,
+            api_version: owned(*foreign.api_version),
+            kind: owned(foreign.kind),
+        }),
+        OtherKind::Unknown(_) | OtherKind::List(_) => None,
+    });
     foreign.collect()
 }
 
@@ -213,21 +203,14 @@ fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut
     let file = suppression.place.file;
     let subject = match &suppression.reach {
         SuppressionScope::Object { subject, .. } => Arc::clone(subject),
-        SuppressionScope::Line(_) | SuppressionScope::File => Arc::new(Subject {
-            document: suppression.document,
-            ..Subject::default()
-        }),
+        SuppressionScope::Line(_) | SuppressionScope::File => {
+            Arc::new(Subject { document: suppression.document, ..Subject::default() })
+        }
     };
-    let view = SuppressionView {
-        silence: suppression,
-        source: sources.get(file),
-    };
+    let view = SuppressionView { silence: suppression, source: sources.get(file) };
     for rule in rules::all() {
         if let RuleCheck::Silence(check) = rule.check {
-            check(
-                &view,
-                &mut rule.reporter(file, &subject, &FieldPath::ROOT, out),
-            );
+            check(&view, &mut rule.reporter(file, &subject, &FieldPath::ROOT, out));
         }
     }
 }
@@ -291,13 +274,9 @@ impl SuppressionAuditor<'_> {
     /// Reports the entries of a baseline that match no finding.
     fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Finding>) {
         let subject = Arc::new(Subject::default());
-        let is_checked = baseline
-            .names
-            .iter()
-            .filter(|(file, _)| self.files.contains(file));
-        let named: HashMap<&str, FileId> = is_checked
-            .map(|(file, name)| (name.as_str(), *file))
-            .collect();
+        let is_checked = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
+        let named: HashMap<&str, FileId> =
+            is_checked.map(|(file, name)| (name.as_str(), *file)).collect();
         for (entry, (count, span)) in &baseline.accepted {
             let is_checked = |file: FileId| match rules::find(&entry.rule) {
                 Some(rule) => {
@@ -307,18 +286,10 @@ impl SuppressionAuditor<'_> {
                 }
                 None => true,
             };
-            if !named
-                .get(entry.file.as_str())
-                .copied()
-                .is_some_and(is_checked)
-            {
+            if !named.get(entry.file.as_str()).copied().is_some_and(is_checked) {
                 continue;
             }
-            let view = BaselineView {
-                entry,
-                count: *count,
-                span: *span,
-            };
+            let view = BaselineView { entry, count: *count, span: *span };
             let before = out.len();
             for rule in rules::all() {
                 if let RuleCheck::Baseline(check) = rule.check {
@@ -338,11 +309,7 @@ impl SuppressionAuditor<'_> {
 /// Counts the documents that yield no object because they cannot be parsed.
 fn count_unparsable(files: &[&ParsedFile<'_>]) -> usize {
     let documents = files.iter().flat_map(|file| {
-        file.documents
-            .iter()
-            .filter(|document| !file.strangers.contains(&document.index))
+        file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
     });
-    documents
-        .filter(|document| document.tree.root().is_none())
-        .count()
+    documents.filter(|document| document.tree.root().is_none()).count()
 }

@@ -29,10 +29,7 @@ pub(super) fn describe_rewrite(
     let part = extension.part.as_ref().and_then(|part| part.cursor.node());
     WebhookMutation {
         title: extension.provider.title,
-        part: part.map(|node| Place {
-            file: item.file,
-            span: item.document.tree.span(node),
-        }),
+        part: part.map(|node| Place { file: item.file, span: item.document.tree.span(node) }),
         emptied: changed.map_or_else(BTreeSet::new, |(written, mutated)| {
             cleared_flavor_lists(written, mutated)
         }),
@@ -45,10 +42,7 @@ fn cleared_flavor_lists(
     mutated: &CloudProfile<'_>,
 ) -> BTreeSet<FieldPath> {
     let mut emptied = BTreeSet::new();
-    let images = written
-        .machine_images
-        .iter()
-        .zip(mutated.machine_images.iter());
+    let images = written.machine_images.iter().zip(mutated.machine_images.iter());
     for (image_index, (before, after)) in images.enumerate() {
         let versions = before.versions.iter().zip(after.versions.iter());
         for (index, (before, after)) in versions.enumerate() {
@@ -81,18 +75,13 @@ pub(super) fn validate_profile_config<'a>(
             with_architectures(view.profile, matcher.profile())
         };
         faults = provider.faults(&core, view.vocabulary, part);
-        if let Some(old) = view
-            .old
-            .filter(|_| view.settings.operation == Operation::Update)
-        {
+        if let Some(old) = view.old.filter(|_| view.settings.operation == Operation::Update) {
             let stored = ProfileExtension::new(
                 old.item,
                 *old.profile.provider_type,
                 &view.settings.provider_rules,
             );
-            let stored = stored
-                .as_ref()
-                .filter(|stored| stored.provider.name == provider.name);
+            let stored = stored.as_ref().filter(|stored| stored.provider.name == provider.name);
             let old = stored.and_then(|stored| stored.part.as_ref());
             faults.append(&mut provider.update_faults(old, part));
         }
@@ -126,12 +115,7 @@ fn with_architectures<'p, 'a>(
         return Cow::Borrowed(profile);
     }
     let mut shown = profile.clone();
-    for (image, stored) in shown
-        .machine_images
-        .value
-        .iter_mut()
-        .zip(stored.machine_images.iter())
-    {
+    for (image, stored) in shown.machine_images.value.iter_mut().zip(stored.machine_images.iter()) {
         for (version, stored) in image.versions.value.iter_mut().zip(stored.versions.iter()) {
             version.architectures.clone_from(&stored.architectures);
         }
@@ -150,10 +134,8 @@ pub(super) fn validate_child_config(
     parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
-    let (mut whole, mut parent_core) = (
-        Cow::Borrowed(&family.new.merged.profile),
-        Cow::Borrowed(&parent.profile),
-    );
+    let (mut whole, mut parent_core) =
+        (Cow::Borrowed(&family.new.merged.profile), Cow::Borrowed(&parent.profile));
     let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
     if own.settings.preview.worker_capabilities {
         worker::add_to(whole.to_mut());
@@ -167,9 +149,7 @@ pub(super) fn validate_child_config(
     let faults = if extension.is_foreign() {
         Vec::new()
     } else {
-        extension
-            .provider
-            .child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
+        extension.provider.child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
     };
     let matcher = Matcher::new(whole);
     let view = ProviderConfigView {
@@ -206,10 +186,7 @@ fn run_provider_rules(
     }
     for rule in rules::all().filter(|rule| applies(rule)) {
         if let RuleCheck::Provided(check) = rule.check {
-            check(
-                view,
-                &mut rule.reporter_of(item, &mut findings).among(parent_context),
-            );
+            check(view, &mut rule.reporter_of(item, &mut findings).among(parent_context));
         }
     }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.

@@ -81,10 +81,7 @@ pub fn lint_paired<'a>(
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
     let [input, context, old] = files;
-    let request = LintRequest {
-        old,
-        pairing: known,
-        ..LintRequest::new(sources, input, context, settings)
-    };
+    let request =
+        LintRequest { old, pairing: known, ..LintRequest::new(sources, input, context, settings) };
     request.run_with(progress, &|_, _| {})
 }

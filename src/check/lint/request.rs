@@ -48,15 +48,7 @@ impl<'a> LintRequest<'a> {
         context: &'a [&'a ParsedFile<'a>],
         settings: &'a Settings,
     ) -> Self {
-        Self {
-            sources,
-            input,
-            context,
-            old: &[],
-            pairing: None,
-            settings,
-            neighbors: None,
-        }
+        Self { sources, input, context, old: &[], pairing: None, settings, neighbors: None }
     }
 
     /// Validates the objects that also appear in `old` as updates.
@@ -88,9 +80,7 @@ impl<'a> LintRequest<'a> {
         let preview = settings.preview;
         let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
         let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
-        let exports = manifests
-            .context
-            .take_exports(Revisions::both(&manifests.input), sources);
+        let exports = manifests.context.take_exports(Revisions::both(&manifests.input), sources);
         match known {
             Some(known) => manifests.context.keep_only(&known.context),
             // An update replaces any copy of the same object in the context.
@@ -116,9 +106,7 @@ impl<'a> LintRequest<'a> {
             exports: &exports,
         };
         revise(&update, &mut checked.findings);
-        checked
-            .findings
-            .extend(self.check_neighbors(&manifests.input));
+        checked.findings.extend(self.check_neighbors(&manifests.input));
         summarize_findings(checked, &snapshot, &stored, &pairs, settings)
     }
 
@@ -134,10 +122,6 @@ impl<'a> LintRequest<'a> {
         context.retain(|file| !paths.contains(file.source.path()));
         let [current, base] = [self.input, self.old].map(|files| [files, &context[..]].concat());
         let base = (!self.old.is_empty()).then_some(&base[..]);
-        check_neighbors(
-            objects,
-            &Neighbors::new(self.sources, &current, base),
-            scope,
-        )
+        check_neighbors(objects, &Neighbors::new(self.sources, &current, base), scope)
     }
 }

@@ -65,10 +65,7 @@ pub(crate) fn build_planners<'a>(
     now: Time,
 ) -> BTreeMap<usize, PlanCache<'a>> {
     let planner = |matcher| PlanCache::new(Maintenance::new(matcher), now);
-    matchers
-        .iter()
-        .map(|(index, (_, matcher))| (*index, planner(matcher)))
-        .collect()
+    matchers.iter().map(|(index, (_, matcher))| (*index, planner(matcher))).collect()
 }
 
 /// Builds the image lookup of each profile with a supported provider.
@@ -98,10 +95,7 @@ impl<'a> ShootLintContext<'a> {
         if reference.object_kind().is_none() || reference.name.is_empty() {
             return ProfileLookup::Nothing;
         }
-        let unknown = ProfileLookup::Unread {
-            family: None,
-            rest: None,
-        };
+        let unknown = ProfileLookup::Unread { family: None, rest: None };
         if self.ambiguities.for_user(item).is_some() {
             return unknown;
         }
@@ -125,12 +119,11 @@ impl<'a> ShootLintContext<'a> {
             }
             None => ProfileLookup::Absent(reference),
             Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, *no_parent),
-            Some((index, Ok(effective))) => self
-                .catalogs
-                .get(&index)
-                .map_or(ProfileLookup::Absent(reference), |catalog| {
+            Some((index, Ok(effective))) => {
+                self.catalogs.get(&index).map_or(ProfileLookup::Absent(reference), |catalog| {
                     ProfileLookup::Known(effective, catalog)
-                }),
+                })
+            }
         }
     }
 }
@@ -214,13 +207,11 @@ pub(super) fn lint_shoot<'a>(
         matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
     let admitted = &decision.admitted;
     let maintained = profile_index.and_then(|index| profiles.maintenance.get(&index));
-    let planned = maintained
-        .filter(|_| admitted.mutation.is_empty())
-        .and_then(|plans| {
-            let shoot = &admitted.shoot;
-            let (cluster, plan) = plan_for_lint(plans, ForecastSubject { item, shoot })?;
-            Some(PlannedMaintenance { cluster, plan })
-        });
+    let planned = maintained.filter(|_| admitted.mutation.is_empty()).and_then(|plans| {
+        let shoot = &admitted.shoot;
+        let (cluster, plan) = plan_for_lint(plans, ForecastSubject { item, shoot })?;
+        Some(PlannedMaintenance { cluster, plan })
+    });
     let candidates: Vec<&DecodedObject<'_>> =
         profiles.profiles.candidates_with_same_name(item).collect();
     let view = ShootView {
@@ -260,21 +251,14 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     profiles: ShootLintContext<'a>,
     findings: &mut Vec<Finding>,
 ) {
-    let ProfileLookup::Unread {
-        rest: Some((effective, catalog)),
-        ..
-    } = view.profile
-    else {
+    let ProfileLookup::Unread { rest: Some((effective, catalog)), .. } = view.profile else {
         return;
     };
     // Default the stored Shoot the same way, so that unchanged pools still compare equal.
     let request = ShootRequest {
         profile: ProfileAvailability::Offer(catalog),
         old: stored.map(|(item, shoot)| {
-            (
-                shoot,
-                to_partial_availability(profiles.find_profile(item, shoot)),
-            )
+            (shoot, to_partial_availability(profiles.find_profile(item, shoot)))
         }),
         create: view.settings.operation == Operation::Create,
         gates: view.settings.gates,
@@ -301,9 +285,8 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
     let admitted = view.judged;
     let convert = |errors: &'a [ShootError<'a>]| {
         let mut findings = Vec::new();
-        for (rule, report) in errors
-            .iter()
-            .filter_map(|error| shoot_errors::report_error(view, error))
+        for (rule, report) in
+            errors.iter().filter_map(|error| shoot_errors::report_error(view, error))
         {
             rule.reporter_of(item, &mut findings).report(report);
         }
@@ -321,10 +304,9 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
 /// Like [`to_availability`], but falls back to the readable fields of a partly unreadable profile.
 fn to_partial_availability(profile: ProfileLookup<'_>) -> ProfileAvailability<'_, '_> {
     match profile {
-        ProfileLookup::Unread {
-            rest: Some((_, catalog)),
-            ..
-        } => ProfileAvailability::Offer(catalog),
+        ProfileLookup::Unread { rest: Some((_, catalog)), .. } => {
+            ProfileAvailability::Offer(catalog)
+        }
         _ => to_availability(profile),
     }
 }

@@ -39,30 +39,21 @@ pub(super) fn add_forecast_warnings<'a>(
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
     };
-    let mut own = findings
-        .iter()
-        .rev()
-        .take_while(|finding| finding.subject == *item.subject());
+    let mut own = findings.iter().rev().take_while(|finding| finding.subject == *item.subject());
     if !item.source.has_stored_shoots() && own.any(is_reported) {
         return;
     }
     let forecaster =
         Forecaster::new(profile, maintenance, catalog, (now, now)).with_image_lookup(images);
     let simulator = UpdateSimulator::new(&forecaster, ForecastSubject { item, shoot });
-    let blockers = if is_rejected {
-        simulator.check_unrelated_update()
-    } else {
-        Vec::new()
-    };
+    let blockers = if is_rejected { simulator.check_unrelated_update() } else { Vec::new() };
     for rejection in &blockers {
         let effect = "every update of this Shoot is rejected";
         let report = report_rejection(shoot, rejection, effect).help(
             "restore the profile entry, or fix the Shoot in its next update. Until then, \
              maintenance fails too",
         );
-        cannot_be_updated::RULE
-            .reporter_of(item, findings)
-            .report(report);
+        cannot_be_updated::RULE.reporter_of(item, findings).report(report);
     }
     if is_forced && blockers.is_empty() {
         let window = SimulatedWindow {
@@ -76,18 +67,14 @@ pub(super) fn add_forecast_warnings<'a>(
             let report = report_rejection(shoot, rejection, effect).help(
                 "no version changes until this is fixed; `cpcap maintain` shows the planned update",
             );
-            failing_maintenance::RULE
-                .reporter_of(item, findings)
-                .report(report);
+            failing_maintenance::RULE.reporter_of(item, findings).report(report);
         }
     }
 }
 
 fn report_rejection(shoot: &Shoot<'_>, rejection: &Rejection<'_>, effect: &str) -> FindingBuilder {
     let cause = describe_rejection(&rejection.cause);
-    let pool = rejection
-        .pool
-        .and_then(|index| Some((index, shoot.workers.get(index)?)));
+    let pool = rejection.pool.and_then(|index| Some((index, shoot.workers.get(index)?)));
     let Some((index, worker)) = pool else {
         let path = FieldPath::from("spec.kubernetes.version");
         return FindingBuilder::new(
@@ -102,12 +89,6 @@ fn report_rejection(shoot: &Shoot<'_>, rejection: &Rejection<'_>, effect: &str) 
         }
         _ => (worker.name.span, ""),
     };
-    let path = FieldPath::from("spec.provider.workers")
-        .index(index)
-        .join(&field.into());
-    FindingBuilder::new(
-        span,
-        &path,
-        format!("{effect}: in pool {}, {cause}", quoted(*worker.name)),
-    )
+    let path = FieldPath::from("spec.provider.workers").index(index).join(&field.into());
+    FindingBuilder::new(span, &path, format!("{effect}: in pool {}, {cause}", quoted(*worker.name)))
 }

@@ -30,10 +30,7 @@ pub(super) fn add_violations(
     if outcome.violations.is_empty() {
         return;
     }
-    for finding in findings
-        .iter_mut()
-        .filter(|finding| finding.severity == Severity::Error)
-    {
+    for finding in findings.iter_mut().filter(|finding| finding.severity == Severity::Error) {
         finding.afterwards |= match finding.origin {
             Origin::Provider => outcome.provider_stopped_early,
             Origin::Static => {
@@ -47,10 +44,7 @@ pub(super) fn add_violations(
     // An error about an unknown value is dropped later.
     let is_certain = |finding: &&Finding| !item.unread.hides(&relative_path(&finding.field, item));
     let is_invalid = item.unread.is_empty() && !view.judged.mutation.is_empty()
-        || outcome
-            .violations
-            .iter()
-            .any(|violation| violation.phase == ValidationPhase::Static)
+        || outcome.violations.iter().any(|violation| violation.phase == ValidationPhase::Static)
         || findings.iter().filter(is_certain).any(|finding| {
             finding.error_type.is_some() && finding.stage == Some(Stage::Validation)
         });

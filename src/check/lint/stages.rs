@@ -7,19 +7,13 @@ use crate::base::finding::{Finding, Severity, Stage};
 /// profile metadata errors defer nothing: recorded responses list them with other errors.
 pub(super) fn defer_later_stages(findings: Vec<Finding>, out: &mut Vec<Finding>) {
     let failing_stage = |finding: &Finding| -> Option<Stage> {
-        finding
-            .stage
-            .filter(|_| finding.severity == Severity::Error && !finding.afterwards)
+        finding.stage.filter(|_| finding.severity == Severity::Error && !finding.afterwards)
     };
     let defers = |finding: &&Finding| {
         finding.stage != Some(Stage::Decoding)
             && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
     };
-    let first = findings
-        .iter()
-        .filter(defers)
-        .filter_map(failing_stage)
-        .min();
+    let first = findings.iter().filter(defers).filter_map(failing_stage).min();
     out.extend(findings.into_iter().map(|finding| {
         if first.is_some() && failing_stage(&finding) > first {
             finding.deferred()

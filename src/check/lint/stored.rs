@@ -12,16 +12,12 @@ use crate::check::rules::shoot::cannot_be_updated;
 
 /// Returns all findings about the stored Shoots among `files`.
 fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Settings) -> Vec<Finding> {
-    let (shoots, others): (Vec<InputFile>, Vec<InputFile>) = files
-        .iter()
-        .partition(|input| sources.get(input.file).has_stored_shoots());
+    let (shoots, others): (Vec<InputFile>, Vec<InputFile>) =
+        files.iter().partition(|input| sources.get(input.file).has_stored_shoots());
     if shoots.is_empty() {
         return Vec::new();
     }
-    let settings = Settings {
-        operation: Operation::Update,
-        ..settings.clone()
-    };
+    let settings = Settings { operation: Operation::Update, ..settings.clone() };
     let mut sources = sources.clone();
     sources.deployment_mut().objects_exist = true;
     // A stored Shoot is checked even if it has a manifest.
@@ -64,13 +60,8 @@ pub(crate) fn find_stored_release_findings(
 
 /// Adds findings about stored Shoots, except those that their manifests have too.
 pub(crate) fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<Finding>) {
-    let key = |finding: &Finding| {
-        (
-            finding.rule,
-            finding.subject.qualified(),
-            finding.field.clone(),
-        )
-    };
+    let key =
+        |finding: &Finding| (finding.rule, finding.subject.qualified(), finding.field.clone());
     let reported: HashSet<_> = findings.iter().map(key).collect();
     stored.retain(|finding| !reported.contains(&key(finding)));
     findings.append(&mut stored);

@@ -15,22 +15,12 @@ const SEE_LINT: &str = "run `cpcap lint` for details";
 pub fn describe_uncertainty(uncertainty: &Uncertainty<'_>, sources: &Sources) -> String {
     match uncertainty {
         Uncertainty::UnreadableDocument(place) => {
-            format!(
-                "{}: cannot parse this document; {SEE_LINT}",
-                sources.place_of(*place)
-            )
+            format!("{}: cannot parse this document; {SEE_LINT}", sources.place_of(*place))
         }
-        Uncertainty::MissingSeparator {
-            place,
-            ignores_second,
-        } => format!(
+        Uncertainty::MissingSeparator { place, ignores_second } => format!(
             "{}: missing `---` before this manifest, so it {}",
             sources.place_of(*place),
-            if *ignores_second {
-                "is ignored"
-            } else {
-                "overwrites the previous one"
-            }
+            if *ignores_second { "is ignored" } else { "overwrites the previous one" }
         ),
         Uncertainty::UnknownKind(place) => format!(
             "{}: unrecognized apiVersion or kind in what may be a Shoot or a profile; {SEE_LINT}",
@@ -78,18 +68,10 @@ fn describe_missing_profile(object: &DecodedObject<'_>) -> String {
     match &object.body {
         ObjectSpec::NamespacedCloudProfile(child) => {
             let parent = *child.parent.name;
-            MissingParent {
-                item: object,
-                parent,
-            }
-            .to_string()
+            MissingParent { item: object, parent }.to_string()
         }
         ObjectSpec::Shoot(Some(reference)) if !reference.name.is_empty() => {
-            let kind = if reference.kind.is_empty() {
-                "CloudProfile"
-            } else {
-                *reference.kind
-            };
+            let kind = if reference.kind.is_empty() { "CloudProfile" } else { *reference.kind };
             format!(
                 "{name}: {kind} `{}` is not in the input; add its file with --with",
                 *reference.name

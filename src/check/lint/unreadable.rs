@@ -96,12 +96,7 @@ impl UnreadableParts<'_> {
             Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),
             None => path,
         };
-        let needs = || {
-            finding
-                .needs
-                .iter()
-                .map(|path| relative_path(path, self.item))
-        };
+        let needs = || finding.needs.iter().map(|path| relative_path(path, self.item));
         if self.own.hides(&path)
             || self.depends_on_names(rule) && self.own.hides_name_of(&path)
             || needs().any(|path| self.own.hides(&path))
@@ -132,13 +127,11 @@ impl UnreadableParts<'_> {
         let hidden = |unread: &UnreadableFields| unread.hides_any(dependencies());
         !self.own.hides_any(dependencies())
             && !self.parent.is_some_and(hidden)
-            && self
-                .stored
-                .is_none_or(|stored| match self.item.object.kind {
-                    ObjectKind::CloudProfile => !hidden(stored),
-                    ObjectKind::NamespacedCloudProfile => stored.is_settled(),
-                    // Pools are compared by their names.
-                    ObjectKind::Shoot => !hidden(stored) && !stored.hides_pools(),
-                })
+            && self.stored.is_none_or(|stored| match self.item.object.kind {
+                ObjectKind::CloudProfile => !hidden(stored),
+                ObjectKind::NamespacedCloudProfile => stored.is_settled(),
+                // Pools are compared by their names.
+                ObjectKind::Shoot => !hidden(stored) && !stored.hides_pools(),
+            })
     }
 }

@@ -19,16 +19,10 @@ pub(crate) fn lint_as_update(
     is_replaced: impl Fn(FileId) -> bool,
     settings: &Settings,
 ) -> LintOutcome {
-    let settings = Settings {
-        operation: Operation::Update,
-        silences: false,
-        ..settings.clone()
-    };
+    let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
     let (old, others): (Vec<&ParsedFile<'_>>, Vec<&ParsedFile<'_>>) =
         files.iter().partition(|file| is_replaced(file.file));
-    let mut outcome = LintRequest::new(sources, new, &others, &settings)
-        .updating(&old)
-        .run();
+    let mut outcome = LintRequest::new(sources, new, &others, &settings).updating(&old).run();
     let files = new.iter().chain(&others).chain(&old);
     set_anchors(&mut outcome.findings, files.copied());
     outcome

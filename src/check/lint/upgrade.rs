@@ -13,9 +13,8 @@ pub(crate) fn take_upgrade_findings(
 ) -> Vec<Finding> {
     let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
     let existing: HashSet<_> = before.iter().map(key).collect();
-    let mut caused: Vec<Finding> = after
-        .extract_if(.., |finding| !existing.contains(&key(finding)))
-        .collect();
+    let mut caused: Vec<Finding> =
+        after.extract_if(.., |finding| !existing.contains(&key(finding))).collect();
     for finding in &mut caused {
         finding.message = format!("after the switch to {target}: {}", finding.message);
     }

@@ -121,11 +121,7 @@ impl FindingTracker {
         let by_document = || {
             let document = (finding.place.file, subject.document);
             let is_named = subject.kind.is_some() || subject.name.is_some();
-            if is_named {
-                None
-            } else {
-                *self.by_document.get(&document)?
-            }
+            if is_named { None } else { *self.by_document.get(&document)? }
         };
         let named = self.by_subject.get(&finding.subject_id()).copied();
         named.or_else(by_document)

@@ -40,20 +40,12 @@ fn find_mismatch<'a>(
             || keeps(reference.path())
                 && keeps(SHOOT_TYPE)
                 && !neighbors.keeps(binding, BINDING_TYPE));
-    Some(Mismatch {
-        binding,
-        binding_type,
-        shoot_type,
-        is_in_binding,
-    })
+    Some(Mismatch { binding, binding_type, shoot_type, is_in_binding })
 }
 
 pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
-    for reference in [
-        ShootReference::CredentialsBinding,
-        ShootReference::SecretBinding,
-    ] {
+    for reference in [ShootReference::CredentialsBinding, ShootReference::SecretBinding] {
         for item in check.shoots {
             let shoot = InputObject::from(*item);
             if let Some(mismatch) = find_mismatch(check, shoot, reference)

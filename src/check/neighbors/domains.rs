@@ -48,9 +48,8 @@ pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>
     let mut manifests = neighbors.manifests.of_kind(SHOOT).to_vec();
     manifests.retain(|shoot| shoot.get(DOMAIN).is_set());
     manifests.stable_sort_by_key(|shoot| (shoot.source.path(), shoot.id()));
-    let (older, newer): (Vec<_>, Vec<_>) = manifests
-        .iter()
-        .partition(|shoot| neighbors.keeps(**shoot, DOMAIN));
+    let (older, newer): (Vec<_>, Vec<_>) =
+        manifests.iter().partition(|shoot| neighbors.keeps(**shoot, DOMAIN));
     let stored = neighbors.stored.of_kind(SHOOT).iter();
     let mut is_decided = vec![false; check.shoots.len()];
     for owner in stored.chain(older).chain(newer).copied() {
@@ -89,10 +88,7 @@ fn report_overlap<'a>(
     let is_equal = *domain == *taken;
     let (error_type, relation) = match is_equal {
         true => (ErrorType::Duplicate, "is already".to_owned()),
-        false => (
-            ErrorType::Forbidden,
-            format!("overlaps {},", quoted(*taken)),
-        ),
+        false => (ErrorType::Forbidden, format!("overlaps {},", quoted(*taken))),
     };
     let problem = format!(
         "{} {relation} the domain of Shoot {}",
@@ -185,9 +181,7 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
                 let Some(suffix) = suffix else { continue };
                 let known = default_domains.get_or_insert_with(|| {
                     let stored = neighbors.stored.of_kind(SHOOT).iter();
-                    stored
-                        .filter_map(|other| find_default_domain(check, *other))
-                        .collect()
+                    stored.filter_map(|other| find_default_domain(check, *other)).collect()
                 });
                 if !known.contains(suffix) {
                     continue;
@@ -195,9 +189,7 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
                 false
             }
         };
-        let is_edited = neighbors
-            .in_base(shoot)
-            .is_none_or(|old| !old.has_same_content(shoot));
+        let is_edited = neighbors.in_base(shoot).is_none_or(|old| !old.has_same_content(shoot));
         if !check.covers(is_edited) {
             continue;
         }
@@ -214,9 +206,7 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
             .help("remove `primary`; Gardener manages the records of a default domain itself");
         let report = match is_certain {
             true => report.origin(Origin::Admission),
-            false => report
-                .origin(Origin::Documented)
-                .severity(Severity::Warning),
+            false => report.origin(Origin::Documented).severity(Severity::Warning),
         };
         let rule = &conflicting_settings::RULE;
         rule.reporter_of(item, out).report(report);

@@ -57,10 +57,7 @@ pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<
         let old = neighbors.in_base(shoot).map(list_required_types);
         let mut seen = HashSet::new();
         for used in list_required_types(shoot) {
-            let is_old = old
-                .iter()
-                .flatten()
-                .any(|old| old.required == used.required);
+            let is_old = old.iter().flatten().any(|old| old.required == used.required);
             if !registered.contains(&used.required)
                 && (has_images || used.required.kind != OPERATING_SYSTEM)
                 && check.covers(!is_old)

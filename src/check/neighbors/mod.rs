@@ -40,11 +40,7 @@ pub(crate) fn check_neighbors<'a>(
             && !item.source.is_stored()
     };
     let shoots: Vec<_> = objects.filter(is_checked).collect();
-    let check = NeighborCheck {
-        shoots: &shoots,
-        neighbors,
-        scope,
-    };
+    let check = NeighborCheck { shoots: &shoots, neighbors, scope };
     let mut findings = Vec::new();
     domains::check_domains(check, &mut findings);
     domains::check_primary_providers(check, &mut findings);
@@ -90,6 +86,5 @@ fn report_in(
     report: FindingBuilder,
     out: &mut Vec<Finding>,
 ) {
-    rule.reporter(object.file, &object.subject(), &object.prefix(), out)
-        .report(report);
+    rule.reporter(object.file, &object.subject(), &object.prefix(), out).report(report);
 }

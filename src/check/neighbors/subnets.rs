@@ -86,11 +86,7 @@ impl<'a> Tenant<'a> {
             network.namespace = shoot.namespace;
         }
         let is_present = shoot.is_readable && !shoot.get("metadata.deletionTimestamp").is_set();
-        is_present.then_some(Self {
-            shoot,
-            layout,
-            network,
-        })
+        is_present.then_some(Self { shoot, layout, network })
     }
 
     /// Shoots in subnets that their owner created may share those, so they claim nothing.
@@ -99,11 +95,7 @@ impl<'a> Tenant<'a> {
         let nodes = (!subnets.is_empty()).then_some(None);
         let claim = |subnet: Option<SubnetField<'a>>| {
             let field = subnet.map_or_else(|| self.shoot.get(NODES), |subnet| subnet.value);
-            Some(ClaimedRange {
-                tenant: self,
-                cidr: Cidr::parse(field.string().value)?,
-                subnet,
-            })
+            Some(ClaimedRange { tenant: self, cidr: Cidr::parse(field.string().value)?, subnet })
         };
         let fields = subnets.into_iter().map(Some).chain(nodes);
         fields.filter_map(claim).collect()
@@ -161,9 +153,7 @@ pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<
         tenants.stable_sort_by_key(|tenant| order_in_input(tenant.shoot));
         for (newer, older) in find_overlaps(check, tenants) {
             let id = newer.tenant.shoot.id();
-            overlaps
-                .entry(id)
-                .or_insert_with(|| describe_overlap(newer, older));
+            overlaps.entry(id).or_insert_with(|| describe_overlap(newer, older));
         }
     }
     if overlaps.is_empty() {
@@ -205,11 +195,7 @@ fn find_overlaps<'t, 'a>(
             let rank = |range: &ClaimedRange<'t, 'a>| {
                 let shoot = range.tenant.shoot;
                 let is_editable = check.is_editable(shoot);
-                (
-                    range.seniority(neighbors),
-                    is_editable,
-                    order_in_input(shoot),
-                )
+                (range.seniority(neighbors), is_editable, order_in_input(shoot))
             };
             // An overlap that the base has too does not belong to the change.
             let existed = |range: &ClaimedRange<'t, 'a>| {
@@ -249,10 +235,7 @@ fn are_rivals(check: NeighborCheck<'_, '_>, one: &Tenant<'_>, other: &Tenant<'_>
 fn describe_overlap(newer: ClaimedRange<'_, '_>, older: ClaimedRange<'_, '_>) -> FindingBuilder {
     let (noun, consequence) = match newer.subnet {
         Some(_) => ("subnet", "the one that is created second cannot be set up"),
-        None => (
-            "node range",
-            "each can take the other's machines for its own nodes",
-        ),
+        None => ("node range", "each can take the other's machines for its own nodes"),
     };
     let message = format!(
         "the {noun} {} of Shoot {} overlaps {} of Shoot {} in {} {}, so {consequence}",

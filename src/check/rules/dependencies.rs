@@ -4,18 +4,12 @@
 use crate::base::model::path::FieldPath;
 
 /// The fields that select a Shoot's profile.
-const PROFILE_REFERENCE: &[&str] = &[
-    "spec.cloudProfile",
-    "spec.cloudProfileName",
-    "spec.provider.type",
-];
+const PROFILE_REFERENCE: &[&str] =
+    &["spec.cloudProfile", "spec.cloudProfileName", "spec.provider.type"];
 
 /// The lists in which the entries of `spec.bastion` are looked up.
-const BASTION_LOOKUPS: &[&str] = &[
-    "spec.machineCapabilities",
-    "spec.machineImages",
-    "spec.machineTypes",
-];
+const BASTION_LOOKUPS: &[&str] =
+    &["spec.machineCapabilities", "spec.machineImages", "spec.machineTypes"];
 
 /// The fields that a rule depends on. Each group has a default, `READS`, which a rule overrides
 /// with `reads:`. A narrow declaration keeps one unreadable field from hiding unrelated errors.
@@ -29,10 +23,7 @@ pub enum FieldDependencies {
     Pool(&'static [&'static str]),
     /// A Shoot's profile reference, the `spec` paths, and the `pool` fields of the worker pool that
     /// contains the finding.
-    Lookup {
-        spec: &'static [&'static str],
-        pool: &'static [&'static str],
-    },
+    Lookup { spec: &'static [&'static str], pool: &'static [&'static str] },
 }
 
 impl FieldDependencies {
@@ -42,15 +33,12 @@ impl FieldDependencies {
         let section = enclosing_section(reported);
         let pool_fields = |fields: &[&str]| -> Vec<FieldPath> {
             let fields = fields.iter().filter(|_| is_in_pool(reported));
-            fields
-                .map(|field| field.split('.').fold(section.clone(), FieldPath::field))
-                .collect()
+            fields.map(|field| field.split('.').fold(section.clone(), FieldPath::field)).collect()
         };
         let (absolute, mut paths) = match self {
             Self::Section(spec) => {
-                let in_bastion = reported
-                    .after(["spec", "bastion"])
-                    .is_some_and(|below| !below.is_empty());
+                let in_bastion =
+                    reported.after(["spec", "bastion"]).is_some_and(|below| !below.is_empty());
                 let lookups = if in_bastion { BASTION_LOOKUPS } else { &[] };
                 ([spec, lookups].concat(), vec![section])
             }
@@ -59,11 +47,7 @@ impl FieldDependencies {
                 let is_reference = ["cloudProfile", "cloudProfileName"]
                     .iter()
                     .any(|name| reported.after(["spec", name]).is_some());
-                let pools: &[&str] = if is_reference {
-                    &["spec.provider"]
-                } else {
-                    &[]
-                };
+                let pools: &[&str] = if is_reference { &["spec.provider"] } else { &[] };
                 ([PROFILE_REFERENCE, spec, pools].concat(), vec![section])
             }
             Self::Pool(fields) => (Vec::new(), pool_fields(fields)),

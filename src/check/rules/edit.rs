@@ -80,9 +80,7 @@ pub(super) fn add_duplicate_removal(
 pub(super) fn sort_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     edits.stable_sort_by(|a, b| (a.span, &a.text).cmp(&(b.span, &b.text)));
     edits.dedup();
-    let overlap = edits
-        .windows(2)
-        .any(|pair| matches!(pair, [a, b] if a.span.end > b.span.start));
+    let overlap = edits.windows(2).any(|pair| matches!(pair, [a, b] if a.span.end > b.span.start));
     if overlap { Vec::new() } else { edits }
 }
 
@@ -92,14 +90,8 @@ mod tests {
 
     #[test]
     fn edits_are_sorted_and_do_not_overlap() {
-        let edit = |start, end| Edit {
-            span: Span::new(start, end),
-            text: "x".to_owned(),
-        };
-        assert_eq!(
-            sort_edits(vec![edit(4, 5), edit(1, 2), edit(4, 5)]),
-            [edit(1, 2), edit(4, 5)]
-        );
+        let edit = |start, end| Edit { span: Span::new(start, end), text: "x".to_owned() };
+        assert_eq!(sort_edits(vec![edit(4, 5), edit(1, 2), edit(4, 5)]), [edit(1, 2), edit(4, 5)]);
         assert_eq!(sort_edits(vec![edit(1, 3), edit(2, 4)]), []);
     }
 }

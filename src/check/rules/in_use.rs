@@ -17,22 +17,14 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let kind = view.item.object.kind.as_str();
     let describe_shoot = |shoot: &&DecodedObject<'_>| {
         let name = shoot.object.qualified();
-        let is_ambiguous = shoots
-            .iter()
-            .any(|other| other.file != shoot.file && other.key() == shoot.key());
-        let file = if is_ambiguous {
-            format!(" in {}", shoot.source.name())
-        } else {
-            String::new()
-        };
+        let is_ambiguous =
+            shoots.iter().any(|other| other.file != shoot.file && other.key() == shoot.key());
+        let file =
+            if is_ambiguous { format!(" in {}", shoot.source.name()) } else { String::new() };
         messages::quoted(&name) + &file
     };
     let names = messages::truncate_list(shoots.iter().map(describe_shoot), SHOWN, "");
-    let (noun, verb) = if shoots.len() == 1 {
-        ("Shoot", "refers")
-    } else {
-        ("Shoots", "refer")
-    };
+    let (noun, verb) = if shoots.len() == 1 { ("Shoot", "refers") } else { ("Shoots", "refer") };
     let message = format!(
         "the {noun} {} {verb} to this {kind}. A finalizer blocks deletion until no Shoot \
          references the profile",

@@ -14,15 +14,7 @@ macro_rules! rule {
         rule!($name, $origin, $severity, $check, $summary, Whole, $reads);
     };
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident) => {
-        rule!(
-            $name,
-            $origin,
-            $severity,
-            $check,
-            $summary,
-            $scope,
-            super::READS
-        );
+        rule!($name, $origin, $severity, $check, $summary, $scope, super::READS);
     };
     ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident, $reads:expr) => {
         #[doc = $summary]
@@ -485,9 +477,7 @@ impl Rule {
     /// The group: the part of the name before the slash.
     #[must_use]
     pub fn group(&self) -> &'static str {
-        self.name
-            .split_once('/')
-            .map_or(self.name, |(group, _)| group)
+        self.name.split_once('/').map_or(self.name, |(group, _)| group)
     }
 
     /// Whether the rule can run on an object that may be truncated.
@@ -509,13 +499,7 @@ impl Rule {
         item: &'a DecodedObject<'_>,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
-        Reporter::new(
-            self,
-            item.file,
-            FindingTarget::Object(item),
-            &item.object.prefix,
-            out,
-        )
+        Reporter::new(self, item.file, FindingTarget::Object(item), &item.object.prefix, out)
     }
 
     /// Creates a reporter for findings about a file or document.

@@ -23,11 +23,7 @@ const fn path_ends_with(module: &[u8], name: &[u8]) -> bool {
             end -= 2;
             continue;
         }
-        let written = if name[remaining] == b'-' {
-            b'_'
-        } else {
-            name[remaining]
-        };
+        let written = if name[remaining] == b'-' { b'_' } else { name[remaining] };
         if end == 0 || module[end - 1] != written {
             return false;
         }

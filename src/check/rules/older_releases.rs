@@ -19,26 +19,19 @@ use crate::gardener::release_fields::find_fields;
 
 /// Checks a NamespacedCloudProfile without its parent.
 pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Finding>) {
-    let (behavior, limit) = (
-        Behavior::LowerableNamespacedLimit,
-        view.child.spec.max_nodes_total,
-    );
+    let (behavior, limit) = (Behavior::LowerableNamespacedLimit, view.child.spec.max_nodes_total);
     let stored = view.old.and_then(|old| *old.child.spec.max_nodes_total);
     if let Some((from, to)) = stored.zip(*limit)
         && to < from
         && !view.item.release().has(behavior)
     {
-        let message = format!(
-            "lowering the node limit from {from} to {to} {}",
-            behavior.requirement()
-        );
+        let message =
+            format!("lowering the node limit from {from} to {to} {}", behavior.requirement());
         let report = FindingBuilder::new(limit.span, "spec.limits.maxNodesTotal", message)
             .error(ErrorType::Invalid)
             .value(to)
             .help(format!("keep at least {from}"));
-        lowered_node_limit::RULE
-            .reporter_of(view.item, findings)
-            .report(report);
+        lowered_node_limit::RULE.reporter_of(view.item, findings).report(report);
     }
 }
 
@@ -48,11 +41,7 @@ pub(crate) fn check_against_parent(
     family: &MergeResults<'_>,
     findings: &mut Vec<Finding>,
 ) -> bool {
-    let (release, parent, spec) = (
-        view.item.release(),
-        &family.parent.profile,
-        &view.child.spec,
-    );
+    let (release, parent, spec) = (view.item.release(), &family.parent.profile, &view.child.spec);
     if let Some(verb) = Verb::for_limits(release, spec, view.old_profile.as_ref(), Some(parent)) {
         let message = format!(
             "a limit above the parent's requires the verb `{}` before Gardener {}",
@@ -61,9 +50,7 @@ pub(crate) fn check_against_parent(
         );
         let report = FindingBuilder::new(spec.max_nodes_total.span, "spec.limits", message)
             .help("generate a Role with `cpcap verbs --rbac`");
-        required_verbs::RULE
-            .reporter_of(view.item, findings)
-            .report(report);
+        required_verbs::RULE.reporter_of(view.item, findings).report(report);
     }
     let count = findings.len();
     if !release.has(Behavior::MachineTypeOverride) {
@@ -80,16 +67,9 @@ fn check_machine_type_overrides(
     parent: &CloudProfile<'_>,
     findings: &mut Vec<Finding>,
 ) {
-    let mut reserved: HashSet<&str> = parent
-        .machine_types
-        .iter()
-        .map(|entry| *entry.name)
-        .collect();
-    for stored in view
-        .old_profile
-        .iter()
-        .flat_map(|old| old.machine_types.iter())
-    {
+    let mut reserved: HashSet<&str> =
+        parent.machine_types.iter().map(|entry| *entry.name).collect();
+    for stored in view.old_profile.iter().flat_map(|old| old.machine_types.iter()) {
         reserved.remove(*stored.name);
     }
     for (index, entry) in view.child.spec.machine_types.iter().enumerate() {
@@ -106,9 +86,7 @@ fn check_machine_type_overrides(
             )
             .value(*entry.name)
             .help("remove the entry, or pass --old if it is already stored");
-            overridden_field::RULE
-                .reporter_of(view.item, findings)
-                .report(report);
+            overridden_field::RULE.reporter_of(view.item, findings).report(report);
         }
     }
 }
@@ -118,10 +96,7 @@ fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str
     images
         .flat_map(|image| {
             image.versions.iter().map(|version| {
-                (
-                    (*image.name, *version.version()),
-                    *version.expirable.expiration_date,
-                )
+                ((*image.name, *version.version()), *version.expirable.expiration_date)
             })
         })
         .collect()
@@ -136,10 +111,8 @@ fn check_override_dates(
     let (inherited, stored) = (expiration_dates(parent), expiration_dates(old));
     for (image_index, image) in view.prepared.profile.machine_images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
-            let (key, date) = (
-                (*image.name, *version.version()),
-                version.expirable.expiration_date,
-            );
+            let (key, date) =
+                ((*image.name, *version.version()), version.expirable.expiration_date);
             if inherited.contains_key(&key) && stored.get(&key).is_some_and(|old| *old != *date) {
                 let path = FieldPath::from("spec.machineImages")
                     .index(image_index)
@@ -153,9 +126,7 @@ fn check_override_dates(
                     .error(ErrorType::Forbidden)
                     .value(key.1)
                     .help("keep the stored date");
-                changed_override::RULE
-                    .reporter_of(view.item, findings)
-                    .report(report);
+                changed_override::RULE.reporter_of(view.item, findings).report(report);
             }
         }
     }
@@ -187,22 +158,12 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
     let Some(catalog) = view.catalog() else {
         return;
     };
-    for finding in findings
-        .iter_mut()
-        .filter(|finding| finding.origin == Origin::Admission)
-    {
+    for finding in findings.iter_mut().filter(|finding| finding.origin == Origin::Admission) {
         // Image defaulting reports its errors at the pool itself.
         if let Some(index) = pool_index(&finding.field)
-            && finding
-                .field
-                .steps()
-                .get(4)
-                .is_none_or(|step| step.name() == Some("machine"))
-            && let Some((written, defaulted)) = view
-                .written
-                .workers
-                .get(index)
-                .zip(view.judged.shoot.workers.get(index))
+            && finding.field.steps().get(4).is_none_or(|step| step.name() == Some("machine"))
+            && let Some((written, defaulted)) =
+                view.written.workers.get(index).zip(view.judged.shoot.workers.get(index))
             && written.architecture.is_none()
             && let Some(machine) = catalog.machine(*written.machine_type)
             && let Some(architecture) = catalog.machine_at(machine).architecture
@@ -213,26 +174,19 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
                 finding.message,
                 Behavior::InferredArchitecture.requirement()
             );
-            finding.help = Some(format!(
-                "set `machine.architecture` to {}",
-                messages::quoted(architecture)
-            ));
+            finding.help =
+                Some(format!("set `machine.architecture` to {}", messages::quoted(architecture)));
         }
     }
 }
 
 fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
-    let Some(limit) = view
-        .catalog()
-        .and_then(|catalog| *catalog.profile().max_nodes_total)
-    else {
+    let Some(limit) = view.catalog().and_then(|catalog| *catalog.profile().max_nodes_total) else {
         return;
     };
     for (index, pool) in view.written.workers.iter().enumerate() {
         if let Some(maximum) = pool.maximum.filter(|maximum| *maximum > limit) {
-            let path = FieldPath::from("spec.provider.workers")
-                .index(index)
-                .field("maximum");
+            let path = FieldPath::from("spec.provider.workers").index(index).field("maximum");
             let message = format!(
                 "a `maximum` above the profile's node limit of {limit} {}",
                 Behavior::PoolMaximumAboveLimit.requirement()
@@ -241,9 +195,7 @@ fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
                 .error(ErrorType::Forbidden)
                 .value(maximum)
                 .help(format!("lower it to {limit}"));
-            node_limit_exceeded::RULE
-                .reporter_of(view.item, findings)
-                .report(report);
+            node_limit_exceeded::RULE.reporter_of(view.item, findings).report(report);
         }
     }
 }
@@ -269,9 +221,7 @@ fn check_legacy_field(
             );
             let report =
                 FindingBuilder::new(tree.span(field.key), field.path, message).help("remove it");
-            unavailable_in_version::RULE
-                .reporter_of(view.item, findings)
-                .report(report);
+            unavailable_in_version::RULE.reporter_of(view.item, findings).report(report);
         }
     }
 }

@@ -125,8 +125,7 @@ impl FindingBuilder {
     /// Adds a label in another file.
     #[must_use]
     pub fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
-        self.related
-            .push((Some(place.file), place.span, text.into()));
+        self.related.push((Some(place.file), place.span, text.into()));
         self
     }
 
@@ -178,11 +177,7 @@ impl FindingBuilder {
     }
 
     fn fix(mut self, title: impl Into<String>, safe: bool, edits: Vec<Edit>) -> Self {
-        self.fix = Some(Fix {
-            title: title.into(),
-            safe,
-            edits,
-        });
+        self.fix = Some(Fix { title: title.into(), safe, edits });
         self
     }
 }
@@ -238,20 +233,14 @@ impl<'a> ParentContext<'a> {
     /// Marks the merged profile as the one being validated.
     #[must_use]
     pub fn merged(self) -> Self {
-        Self {
-            merged: true,
-            ..self
-        }
+        Self { merged: true, ..self }
     }
 
     /// Reports the findings of general rules as admission errors. Unless `how` is empty, their
     /// messages start with it, as in "after merging with the parent".
     #[must_use]
     pub fn how(self, how: &'static str) -> Self {
-        Self {
-            how: Some(how),
-            ..self
-        }
+        Self { how: Some(how), ..self }
     }
 }
 
@@ -301,43 +290,28 @@ impl<'a> Reporter<'a> {
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Self {
-        Self {
-            rule,
-            file,
-            target,
-            prefix,
-            parent: None,
-            mutation: None,
-            findings: out,
-        }
+        Self { rule, file, target, prefix, parent: None, mutation: None, findings: out }
     }
 
     /// Sets the parent that a NamespacedCloudProfile is validated against.
     #[must_use]
     pub fn among(self, among: Option<ParentContext<'a>>) -> Self {
-        Self {
-            parent: among,
-            ..self
-        }
+        Self { parent: among, ..self }
     }
 
     /// Sets the changes that a webhook made before validation.
     #[must_use]
     pub fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
-        Self {
-            mutation: rewriting,
-            ..self
-        }
+        Self { mutation: rewriting, ..self }
     }
 
     /// Resolves a span to a location. Marked spans belong to the parent's file.
     fn place(&self, file: Option<FileId>, span: Span) -> Place {
         let file = file.unwrap_or(self.file);
         match self.parent {
-            Some(context) if span.is_elsewhere() => Place {
-                file: context.file,
-                span: span.unmarked(),
-            },
+            Some(context) if span.is_elsewhere() => {
+                Place { file: context.file, span: span.unmarked() }
+            }
             _ => Place { file, span },
         }
     }
@@ -352,11 +326,7 @@ impl<'a> Reporter<'a> {
         let is_in_child = |(file, span, _): &(Option<FileId>, Span, String)| {
             file.is_none() && !span.is_elsewhere() && !span.is_empty()
         };
-        match report
-            .related
-            .iter_mut()
-            .find(|related| is_in_child(related))
-        {
+        match report.related.iter_mut().find(|related| is_in_child(related)) {
             Some((_, span, text)) => {
                 std::mem::swap(span, &mut report.span);
                 "in the parent CloudProfile".clone_into(text);
@@ -364,9 +334,7 @@ impl<'a> Reporter<'a> {
             }
             None => {
                 if let Some(context) = self.parent {
-                    report
-                        .related
-                        .push((None, context.reference, "inherited here".to_owned()));
+                    report.related.push((None, context.reference, "inherited here".to_owned()));
                 }
                 true
             }
@@ -375,17 +343,12 @@ impl<'a> Reporter<'a> {
 
     pub fn report(&mut self, mut report: FindingBuilder) {
         let inherited = self.relocate_to_child(&mut report);
-        let relation = self
-            .parent
-            .and_then(|context| Some((context.how?, context.parent)));
+        let relation = self.parent.and_then(|context| Some((context.how?, context.parent)));
         let place = self.place(None, report.span);
         let related: Vec<Label> = report
             .related
             .into_iter()
-            .map(|(file, span, text)| Label {
-                place: self.place(file, span),
-                text,
-            })
+            .map(|(file, span, text)| Label { place: self.place(file, span), text })
             .collect();
         let origin = if relation.is_some() {
             Origin::Admission

@@ -16,20 +16,14 @@ pub fn did_you_mean<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> Opt
     }
     let near_in_any_group = || {
         let name = near(text, rules::all().filter_map(bare))?;
-        rules::all()
-            .find(|rule| bare(rule) == Some(name))
-            .map(|rule| rule.name)
+        rules::all().find(|rule| bare(rule) == Some(name)).map(|rule| rule.name)
     };
-    near(text, names)
-        .or_else(near_in_any_group)
-        .map(|name| format!("did you mean `{name}`?"))
+    near(text, names).or_else(near_in_any_group).map(|name| format!("did you mean `{name}`?"))
 }
 
 /// All valid rule selectors: rule names, group names and `all`.
 pub fn selectors() -> impl Iterator<Item = &'static str> {
-    rules::all()
-        .flat_map(|rule| [rule.name, rule.group()])
-        .chain(["all"])
+    rules::all().flat_map(|rule| [rule.name, rule.group()]).chain(["all"])
 }
 
 #[cfg(test)]
@@ -41,11 +35,7 @@ mod tests {
         let suggest = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
         for rule in crate::check::rules::all() {
             let wrong = rule.name.replacen('-', "", 1) + "x";
-            assert_eq!(
-                suggest(&wrong),
-                format!("did you mean `{}`?", rule.name),
-                "{wrong}"
-            );
+            assert_eq!(suggest(&wrong), format!("did you mean `{}`?", rule.name), "{wrong}");
         }
         assert_eq!(suggest("lifecyle"), "did you mean `lifecycle`?");
         assert_eq!(suggest("al"), "did you mean `all`?");

@@ -43,19 +43,13 @@ pub(super) struct VisitScope<'a, 't> {
 
 impl<'a, 't> From<&'a CloudProfile<'t>> for VisitScope<'a, 't> {
     fn from(profile: &'a CloudProfile<'t>) -> Self {
-        Self {
-            profile,
-            part: ValidatedPart::CloudProfile,
-        }
+        Self { profile, part: ValidatedPart::CloudProfile }
     }
 }
 
 impl<'a> From<&ProfileView<'a>> for VisitScope<'a, 'a> {
     fn from(view: &ProfileView<'a>) -> Self {
-        Self {
-            profile: view.profile,
-            part: view.part,
-        }
+        Self { profile: view.profile, part: view.part }
     }
 }
 
@@ -68,29 +62,14 @@ pub(super) fn version_lists<'a, 't: 'a>(
     let spec = part.root();
     if part.is_whole() {
         let versions: Vec<_> = profile.kubernetes_versions.iter().collect();
-        visit(
-            &spec.field("kubernetes").field("versions"),
-            VersionOwner::Kubernetes,
-            &versions,
-        );
+        visit(&spec.field("kubernetes").field("versions"), VersionOwner::Kubernetes, &versions);
     }
     let images = spec.field("machineImages");
-    for (i, image) in profile
-        .machine_images
-        .iter()
-        .enumerate()
-        .filter(|(i, _)| part.validates_additional(*i))
+    for (i, image) in
+        profile.machine_images.iter().enumerate().filter(|(i, _)| part.validates_additional(*i))
     {
-        let versions: Vec<_> = image
-            .versions
-            .iter()
-            .map(|version| &version.expirable)
-            .collect();
-        visit(
-            &images.index(i).field("versions"),
-            VersionOwner::Image(*image.name),
-            &versions,
-        );
+        let versions: Vec<_> = image.versions.iter().map(|version| &version.expirable).collect();
+        visit(&images.index(i).field("versions"), VersionOwner::Image(*image.name), &versions);
     }
 }
 
@@ -133,11 +112,8 @@ pub(super) fn machine_images<'a, 't: 'a>(
     let VisitScope { profile, part } = scope.into();
     let spec = part.root();
     let images = spec.field("machineImages");
-    for (i, image) in profile
-        .machine_images
-        .iter()
-        .enumerate()
-        .filter(|(i, _)| part.validates_image(*i))
+    for (i, image) in
+        profile.machine_images.iter().enumerate().filter(|(i, _)| part.validates_image(*i))
     {
         visit(&images.index(i), image);
     }
@@ -173,12 +149,7 @@ fn visit_versions<'a, 't: 'a>(
     for (i, image) in profile.machine_images.iter().enumerate() {
         let image_path = images.index(i);
         let versions = image_path.field("versions");
-        for (j, version) in image
-            .versions
-            .iter()
-            .enumerate()
-            .filter(|(j, _)| is_validated(i, *j))
-        {
+        for (j, version) in image.versions.iter().enumerate().filter(|(j, _)| is_validated(i, *j)) {
             visit(&versions.index(j), *image.name, version);
         }
     }

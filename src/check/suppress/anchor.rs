@@ -30,17 +30,10 @@ pub fn set_anchors<'f, 's: 'f>(
 
 fn build_anchor(file: &ParsedFile<'_>, span: Span) -> String {
     let document = file.document_at(span.start);
-    let mut out = document.map_or_else(String::new, |document| {
-        key_path(&document.tree, file.text, span.start)
-    });
-    let excerpt = file
-        .text
-        .get(span.range())
-        .unwrap_or_default()
-        .lines()
-        .next()
-        .unwrap_or_default()
-        .trim();
+    let mut out = document
+        .map_or_else(String::new, |document| key_path(&document.tree, file.text, span.start));
+    let excerpt =
+        file.text.get(span.range()).unwrap_or_default().lines().next().unwrap_or_default().trim();
     if !excerpt.is_empty() {
         if !out.is_empty() {
             out.push_str(": ");
@@ -83,6 +76,5 @@ fn entry_name<'t>(tree: &'t Tree<'_>, item: NodeId, text: &'t str) -> &'t str {
             .find(|entry| tree.key(entry.key) == *name && scalar(entry.value))
     };
     let name = NAME_KEYS.iter().find_map(find);
-    name.map_or("", |entry| tree.raw(entry.value, text))
-        .trim_matches(['"', '\''])
+    name.map_or("", |entry| tree.raw(entry.value, text)).trim_matches(['"', '\''])
 }

@@ -9,16 +9,8 @@ pub(super) const NAME: &str = "cpcap";
 const LINE: &str = "ignore";
 const FILE: &str = "ignore-file";
 /// Other linters' directives, recognized in order to suggest ours.
-pub const FOREIGN_DIRECTIVES: [&str; 8] = [
-    "allow",
-    "disable",
-    "disable-file",
-    "ignore-line",
-    "ignore-next-line",
-    "noqa",
-    "off",
-    "skip",
-];
+pub const FOREIGN_DIRECTIVES: [&str; 8] =
+    ["allow", "disable", "disable-file", "ignore-line", "ignore-next-line", "noqa", "off", "skip"];
 
 /// A rule, a group or `all`, as the user wrote it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,15 +61,14 @@ pub(super) struct Directive {
 /// merely mentions cpcap.
 pub(super) fn parse_directive(text: &str, start: usize) -> Option<Directive> {
     let (word, rest) = split_word(text);
-    let mut directive = Directive {
-        whole_file: word == FILE,
-        ..Directive::default()
-    };
+    let mut directive = Directive { whole_file: word == FILE, ..Directive::default() };
     if word != LINE && word != FILE {
         let intended = near(word, [LINE, FILE]).or_else(|| {
-            FOREIGN_DIRECTIVES
-                .contains(&word)
-                .then_some(if word.ends_with("file") { FILE } else { LINE })
+            FOREIGN_DIRECTIVES.contains(&word).then_some(if word.ends_with("file") {
+                FILE
+            } else {
+                LINE
+            })
         });
         directive.fault = Some(DirectiveError::Word(word.to_owned(), intended?));
         return Some(directive);
@@ -150,11 +141,7 @@ mod tests {
             .collect();
         assert_eq!(parts, [("a/b", "a/b"), ("c", "c")]);
         assert_eq!(
-            (
-                directive.reason.as_str(),
-                directive.whole_file,
-                &directive.fault
-            ),
+            (directive.reason.as_str(), directive.whole_file, &directive.fault),
             ("since then", false, &None)
         );
         assert!(parse_directive("ignore-file [all]", 0).unwrap().whole_file);
@@ -168,17 +155,11 @@ mod tests {
         assert_eq!(fault("ignore: a/b"), DirectiveError::NoBracket);
         assert_eq!(fault("ignore[a"), DirectiveError::Open);
         assert_eq!(fault("ignore[ , ] x"), DirectiveError::NoRules);
-        assert_eq!(
-            fault("ignroe[a]"),
-            DirectiveError::Word("ignroe".to_owned(), "ignore")
-        );
+        assert_eq!(fault("ignroe[a]"), DirectiveError::Word("ignroe".to_owned(), "ignore"));
         assert_eq!(
             fault("ignore_file[a]"),
             DirectiveError::Word("ignore_file".to_owned(), "ignore-file")
         );
-        assert_eq!(
-            fault("disable[a]"),
-            DirectiveError::Word("disable".to_owned(), "ignore")
-        );
+        assert_eq!(fault("disable[a]"), DirectiveError::Word("disable".to_owned(), "ignore"));
     }
 }

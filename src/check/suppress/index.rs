@@ -102,11 +102,8 @@ impl SuppressionIndex {
     fn suppresses(&mut self, finding: &Finding, sources: &Sources) -> bool {
         let Place { file, span } = finding.place;
         let line = sources.get(file).line_index(span.start);
-        let preceding = self
-            .by_byte
-            .range(..=(file, span.start))
-            .next_back()
-            .map(|(_, index)| *index);
+        let preceding =
+            self.by_byte.range(..=(file, span.start)).next_back().map(|(_, index)| *index);
         let inside = |index: &usize| {
             let Suppression { place, reach, .. } = &self.all[*index];
             place.file == file
@@ -120,10 +117,7 @@ impl SuppressionIndex {
             .flatten()
             .copied();
         let object = self.by_object.get(&finding.subject_id()).copied();
-        let candidates: Vec<usize> = listed
-            .chain(object)
-            .chain(preceding.filter(inside))
-            .collect();
+        let candidates: Vec<usize> = listed.chain(object).chain(preceding.filter(inside)).collect();
         let mut suppressed = false;
         for index in candidates {
             for selector in &mut self.all[index].selectors {
@@ -159,10 +153,9 @@ fn parse_comment(
     let name = text.find(NAME)? + NAME.len();
     let directive = match text[name..].strip_prefix(':') {
         Some(rest) => directive::parse_directive(rest, comment.span.start as usize + name + 1)?,
-        None if directive::lacks_colon(&text[name..]) => Directive {
-            fault: Some(DirectiveError::NoColon),
-            ..Directive::default()
-        },
+        None if directive::lacks_colon(&text[name..]) => {
+            Directive { fault: Some(DirectiveError::NoColon), ..Directive::default() }
+        }
         None => return None,
     };
     let line = source.line_index(comment.span.start);
@@ -171,10 +164,7 @@ fn parse_comment(
         .partition_point(|document| document.span.start <= comment.span.start)
         .saturating_sub(1);
     Some(Suppression {
-        place: Place {
-            file: file.file,
-            span: comment.span,
-        },
+        place: Place { file: file.file, span: comment.span },
         document,
         reach: match directive.whole_file {
             true => SuppressionScope::File,
@@ -196,15 +186,8 @@ fn find_next_code_lines(source: &Source) -> Vec<usize> {
     let lines = source.line_starts().len();
     let mut next_code_lines = vec![lines; lines];
     for line in (0..lines.saturating_sub(1)).rev() {
-        let comment = source
-            .slice(source.line_span(line + 1))
-            .trim_start()
-            .starts_with('#');
-        next_code_lines[line] = if comment {
-            next_code_lines[line + 1]
-        } else {
-            line + 1
-        };
+        let comment = source.slice(source.line_span(line + 1)).trim_start().starts_with('#');
+        next_code_lines[line] = if comment { next_code_lines[line + 1] } else { line + 1 };
     }
     next_code_lines
 }
@@ -220,20 +203,13 @@ fn parse_annotation(item: &DecodedObject<'_>) -> Option<Suppression> {
     let span = tree.span(value);
     // Selectors get individual spans only if the value appears verbatim in the source.
     let offset = tree.raw(value, item.text).find(text);
-    let mut selectors = directive::parse_selectors(
-        text,
-        offset.map_or(0, |offset| span.start as usize + offset),
-    );
+    let mut selectors =
+        directive::parse_selectors(text, offset.map_or(0, |offset| span.start as usize + offset));
     if offset.is_none() {
-        selectors
-            .iter_mut()
-            .for_each(|selector| selector.span = span);
+        selectors.iter_mut().for_each(|selector| selector.span = span);
     }
     Some(Suppression {
-        place: Place {
-            file: item.file,
-            span,
-        },
+        place: Place { file: item.file, span },
         document: item.document.index,
         reach: SuppressionScope::Object {
             subject: Arc::clone(item.subject()),

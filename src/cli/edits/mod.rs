@@ -45,10 +45,7 @@ pub(super) fn expiration_date(notice: TimeArg, now: Time) -> CliResult<Time> {
     } else {
         return Ok(next_midnight(date));
     };
-    Err(CliError::usage(format!(
-        "--notice {} {problem}",
-        date.date()
-    )))
+    Err(CliError::usage(format!("--notice {} {problem}", date.date())))
 }
 
 /// Returns the policy by which `check` would assess an edit.
@@ -112,10 +109,7 @@ impl PendingEdits {
     pub(crate) fn record(&mut self, file: FileId, text: &str, descriptions: Vec<String>) {
         if self.sources.get(file).text() != text {
             self.sources.replace(file, text);
-            self.descriptions
-                .entry(file)
-                .or_default()
-                .extend(descriptions);
+            self.descriptions.entry(file).or_default().extend(descriptions);
         }
     }
 
@@ -136,11 +130,7 @@ impl PendingEdits {
 
     /// Combines the reports, which must be JSON, into one array.
     pub(crate) fn combine_json_reports(&mut self) {
-        let items: Vec<&str> = self
-            .reports
-            .iter()
-            .map(|report| report.trim_end())
-            .collect();
+        let items: Vec<&str> = self.reports.iter().map(|report| report.trim_end()).collect();
         self.reports = vec![format!("[{}]\n", items.join(", "))];
     }
 
@@ -255,11 +245,7 @@ impl EditCommand {
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
                 plans.push((loaded, edits));
             }
-            Ok(if self.finish(&plans, io)? {
-                worst
-            } else {
-                Exit::Failure
-            })
+            Ok(if self.finish(&plans, io)? { worst } else { Exit::Failure })
         })
     }
 
@@ -323,9 +309,7 @@ impl EditCommand {
                 let all = can_edit_all().then_some("help: use --all-profiles to edit all of them");
                 return flags.chain(all.map(str::to_owned)).collect();
             }
-            SourceEditError::SideEffect {
-                is_selected: false, ..
-            } => {
+            SourceEditError::SideEffect { is_selected: false, .. } => {
                 "omit --landscape, and pass a directory of each landscape that shares the source, \
                  or no path if all do; otherwise make the edit by hand"
             }
@@ -380,9 +364,7 @@ fn print_summary(edits: &FileEdits, sources: &Sources, io: &mut Io<'_>) {
 
 /// Prints each landscape's warnings, or one copy if they are all the same, followed by `others`.
 fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'_>) {
-    let are_equal = plans
-        .iter()
-        .all(|(_, edits)| edits.warnings == plans[0].1.warnings);
+    let are_equal = plans.iter().all(|(_, edits)| edits.warnings == plans[0].1.warnings);
     for (loaded, edits) in plans.iter().take(if are_equal { 1 } else { plans.len() }) {
         let prefix = match loaded.landscape().filter(|_| !are_equal) {
             Some(name) => format!("landscape `{name}`: "),
@@ -397,10 +379,7 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
     }
     for message in others {
         let line = WarningLine::Message(message.clone());
-        if plans
-            .iter()
-            .all(|(_, edits)| !edits.warnings.contains(&line))
-        {
+        if plans.iter().all(|(_, edits)| !edits.warnings.contains(&line)) {
             io.complain(message);
         }
     }
@@ -455,19 +434,13 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
         return Err(io::Error::other("it is rendered output"));
     }
     if source.is_stored() {
-        return Err(io::Error::other(
-            "it is an export of live objects; edit their manifests",
-        ));
+        return Err(io::Error::other("it is an export of live objects; edit their manifests"));
     }
     if source.is_escaped() {
         return Err(io::Error::other("its name is not UTF-8; rename it first"));
     }
     let encoding = source.encoding();
-    replace_input(
-        &cwd.join(source.name()),
-        &encoding.encode(source.text()),
-        &encoding.encode(new),
-    )
+    replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))
 }
 
 /// Prints a unified diff. Returns whether the texts differ.
@@ -502,11 +475,7 @@ pub(super) fn print_diff(
         };
         let (bare, end) = line.split_at(line.trim_end_matches(['\r', '\n']).len());
         // Escape control characters for display only, so that a piped diff still applies.
-        let shown = if io.stdout_terminal || color {
-            escape_text(bare)
-        } else {
-            bare.into()
-        };
+        let shown = if io.stdout_terminal || color { escape_text(bare) } else { bare.into() };
         if color {
             write!(io.stdout, "{}{end}", shown.style(style))?;
         } else {

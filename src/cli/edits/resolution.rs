@@ -54,17 +54,9 @@ pub(in crate::cli) enum SourceEditError {
         is_selected: bool,
     },
     /// In an edited manifest, the edit also changes a field that no landscape planned to change.
-    UnplannedChange {
-        location: String,
-        manifest: String,
-        field: String,
-    },
+    UnplannedChange { location: String, manifest: String, field: String },
     /// Another landscape needs a different edit of the same source.
-    Conflict {
-        location: String,
-        manifest: String,
-        field: String,
-    },
+    Conflict { location: String, manifest: String, field: String },
     /// The landscapes need different edits, and the user has not asked for all of them.
     SeparateSources { landscapes: Vec<String> },
     /// A landscape cannot be rendered, so the edit cannot be verified.
@@ -78,52 +70,24 @@ impl fmt::Display for SourceEditError {
                 f,
                 "cannot write {manifest}: it is embedded in another object; make the edit by hand"
             ),
-            Self::Untraceable {
-                manifest,
-                field,
-                location,
-                is_missing_from_template: true,
-            } => write!(
-                f,
-                "the template of {manifest} does not render {field}; add it at {location}"
-            ),
-            Self::Untraceable {
-                manifest,
-                field,
-                location,
-                ..
-            } => write!(
+            Self::Untraceable { manifest, field, location, is_missing_from_template: true } => {
+                write!(
+                    f,
+                    "the template of {manifest} does not render {field}; add it at {location}"
+                )
+            }
+            Self::Untraceable { manifest, field, location, .. } => write!(
                 f,
                 "cannot change {field} of {manifest} through its source files; edit {location} by hand"
             ),
-            Self::SideEffect {
-                location,
-                manifest,
-                field,
-                landscape,
-                ..
-            } => {
-                write!(
-                    f,
-                    "editing {location} would also change {field} of {manifest}"
-                )?;
-                landscape
-                    .iter()
-                    .try_for_each(|name| write!(f, " in landscape `{name}`"))
+            Self::SideEffect { location, manifest, field, landscape, .. } => {
+                write!(f, "editing {location} would also change {field} of {manifest}")?;
+                landscape.iter().try_for_each(|name| write!(f, " in landscape `{name}`"))
             }
-            Self::UnplannedChange {
-                location,
-                manifest,
-                field,
-            } => write!(
-                f,
-                "editing {location} would also change {field} of {manifest}"
-            ),
-            Self::Conflict {
-                location,
-                manifest,
-                field,
-            } => write!(
+            Self::UnplannedChange { location, manifest, field } => {
+                write!(f, "editing {location} would also change {field} of {manifest}")
+            }
+            Self::Conflict { location, manifest, field } => write!(
                 f,
                 "the landscapes share {location}, but {manifest} needs a different edit of {field}"
             ),
@@ -151,27 +115,19 @@ impl FileEdits {
         edit_all: bool,
         io: &Io<'_>,
     ) -> Result<Self, SourceEditError> {
-        let changed = plans
-            .iter()
-            .filter(|(_, edits)| !edits.descriptions.is_empty());
-        let leaders: Vec<_> = changed
-            .take(if edit_all { plans.len() } else { 1 })
-            .collect();
+        let changed = plans.iter().filter(|(_, edits)| !edits.descriptions.is_empty());
+        let leaders: Vec<_> = changed.take(if edit_all { plans.len() } else { 1 }).collect();
         let mut resolved = Self::default();
         for (_, edits) in &leaders {
             for file in edits.files(false) {
-                resolved
-                    .texts
-                    .insert(file, edits.sources.get(file).text().to_owned());
+                resolved.texts.insert(file, edits.sources.get(file).text().to_owned());
                 resolved.describe(file, &edits.descriptions[&file]);
             }
         }
         let is_as_planned = |(loaded, edits): &LandscapeEdits<'_>| {
             let files = loaded.all().into_iter().map(|input| input.file);
             let mut shared = files.filter(|file| resolved.texts.contains_key(file));
-            edits
-                .files(false)
-                .all(|file| resolved.texts.contains_key(&file))
+            edits.files(false).all(|file| resolved.texts.contains_key(&file))
                 && shared.all(|file| resolved.texts[&file] == edits.sources.get(file).text())
         };
         if !plans.iter().all(is_as_planned) {
@@ -250,30 +206,20 @@ impl FileEdits {
             Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
         };
         let (before, inputs) = (self.texts.clone(), input_files(intended, sources));
-        let transfer = Transfer {
-            sources,
-            inputs: &inputs,
-            intended: intended.text(),
-        };
+        let transfer = Transfer { sources, inputs: &inputs, intended: intended.text() };
         let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
         let mut own_inputs = inputs.clone();
         own_inputs.retain(|input| {
             !unedited.iter().any(|other| {
                 other.name != loaded.landscape()
-                    && renderer
-                        .preview
-                        .is_input(&other.rendered, sources.get(*input))
+                    && renderer.preview.is_input(&other.rendered, sources.get(*input))
             })
         });
         let mut current = render(&before)?;
         if own_inputs != inputs
             && let Some(sections) = add_new_sections(&current, intended.text())
         {
-            let partial = Transfer {
-                sources,
-                inputs: &own_inputs,
-                intended: &sections,
-            };
+            let partial = Transfer { sources, inputs: &own_inputs, intended: &sections };
             // What does not fit into the landscape's own files is left for the shared ones.
             drop(partial.run(&mut self.texts, current, &mut try_render));
             current = render(&self.texts)?;
@@ -318,10 +264,8 @@ impl FileEdits {
     ) -> Result<(), SourceEditError> {
         let sources = renderer.sources;
         let plan = plans.iter().find(|(loaded, _)| loaded.landscape() == name);
-        let mut intended: BTreeMap<&str, &str> = plain
-            .iter()
-            .map(|(file, text)| (sources.get(*file).path(), text.as_str()))
-            .collect();
+        let mut intended: BTreeMap<&str, &str> =
+            plain.iter().map(|(file, text)| (sources.get(*file).path(), text.as_str())).collect();
         if let Some((_, edits)) = plan {
             let edited = edits.files(true).map(|file| edits.sources.get(file));
             intended.extend(edited.map(|source| (source.path(), source.text())));
@@ -333,11 +277,8 @@ impl FileEdits {
         }
         let after = renderer.render(name, &self.texts)?;
         let mut repeated = None;
-        let paths: BTreeSet<&String> = before
-            .manifests
-            .keys()
-            .chain(after.manifests.keys())
-            .collect();
+        let paths: BTreeSet<&String> =
+            before.manifests.keys().chain(after.manifests.keys()).collect();
         for path in paths {
             let (old, new) = (before.text(path), after.text(path));
             let expected = intended.get(path.as_str()).copied();
@@ -345,9 +286,7 @@ impl FileEdits {
                 continue;
             };
             let is_wrapper = |edited: &&str| {
-                edited
-                    .strip_prefix(path.as_str())
-                    .is_some_and(|rest| rest.starts_with('#'))
+                edited.strip_prefix(path.as_str()).is_some_and(|rest| rest.starts_with('#'))
             };
             if expected.is_some() && old == new {
                 return Err(separate_sources(plans));
@@ -367,16 +306,8 @@ impl FileEdits {
             let location = self.describe_locations(sources);
             let unplanned = expected.map(|expected| find_unplanned_field(new, expected, plans));
             return Err(match unplanned {
-                Some(Some(field)) => SourceEditError::UnplannedChange {
-                    location,
-                    manifest,
-                    field,
-                },
-                Some(None) => SourceEditError::Conflict {
-                    location,
-                    manifest,
-                    field,
-                },
+                Some(Some(field)) => SourceEditError::UnplannedChange { location, manifest, field },
+                Some(None) => SourceEditError::Conflict { location, manifest, field },
                 None => SourceEditError::SideEffect {
                     location,
                     manifest,
@@ -415,9 +346,7 @@ struct Renderer<'a, 'io> {
 
 impl Renderer<'_, '_> {
     fn render(&self, name: Option<&str>, texts: &FileTexts) -> Result<RenderedLandscape, CliError> {
-        let edited = texts
-            .iter()
-            .map(|(file, text)| (self.sources.get(*file), text.as_str()));
+        let edited = texts.iter().map(|(file, text)| (self.sources.get(*file), text.as_str()));
         self.preview.render(name, edited, self.io)
     }
 }
@@ -470,7 +399,5 @@ fn find_unplanned_field(
 
 fn separate_sources(plans: &[LandscapeEdits<'_>]) -> SourceEditError {
     let names = plans.iter().filter_map(|(loaded, _)| loaded.landscape());
-    SourceEditError::SeparateSources {
-        landscapes: names.map(str::to_owned).collect(),
-    }
+    SourceEditError::SeparateSources { landscapes: names.map(str::to_owned).collect() }
 }

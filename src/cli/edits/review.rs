@@ -97,12 +97,8 @@ impl EditCommand {
         };
         let mut storage = ReviewStorage::default();
         let (assessment, obstacle) = edited.review(request, &mut storage);
-        let review = EditReview::new(
-            &assessment,
-            &edited.sources,
-            &self.purpose,
-            loaded.is_partial,
-        );
+        let review =
+            EditReview::new(&assessment, &edited.sources, &self.purpose, loaded.is_partial);
         (review, obstacle)
     }
 
@@ -140,10 +136,8 @@ fn has_earlier_stage(loaded: &LoadedInputs<'_>) -> bool {
 
 fn add_warnings(review: &EditReview, hints: &[String], edits: &mut PendingEdits, io: &Io<'_>) {
     edits.warn(review.headline.clone());
-    let options = TerminalOptions {
-        width: io.columns() - DETAIL_INDENT,
-        ..io.render_options(false)
-    };
+    let options =
+        TerminalOptions { width: io.columns() - DETAIL_INDENT, ..io.render_options(false) };
     let details = review.details(false).text(options);
     let others = hints.iter().chain(&review.accept_entries);
     for line in details.lines().chain(others.map(String::as_str)) {

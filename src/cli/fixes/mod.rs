@@ -24,10 +24,7 @@ pub(super) fn fixable_files(
     old: &[InputFile],
     sources: &Sources,
 ) -> BTreeSet<FileId> {
-    let stored: HashSet<&str> = old
-        .iter()
-        .map(|input| sources.get(input.file).name())
-        .collect();
+    let stored: HashSet<&str> = old.iter().map(|input| sources.get(input.file).name()).collect();
     primary
         .iter()
         .map(|input| input.file)
@@ -49,21 +46,11 @@ pub(super) fn run(
     let unsafe_count = if job.with_unsafe {
         0
     } else {
-        let job = FixJob {
-            with_unsafe: true,
-            ..job
-        };
+        let job = FixJob { with_unsafe: true, ..job };
         let more = fix_applied(&result.sources, result.outcome.clone(), job).fixed;
         // A safe fix remains only if its source cannot be edited.
-        let fixes = more
-            .values()
-            .flatten()
-            .filter_map(|finding| finding.fix.as_ref());
-        if fixes.clone().all(|fix| fix.safe) {
-            0
-        } else {
-            fixes.count()
-        }
+        let fixes = more.values().flatten().filter_map(|finding| finding.fix.as_ref());
+        if fixes.clone().all(|fix| fix.safe) { 0 } else { fixes.count() }
     };
     record_counts(&mut result, unsafe_count);
     result
@@ -84,11 +71,8 @@ fn warn_about_anchored_versions(result: &FixResult, job: FixJob<'_>, io: &mut Io
 }
 
 fn record_counts(result: &mut FixResult, unsafe_count: usize) {
-    result.outcome.summary.fixes = Some(FixCounts {
-        fixed: result.count(),
-        files: result.fixed.len(),
-        more: unsafe_count,
-    });
+    result.outcome.summary.fixes =
+        Some(FixCounts { fixed: result.count(), files: result.fixed.len(), more: unsafe_count });
 }
 
 /// Replaces the fixes of rendered output with edits of its source files, or else reverts them.
@@ -139,10 +123,8 @@ fn print_transfer_warnings(
     for failure in &transferred.failures {
         io.complain(&format!("warning: {failure}"));
     }
-    let mut effects = transferred
-        .failures
-        .iter()
-        .filter_map(|failure| failure.side_effect.as_ref());
+    let mut effects =
+        transferred.failures.iter().filter_map(|failure| failure.side_effect.as_ref());
     let mut failures = transferred.failures.iter();
     if failures.any(|failure| failure.is_shared_version) {
         io.print_detail(
@@ -226,12 +208,7 @@ pub(super) fn write_fixed_files(
         record_counts(result, unsafe_count);
     }
     if let Some(file) = stdin {
-        io.print_data(
-            &before
-                .get(file)
-                .encoding()
-                .encode(result.sources.get(file).text()),
-        )?;
+        io.print_data(&before.get(file).encoding().encode(result.sources.get(file).text()))?;
     }
     Ok(failed.is_empty())
 }

@@ -66,10 +66,7 @@ impl fmt::Display for UnfixedField {
             return write!(f, " through its source files; edit {location} by hand");
         };
         let (field, manifest) = (&effect.field, &effect.manifest);
-        write!(
-            f,
-            ": editing {location} would also change {field} of {manifest}"
-        )?;
+        write!(f, ": editing {location} would also change {field} of {manifest}")?;
         let mut landscape = effect.landscape.iter();
         landscape.try_for_each(|name| write!(f, " in landscape `{name}`"))
     }
@@ -86,9 +83,7 @@ pub(super) fn transfer_fixes(
     let source = |manifest: &FixedManifest<'_>| sources.get(manifest.file);
     let preview = LandscapePreview::new(&loaded.reader, source(&manifests[0]), &io.cwd)?;
     let mut users = HashMap::new();
-    let inputs = sources
-        .iter()
-        .filter_map(|(_, source)| source.rendered_from());
+    let inputs = sources.iter().filter_map(|(_, source)| source.rendered_from());
     for file in inputs.flatten() {
         *users.entry(sources.get(*file).path()).or_default() += 1;
     }
@@ -112,11 +107,7 @@ pub(super) fn transfer_fixes(
     let mut values = Vec::new();
     for manifest in manifests.iter().filter(|manifest| manifest.has_versions) {
         let paths = replaced_paths(editor.rendered(manifest), manifest.intended);
-        values.extend(
-            paths
-                .into_iter()
-                .map(|path| PendingValue { manifest, path }),
-        );
+        values.extend(paths.into_iter().map(|path| PendingValue { manifest, path }));
     }
     let mut failures = editor.replace_all_values(values)?;
     for manifest in manifests {
@@ -127,9 +118,8 @@ pub(super) fn transfer_fixes(
             failures.insert(manifest.file, vec![*failure]);
         }
     }
-    let rendered = manifests
-        .iter()
-        .map(|manifest| (manifest.file, editor.rendered(manifest).to_owned()));
+    let rendered =
+        manifests.iter().map(|manifest| (manifest.file, editor.rendered(manifest).to_owned()));
     Ok(TransferredFixes {
         rendered: rendered.collect(),
         texts: editor.texts,
@@ -185,9 +175,7 @@ impl<'a> SourceEditor<'a, '_> {
     }
 
     fn render(&self, name: Option<&str>, texts: &FileTexts) -> CliResult<RenderedLandscape> {
-        let edited = texts
-            .iter()
-            .map(|(file, text)| (self.sources().get(*file), text.as_str()));
+        let edited = texts.iter().map(|(file, text)| (self.sources().get(*file), text.as_str()));
         self.preview.render(name, edited, self.io)
     }
 
@@ -243,11 +231,7 @@ impl<'a> SourceEditor<'a, '_> {
                 let mut changed = changed_paths(old, new).into_iter();
                 changed.find(|field| wrong.contains(field) || !missing.contains(field))?
             };
-            Some(SideEffect {
-                manifest: source.name().to_owned(),
-                field,
-                landscape: None,
-            })
+            Some(SideEffect { manifest: source.name().to_owned(), field, landscape: None })
         })
     }
 
@@ -261,15 +245,11 @@ impl<'a> SourceEditor<'a, '_> {
             if !texts.iter().any(is_affected) {
                 continue;
             }
-            let after = self
-                .render(name.as_deref(), texts)
-                .map_err(|_| RejectedEdit::Ineffective)?;
+            let after =
+                self.render(name.as_deref(), texts).map_err(|_| RejectedEdit::Ineffective)?;
             if let Some(effect) = self.find_side_effect(before, &after, &HashMap::new(), None) {
                 let landscape = name.clone();
-                return Err(RejectedEdit::Harmful(SideEffect {
-                    landscape,
-                    ..effect
-                }));
+                return Err(RejectedEdit::Harmful(SideEffect { landscape, ..effect }));
             }
         }
         Ok(())
@@ -289,9 +269,8 @@ impl<'a> SourceEditor<'a, '_> {
     ) -> Result<(), RejectedEdit> {
         let texts = apply_source_edits(self.sources(), &self.texts, edits)
             .ok_or(RejectedEdit::Ineffective)?;
-        let after = self
-            .render(self.loaded.landscape(), &texts)
-            .map_err(|_| RejectedEdit::Ineffective)?;
+        let after =
+            self.render(self.loaded.landscape(), &texts).map_err(|_| RejectedEdit::Ineffective)?;
         if values.iter().any(|value| self.is_pending(value, &after)) {
             return Err(RejectedEdit::Ineffective);
         }
@@ -356,18 +335,13 @@ impl<'a> SourceEditor<'a, '_> {
         values: &[PendingValue<'_>],
         failures: &mut BTreeMap<FileId, Vec<UnfixedField>>,
     ) {
-        let pending: Vec<_> = values
-            .iter()
-            .filter(|value| self.is_pending(value, &self.current))
-            .collect();
+        let pending: Vec<_> =
+            values.iter().filter(|value| self.is_pending(value, &self.current)).collect();
         match pending[..] {
             [] => {}
             [value] => {
                 if let Err(failure) = self.replace_value(value) {
-                    failures
-                        .entry(value.manifest.file)
-                        .or_default()
-                        .push(*failure);
+                    failures.entry(value.manifest.file).or_default().push(*failure);
                 }
             }
             _ => {
@@ -395,9 +369,7 @@ impl<'a> SourceEditor<'a, '_> {
                 Err(RejectedEdit::Ineffective) => continue,
                 Err(RejectedEdit::Harmful(effect)) => effect,
             };
-            origin
-                .overrides
-                .stable_sort_by_key(|edit| self.count_users(edit.file));
+            origin.overrides.stable_sort_by_key(|edit| self.count_users(edit.file));
             let mut overrides = origin.overrides.into_iter().take(MAX_ATTEMPTS);
             if overrides.any(|edit| self.try_edits(&[edit], &[value]).is_ok()) {
                 self.overridden.push(OverriddenValue {

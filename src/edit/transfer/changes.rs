@@ -58,9 +58,7 @@ pub(super) struct Change<'t> {
 
 /// Returns the scalar that names a list item.
 pub(super) fn identity_node(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
-    let field = IDENTIFYING_FIELDS
-        .iter()
-        .find_map(|name| tree.get(item, name));
+    let field = IDENTIFYING_FIELDS.iter().find_map(|name| tree.get(item, name));
     let node = field.map_or(item, |entry| entry.value);
     (!is_collection(tree, node) && !tree.key(node).is_empty()).then_some(node)
 }
@@ -210,10 +208,8 @@ impl<'t> Comparison<'t, '_> {
                 && pairs.all(|(index, (old, new))| self.compare(Step::Index(index), *old, *new));
         }
         let mut unmatched: HashMap<Identity<'t>, usize> = old_names.iter().copied().collect();
-        let mut matches: Vec<_> = new_names
-            .iter()
-            .map(|(name, _)| unmatched.remove(name))
-            .collect();
+        let mut matches: Vec<_> =
+            new_names.iter().map(|(name, _)| unmatched.remove(name)).collect();
         // A map that takes the place of another has only been renamed.
         for (index, matched) in matches.iter_mut().enumerate() {
             if matched.is_none()
@@ -238,10 +234,7 @@ impl<'t> Comparison<'t, '_> {
                 return false;
             }
         }
-        for (name, _) in old_names
-            .iter()
-            .filter(|(name, _)| unmatched.contains_key(name))
-        {
+        for (name, _) in old_names.iter().filter(|(name, _)| unmatched.contains_key(name)) {
             self.push(Step::Item(*name), Operation::Delete(*name));
         }
         true

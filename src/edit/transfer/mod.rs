@@ -47,11 +47,7 @@ pub(crate) struct UnresolvedChange {
 
 impl UnresolvedChange {
     fn new(path: &str) -> Self {
-        Self {
-            path: path.to_owned(),
-            origin: None,
-            is_missing_from_template: false,
-        }
+        Self { path: path.to_owned(), origin: None, is_missing_from_template: false }
     }
 }
 
@@ -94,9 +90,7 @@ impl Transfer<'_> {
             let (trial, mut failed) =
                 attempt.map_err(|change| self.locate(change.path, &original))?;
             let result = (trial != *texts).then(|| render(&trial)).flatten();
-            let remaining = result
-                .as_ref()
-                .map(|text| changed_paths(text, self.intended));
+            let remaining = result.as_ref().map(|text| changed_paths(text, self.intended));
             failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
             // An error does not show which of the edits caused it.
             if result.is_none() && (2..=MAX_SEPARATED).contains(&failed.len()) {
@@ -108,18 +102,14 @@ impl Transfer<'_> {
                 Some(result) if failed.is_empty() => {
                     (*texts, rendered, limit) = (trial, result, usize::MAX);
                 }
-                _ => failed
-                    .into_iter()
-                    .for_each(|path| *failures.entry(path).or_default() += 1),
+                _ => failed.into_iter().for_each(|path| *failures.entry(path).or_default() += 1),
             }
         }
         Ok(())
     }
 
     fn text<'t>(&'t self, texts: &'t FileTexts, file: FileId) -> &'t str {
-        texts
-            .get(&file)
-            .map_or(self.sources.get(file).text(), String::as_str)
+        texts.get(&file).map_or(self.sources.get(file).text(), String::as_str)
     }
 
     fn mask(&self, texts: &FileTexts) -> Vec<String> {
@@ -130,11 +120,7 @@ impl Transfer<'_> {
     fn parse<'t>(&'t self, texts: &'t FileTexts, masked: &'t [String]) -> Vec<SourceDocument<'t>> {
         let mut documents = Vec::new();
         for (file, masked) in self.inputs.iter().zip(masked) {
-            documents.extend(SourceDocument::parse_all(
-                *file,
-                self.text(texts, *file),
-                masked,
-            ));
+            documents.extend(SourceDocument::parse_all(*file, self.text(texts, *file), masked));
         }
         documents
     }
@@ -157,39 +143,23 @@ impl Transfer<'_> {
         let (mut paths, mut targets) = (HashSet::new(), HashSet::new());
         // Edits at the end of a collection and at the end of its last member would get mixed up.
         // Deletions come last, because their text may move to another item.
-        let section = || {
-            changes
-                .iter()
-                .filter(|change| change.section == changes[0].section)
-        };
+        let section = || changes.iter().filter(|change| change.section == changes[0].section);
         let order = |change: &Change<'_>| {
-            (
-                matches!(change.operation, Operation::Delete(_)),
-                change.ancestors.len(),
-            )
+            (matches!(change.operation, Operation::Delete(_)), change.ancestors.len())
         };
         let first = section().map(order).min();
-        for change in section()
-            .filter(|change| Some(order(change)) == first)
-            .take(limit)
-        {
+        for change in section().filter(|change| Some(order(change)) == first).take(limit) {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let mut candidates = index.origins(change).into_iter().filter_map(|origin| {
                 let document = &documents[origin.document];
-                Some((
-                    origin,
-                    document.file,
-                    rewrite::build_edit(change, document, origin.node)?,
-                ))
+                Some((origin, document.file, rewrite::build_edit(change, document, origin.node)?))
             });
             let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
             let (origin, file, edit) =
                 candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
             let file_edits = edits.entry(file).or_default();
             // A change that overlaps another, or shares its origin, waits for the next round.
-            if !file_edits
-                .iter()
-                .any(|other| edits_overlap(other.span, edit.span))
+            if !file_edits.iter().any(|other| edits_overlap(other.span, edit.span))
                 && targets.insert((origin.document, origin.node, change.member.as_str()))
             {
                 file_edits.push(edit);
@@ -258,16 +228,11 @@ impl Transfer<'_> {
 /// Returns the files on disk that a manifest was rendered from, or had variables substituted in.
 pub(crate) fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
     let mut on_disk: HashMap<&str, FileId> = HashMap::new();
-    for (file, source) in sources
-        .iter()
-        .filter(|(_, source)| source.rendered_from().is_none())
-    {
+    for (file, source) in sources.iter().filter(|(_, source)| source.rendered_from().is_none()) {
         on_disk.entry(source.path()).or_insert(file);
     }
     let inputs = rendered.rendered_from().unwrap_or_default().iter();
-    let paths = inputs
-        .map(|file| sources.get(*file).path())
-        .chain([rendered.path()]);
+    let paths = inputs.map(|file| sources.get(*file).path()).chain([rendered.path()]);
     paths.filter_map(|path| on_disk.remove(path)).collect()
 }
 

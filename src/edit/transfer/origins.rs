@@ -31,25 +31,15 @@ impl<'t> SourceDocument<'t> {
     /// `masked` is the result of [`yaml::mask_expressions`] for `text`.
     pub(crate) fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
         let parse = |text: &'t str, masked: &'t str, offset: u32| {
-            let documents = yaml::read(masked)
-                .into_iter()
-                .filter(YamlDocument::readable);
-            documents.map(move |document| Self {
-                file,
-                offset,
-                text,
-                document,
-            })
+            let documents = yaml::read(masked).into_iter().filter(YamlDocument::readable);
+            documents.map(move |document| Self { file, offset, text, document })
         };
         let mut documents: Vec<Self> = parse(text, masked, 0).collect();
         let mut blocks = Vec::new();
         for source in &documents {
             let layout = source.layout();
             for node in layout.tree.ids() {
-                if let NodeKind::Scalar {
-                    style: Style::Literal,
-                    ..
-                } = layout.tree.node(node).kind
+                if let NodeKind::Scalar { style: Style::Literal, .. } = layout.tree.node(node).kind
                 {
                     blocks.push(layout.block_scalar_content(node));
                 }
@@ -112,9 +102,8 @@ pub(super) fn compute_similarity(
             .collect(),
         NodeValue::Sequence => {
             let (items, named) = (tree.items(node), index_members(other_tree, other));
-            let mut counterparts: Vec<_> = (0..items.len())
-                .map(|index| other_tree.items(other).get(index).copied())
-                .collect();
+            let mut counterparts: Vec<_> =
+                (0..items.len()).map(|index| other_tree.items(other).get(index).copied()).collect();
             for (name, index) in identify_items(tree, node) {
                 counterparts[index] = named.get(&name).map(|(_, item)| *item);
             }
@@ -160,19 +149,11 @@ impl<'t> OriginIndex<'t> {
                     }
                 }
                 if let Some(name) = identity_node(tree, node) {
-                    items
-                        .entry(tree.key(name))
-                        .or_default()
-                        .push((number, node));
+                    items.entry(tree.key(name)).or_default().push((number, node));
                 }
             }
         }
-        Self {
-            documents,
-            containers,
-            items,
-            ranked: HashMap::new(),
-        }
+        Self { documents, containers, items, ranked: HashMap::new() }
     }
 
     /// Returns the origins of the changed collection, most likely first.
@@ -188,11 +169,8 @@ impl<'t> OriginIndex<'t> {
             ancestors.push((Step::Item(*name), item));
         }
         let mut depths = (1..=ancestors.len()).rev();
-        let origin = depths.find_map(|depth| {
-            self.rank(change.current, &ancestors[..depth])
-                .first()
-                .copied()
-        })?;
+        let origin = depths
+            .find_map(|depth| self.rank(change.current, &ancestors[..depth]).first().copied())?;
         let document = &self.documents[origin.document];
         let start = document.tree().span(origin.node).start;
         Some((document.file, document.offset + start))
@@ -258,9 +236,7 @@ fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId
                 identity_node(tree, **item).is_some_and(|node| tree.key(node) == name)
             };
             let listed = tree.items(parent).iter().filter(is_named).nth(earlier);
-            listed
-                .copied()
-                .or_else(|| Some(tree.get(parent, name)?.value))
+            listed.copied().or_else(|| Some(tree.get(parent, name)?.value))
         }
     }
 }

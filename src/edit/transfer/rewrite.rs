@@ -78,10 +78,9 @@ fn set_entry(
             collect_maps(tree, old, &mut builder.moved_maps);
         }
     }
-    if let (Some(list), Some(new_list)) = (
-        enclosing_list(tree, map),
-        enclosing_list(new_tree, intended_map),
-    ) {
+    if let (Some(list), Some(new_list)) =
+        (enclosing_list(tree, map), enclosing_list(new_tree, intended_map))
+    {
         let remaining = index_members(new_tree, new_list);
         for (name, index) in identify_items(tree, list) {
             if !remaining.contains_key(&name) {
@@ -91,13 +90,9 @@ fn set_entry(
             }
         }
     }
-    let keys = new_tree
-        .entries(intended_map)
-        .map(|entry| new_tree.key(entry.key));
+    let keys = new_tree.entries(intended_map).map(|entry| new_tree.key(entry.key));
     let earlier = keys.take_while(|name| *name != key);
-    let previous = earlier
-        .filter(|name| layout.own_entry(map, name).is_some())
-        .last();
+    let previous = earlier.filter(|name| layout.own_entry(map, name).is_some()).last();
     layout.set_entry(
         map,
         key,
@@ -147,24 +142,14 @@ impl FragmentBuilder<'_> {
         let tree = self.intended.tree;
         if !is_collection(tree, node) {
             let value = Fragment::Flow(tree.to_json(node));
-            return FragmentItem {
-                comment_source: None,
-                value,
-            };
+            return FragmentItem { comment_source: None, value };
         }
         if tree.value(node) == NodeValue::Sequence {
             let items = tree.items(node).iter().map(|item| self.build_item(*item));
             let value = Fragment::List(items.collect()).flow_if(self.intended.is_flow(node));
-            return FragmentItem {
-                comment_source: None,
-                value,
-            };
+            return FragmentItem { comment_source: None, value };
         }
-        if let Some(item) = self
-            .moved_maps
-            .iter()
-            .find_map(|map| self.reuse_map(*map, node))
-        {
+        if let Some(item) = self.moved_maps.iter().find_map(|map| self.reuse_map(*map, node)) {
             return item;
         }
         let is_flow = self.intended.is_flow(node);
@@ -179,10 +164,7 @@ impl FragmentBuilder<'_> {
             }
         });
         let value = Fragment::Map(entries.collect()).flow_if(is_flow);
-        FragmentItem {
-            comment_source: None,
-            value,
-        }
+        FragmentItem { comment_source: None, value }
     }
 
     /// Reuses a source map that has all entries of the intended one.
@@ -228,10 +210,7 @@ fn insert_item(
         scored.max_by(|left, right| left.0.total_cmp(&right.0).then(right.1.cmp(&left.1)))?;
     let source_index = |(name, _): &(Identity<'_>, usize)| source.get(name).map(|member| member.0);
     let before: Vec<usize> = new_names[..index].iter().filter_map(source_index).collect();
-    let after: Vec<usize> = new_names[index + 1..]
-        .iter()
-        .filter_map(source_index)
-        .collect();
+    let after: Vec<usize> = new_names[index + 1..].iter().filter_map(source_index).collect();
     // A chart may render the items in the opposite order.
     let is_reversed = before.first().or(after.first()) > after.last().or(before.last());
     let position = match (before.last(), after.first()) {
@@ -245,10 +224,7 @@ fn insert_item(
             true => Fragment::Node(template),
             false => layout.expand(template, &tree.to_json(template)),
         };
-        let entry = [FragmentEntry::Raw(
-            quote_like(raw_key, layout.json, name),
-            value,
-        )];
+        let entry = [FragmentEntry::Raw(quote_like(raw_key, layout.json, name), value)];
         return Some(match position.checked_sub(1) {
             Some(previous) => layout.insert_after(origin, *pairs.get(previous)?, &entry),
             None => layout.insert_above(origin, pairs.first()?.0, &entry),
@@ -260,10 +236,7 @@ fn insert_item(
         Some(entry) => *expected.get_mut(tree.key(entry.key))? = name.into(),
         None => expected = name.into(),
     }
-    let copy = ItemCopy {
-        item: template,
-        edits: vec![layout.replace_string(old_name, name)],
-        expected,
-    };
+    let copy =
+        ItemCopy { item: template, edits: vec![layout.replace_string(old_name, name)], expected };
     layout.copy_items(origin, position, &[copy])
 }

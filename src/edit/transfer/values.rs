@@ -144,14 +144,9 @@ impl Transfer<'_> {
 
 /// Converts an edit of a document, which may be inside a block scalar, to one of its file.
 fn locate(document: &SourceDocument<'_>, edit: Edit) -> SourceEdit {
-    let span = Span {
-        start: edit.span.start + document.offset,
-        end: edit.span.end + document.offset,
-    };
-    SourceEdit {
-        file: document.file,
-        edit: Edit { span, ..edit },
-    }
+    let span =
+        Span { start: edit.span.start + document.offset, end: edit.span.end + document.offset };
+    SourceEdit { file: document.file, edit: Edit { span, ..edit } }
 }
 
 /// Adds the keys that lead to `node` to a document of the same kind: Helm values, which have none,

@@ -61,10 +61,7 @@ pub(crate) fn find_pending_edits(object: ObjectForms<'_>, is_shoot: bool) -> Pen
     };
     let mut edits = find(false);
     if is_shoot && edits.is_reverted {
-        edits = PendingEdits {
-            is_reverted: true,
-            ..find(true)
-        };
+        edits = PendingEdits { is_reverted: true, ..find(true) };
     }
     if object.recorded.is_some() && !edits.overlay.is_empty() {
         let metadata = Path::new("metadata");
@@ -186,21 +183,14 @@ impl EditFinder {
         path: &Path<'_>,
     ) {
         let absent = list.stored.field("");
-        let (stored, base) = (
-            entries_by_key(list.stored, key),
-            entries_by_key(list.base, key),
-        );
+        let (stored, base) = (entries_by_key(list.stored, key), entries_by_key(list.base, key));
         let recorded = list.recorded.map(|list| entries_by_key(list, key));
         let changed = list.changed.map(|list| entries_by_key(list, key));
         let forms = |name: &str| ObjectForms {
             stored: find_entry(&stored, name).unwrap_or(absent),
-            recorded: recorded
-                .as_ref()
-                .map(|entries| find_entry(entries, name).unwrap_or(absent)),
+            recorded: recorded.as_ref().map(|entries| find_entry(entries, name).unwrap_or(absent)),
             base: find_entry(&base, name).unwrap_or(absent),
-            changed: changed
-                .as_ref()
-                .map(|entries| find_entry(entries, name).unwrap_or(absent)),
+            changed: changed.as_ref().map(|entries| find_entry(entries, name).unwrap_or(absent)),
         };
         for (index, name, _) in keyed_entries(list.stored, key) {
             let (entry, path) = (forms(*name), path.index(index));
@@ -208,9 +198,7 @@ impl EditFinder {
             if entry.base.is_set() {
                 self.compare_fields(entry, &owners, &path, true);
             } else if !self.skips(entry)
-                && entry
-                    .recorded
-                    .map_or_else(|| owners.is_deployed_entry(), Cursor::is_set)
+                && entry.recorded.map_or_else(|| owners.is_deployed_entry(), Cursor::is_set)
             {
                 self.edits.is_outdated = true;
                 self.edits.is_reverted |= entry.changed.is_some_and(Cursor::is_set);
@@ -275,16 +263,14 @@ fn is_stored_form(stored: &Json, written: &Json, is_extended: bool) -> bool {
         (Json::Object(stored), Json::Object(written)) => written
             .iter()
             .all(|(name, value)| matches(stored.get(name).unwrap_or(&Json::Null), value)),
-        (Json::Array(stored), Json::Array(written)) if is_extended => written
-            .iter()
-            .all(|entry| stored.iter().any(|other| matches(other, entry))),
+        (Json::Array(stored), Json::Array(written)) if is_extended => {
+            written.iter().all(|entry| stored.iter().any(|other| matches(other, entry)))
+        }
         (Json::Array(stored), Json::Array(written)) => {
             stored.len() == written.len() && stored.iter().zip(written).all(|(a, b)| matches(a, b))
         }
         (Json::String(stored), Json::String(_) | Json::Number(_)) => {
-            let written = written
-                .as_str()
-                .map_or_else(|| written.to_string(), str::to_owned);
+            let written = written.as_str().map_or_else(|| written.to_string(), str::to_owned);
             *stored == written
                 || Quantity::parse(stored)
                     .is_ok_and(|a| Quantity::parse(&written).is_ok_and(|b| a == b))

@@ -29,9 +29,7 @@ fn is_applier(entry: Cursor<'_>) -> bool {
     let spec = entry.field("fieldsV1").field("f:spec");
     *entry.field("operation").string() == "Apply"
         && (*entry.field("manager").string() == "kubectl"
-            || IDENTIFYING_FIELDS
-                .iter()
-                .any(|name| spec.field(name).is_set()))
+            || IDENTIFYING_FIELDS.iter().any(|name| spec.field(name).is_set()))
 }
 
 /// Returns the field manager under which a deployer last applied the object.
@@ -103,17 +101,11 @@ impl<'t> FieldConflict<'t> {
         let find = |list: Cursor<'t>| {
             let mut entries = list.list(|entry| entry).value.into_iter().enumerate();
             entries.find(|(_, entry)| {
-                key.iter()
-                    .all(|(name, value)| *value == *entry.field(name).string())
+                key.iter().all(|(name, value)| *value == *entry.field(name).string())
             })
         };
         let ((index, wanted), (_, stored)) = (find(self.wanted)?, find(self.stored)?);
-        Some(Self {
-            path: path.index(index),
-            manager,
-            wanted,
-            stored,
-        })
+        Some(Self { path: path.index(index), manager, wanted, stored })
     }
 
     /// Owning a map says nothing about its fields, unless the API server treats it as one value.

@@ -35,41 +35,27 @@ pub(crate) fn add_profile_defaults(
             _ => {}
         }
     };
-    let images = request
-        .machine_images
-        .iter()
-        .zip(stored.machine_images.iter());
+    let images = request.machine_images.iter().zip(stored.machine_images.iter());
     for (image, (sent, stored)) in images.enumerate() {
         for (index, (sent, stored)) in sent.versions.iter().zip(stored.versions.iter()).enumerate()
         {
             let entry = version_list(Some(image)).index(index);
             let empty = [sent, stored].map(|version| version.architectures.is_empty());
-            record(&entry, "architectures", empty, &|| {
-                strings_to_json(&stored.architectures)
-            });
+            record(&entry, "architectures", empty, &|| strings_to_json(&stored.architectures));
             let empty = [sent, stored].map(|version| version.capability_flavors.is_empty());
             record(&entry, "capabilityFlavors", empty, &|| {
                 let flavors = stored.capability_flavors.iter();
-                flavors
-                    .map(|flavor| capabilities_to_json(&flavor.capabilities))
-                    .collect()
+                flavors.map(|flavor| capabilities_to_json(&flavor.capabilities)).collect()
             });
         }
     }
-    let machine_types = request
-        .machine_types
-        .iter()
-        .zip(stored.machine_types.iter());
+    let machine_types = request.machine_types.iter().zip(stored.machine_types.iter());
     for (index, (sent, stored)) in machine_types.enumerate() {
         let entry = FieldPath::from("spec.machineTypes").index(index);
         let empty = [sent, stored].map(|machine_type| machine_type.architecture.is_none());
-        record(&entry, "architecture", empty, &|| {
-            stored.architecture.value.into()
-        });
+        record(&entry, "architecture", empty, &|| stored.architecture.value.into());
         let empty = [sent, stored].map(|machine_type| machine_type.capabilities.is_empty());
-        record(&entry, "capabilities", empty, &|| {
-            capabilities_to_json(&stored.capabilities)
-        });
+        record(&entry, "capabilities", empty, &|| capabilities_to_json(&stored.capabilities));
     }
 }
 
@@ -95,13 +81,10 @@ pub(crate) fn add_shoot_defaults<'a>(
     profile: &ProfileCatalog<'a>,
 ) {
     for default in list_defaulted_fields(request, stored, profile) {
-        let path = default
-            .path
-            .iter()
-            .fold(FieldPath::ROOT, |path, step| match step {
-                AnnotationStep::Key(name) => path.field(name),
-                AnnotationStep::Item(index) => path.index(*index),
-            });
+        let path = default.path.iter().fold(FieldPath::ROOT, |path, step| match step {
+            AnnotationStep::Key(name) => path.field(name),
+            AnnotationStep::Item(index) => path.index(*index),
+        });
         let value = match default.value {
             DefaultedValue::Text(text) => text.into(),
             DefaultedValue::Bool(flag) => flag.into(),

@@ -29,10 +29,7 @@ pub(crate) fn merge_key(list: &str) -> Option<&'static str> {
 
 /// Whether a field holds provider configuration, which the API server does not interpret.
 pub(super) fn is_opaque(field: &str) -> bool {
-    matches!(
-        field,
-        "providerConfig" | "infrastructureConfig" | "controlPlaneConfig"
-    )
+    matches!(field, "providerConfig" | "infrastructureConfig" | "controlPlaneConfig")
 }
 
 /// Returns the fields of the stored `spec` and the annotations that survive when `manifest` is
@@ -49,10 +46,7 @@ pub(crate) fn retained_fields<'t>(
         let mut previous = last_applied.into_iter().chain([stored]);
         previous.any(|object| lacks_patch_strategy(object.field("spec"), manifest.field("spec")))
     };
-    let mut merge = ThreeWayMerge {
-        merges_opaque: is_client,
-        retained: FieldOverlay::default(),
-    };
+    let mut merge = ThreeWayMerge { merges_opaque: is_client, retained: FieldOverlay::default() };
     if mode != ApplyMode::Replace {
         merge.merge_annotations(stored, last_applied, manifest);
         // Client-side apply goes by its annotation, and removes nothing when it adopts an object.
@@ -121,23 +115,13 @@ impl ThreeWayMerge {
         manifest: Cursor<'t>,
     ) {
         let annotations = |object: Cursor<'t>| {
-            object
-                .field("metadata")
-                .field("annotations")
-                .map(|name, value| (*name, value))
-                .value
+            object.field("metadata").field("annotations").map(|name, value| (*name, value)).value
         };
-        let managed: HashMap<_, _> = last_applied
-            .into_iter()
-            .chain([manifest])
-            .flat_map(annotations)
-            .collect();
+        let managed: HashMap<_, _> =
+            last_applied.into_iter().chain([manifest]).flat_map(annotations).collect();
         for (name, value) in annotations(stored) {
             if name != LAST_APPLIED && !managed.contains_key(name) {
-                self.retain(
-                    value,
-                    &Path::new("metadata").field("annotations").field(name),
-                );
+                self.retain(value, &Path::new("metadata").field("annotations").field(name));
             }
         }
     }
@@ -190,9 +174,7 @@ impl ThreeWayMerge {
             return;
         }
         let wanted = entries_by_key(manifest, key);
-        let previous = last_applied
-            .map(|list| entries_by_key(list, key))
-            .unwrap_or_default();
+        let previous = last_applied.map(|list| entries_by_key(list, key)).unwrap_or_default();
         let mut length = manifest.list(|_| ()).len();
         for (_, name, stored) in keyed_entries(stored, key) {
             let previous = previous.get(*name).map(|(_, entry)| *entry);
@@ -266,11 +248,7 @@ fn find_repeated_keys<'t>(
             for (index, key, entry) in keyed_entries(value, key) {
                 let path = path.index(index);
                 if let Some(first) = seen.insert(*key, key.span) {
-                    repeated.push(RepeatedKey {
-                        entry: path.into(),
-                        key,
-                        first,
-                    });
+                    repeated.push(RepeatedKey { entry: path.into(), key, first });
                 }
                 find_repeated_keys(entry, &path, repeated);
             }

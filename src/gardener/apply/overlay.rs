@@ -114,11 +114,8 @@ impl FieldOverlay {
         text: &'s str,
         object: NodeId,
     ) -> YamlDocument<'s> {
-        let edits: Vec<_> = self
-            .0
-            .iter()
-            .map(|(path, value)| (path.steps(), value.as_ref()))
-            .collect();
+        let edits: Vec<_> =
+            self.0.iter().map(|(path, value)| (path.steps(), value.as_ref())).collect();
         YamlDocument {
             index: document.index,
             span: document.span,

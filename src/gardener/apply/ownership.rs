@@ -19,25 +19,13 @@ pub(super) const PATCHING_DEPLOYERS: [&str; 5] = [
 
 /// Whether a stored Shoot shows that a deployer, and not maintenance, gave a pool its image version.
 pub(crate) fn was_image_deployed(stored: Cursor<'_>, pool: &str, version: &str) -> bool {
-    let annotation = stored
-        .field("metadata")
-        .field("annotations")
-        .field(LAST_APPLIED);
+    let annotation = stored.field("metadata").field("annotations").field(LAST_APPLIED);
     let applied: Json = serde_json::from_str(*annotation.string()).unwrap_or_default();
-    let mut workers = applied["spec"]["provider"]["workers"]
-        .as_array()
-        .into_iter()
-        .flatten();
-    let owners = FieldOwners::for_spec(stored)
-        .field("provider")
-        .field("workers")
-        .entry("name", pool);
+    let mut workers = applied["spec"]["provider"]["workers"].as_array().into_iter().flatten();
+    let owners =
+        FieldOwners::for_spec(stored).field("provider").field("workers").entry("name", pool);
     workers.any(|worker| worker["name"] == pool && worker["machine"]["image"]["version"] == version)
-        || owners
-            .field("machine")
-            .field("image")
-            .field("version")
-            .includes_deployer()
+        || owners.field("machine").field("image").field("version").includes_deployer()
 }
 
 /// The field sets that include one stored value.
@@ -59,9 +47,7 @@ impl<'t> FieldOwners<'t> {
             let is_apply = *manager.field("operation").string() == "Apply";
             let is_deployer = (is_apply
                 || PATCHING_DEPLOYERS.contains(&*manager.field("manager").string()))
-                && IDENTIFYING_FIELDS
-                    .iter()
-                    .any(|name| spec.field(name).is_set());
+                && IDENTIFYING_FIELDS.iter().any(|name| spec.field(name).is_set());
             if is_deployer && owners.deployer.is_none() {
                 owners.deployer = Some(spec);
                 owners.deployer_owns_defaults = !is_apply;

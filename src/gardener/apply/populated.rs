@@ -32,10 +32,7 @@ pub(crate) struct PopulatedField {
 }
 
 pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
-    PopulatedField {
-        path: "spec.seedName",
-        populator: Populator::Scheduler,
-    },
+    PopulatedField { path: "spec.seedName", populator: Populator::Scheduler },
     PopulatedField {
         path: "spec.networking.pods",
         populator: Populator::SeedRange("100.96.0.0/11"),
@@ -44,14 +41,8 @@ pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
         path: "spec.networking.services",
         populator: Populator::SeedRange("100.64.0.0/13"),
     },
-    PopulatedField {
-        path: "spec.dns.domain",
-        populator: Populator::DefaultDomain,
-    },
-    PopulatedField {
-        path: MASK,
-        populator: Populator::NodeMask,
-    },
+    PopulatedField { path: "spec.dns.domain", populator: Populator::DefaultDomain },
+    PopulatedField { path: MASK, populator: Populator::NodeMask },
 ];
 
 impl PopulatedField {
@@ -90,9 +81,8 @@ impl PopulatedField {
     pub(crate) fn has_foreign_owner(&self, export: Cursor<'_>) -> bool {
         let owners = field_at(export, "metadata.managedFields").list(|entry| {
             let steps = self.path.split('.');
-            let owned = steps.fold(entry.field("fieldsV1"), |fields, name| {
-                fields.field(&format!("f:{name}"))
-            });
+            let owned = steps
+                .fold(entry.field("fieldsV1"), |fields, name| fields.field(&format!("f:{name}")));
             *entry.field("operation").string() == "Update"
                 && *entry.field("manager").string() != "kubectl-client-side-apply"
                 && owned.is_set()
@@ -148,9 +138,7 @@ pub(crate) fn assume_stored_values(
     let mut masks = possible_mask_sizes(old);
     for field in &POPULATED_FIELDS {
         let value = field.value_in(new);
-        let Some(node) = value
-            .node()
-            .filter(|_| value.is_set() && !field.value_in(old).is_set())
+        let Some(node) = value.node().filter(|_| value.is_set() && !field.value_in(old).is_set())
         else {
             continue;
         };
@@ -195,11 +183,7 @@ fn assume_aws_defaults(stored: &mut FieldOverlay, Revisions { old, new }: Revisi
             "useCustomRouteController",
             (!has_overlay).then_some(true),
         ),
-        (
-            "spec.provider.controlPlaneConfig.storage",
-            "managedDefaultClass",
-            Some(true),
-        ),
+        ("spec.provider.controlPlaneConfig.storage", "managedDefaultClass", Some(true)),
     ];
     for (map, name, value) in defaults {
         if let Some(value) = value
@@ -216,16 +200,12 @@ fn assume_aws_defaults(stored: &mut FieldOverlay, Revisions { old, new }: Revisi
 fn find_rotation_step(
     Revisions { old, new }: Revisions<Cursor<'_>>,
 ) -> Option<(StoredDependency, Span)> {
-    let keys = [
-        "gardener.cloud/operation",
-        "maintenance.gardener.cloud/operation",
-    ];
+    let keys = ["gardener.cloud/operation", "maintenance.gardener.cloud/operation"];
     keys.into_iter().find_map(|key| {
         let [before, after] =
             [old, new].map(|shoot| field_at(shoot, "metadata.annotations").field(key).string());
-        let mut steps = after
-            .split(';')
-            .filter_map(|operation| operation.trim().strip_prefix("rotate-"));
+        let mut steps =
+            after.split(';').filter_map(|operation| operation.trim().strip_prefix("rotate-"));
         let needs_phase = steps.any(|step| {
             step.ends_with("-complete")
                 || step.starts_with("rollout-workers")
@@ -236,15 +216,11 @@ fn find_rotation_step(
 }
 
 fn has_workers(shoot: Cursor<'_>) -> bool {
-    !field_at(shoot, "spec.provider.workers")
-        .list(|_| ())
-        .is_empty()
+    !field_at(shoot, "spec.provider.workers").list(|_| ()).is_empty()
 }
 
 fn ip_families(shoot: Cursor<'_>) -> Vec<&str> {
-    field_at(shoot, "spec.networking.ipFamilies")
-        .list(|family| *family.string())
-        .value
+    field_at(shoot, "spec.networking.ipFamilies").list(|family| *family.string()).value
 }
 
 fn has_ipv6(shoot: Cursor<'_>) -> bool {
@@ -255,19 +231,10 @@ fn has_ipv6(shoot: Cursor<'_>) -> bool {
 fn largest_max_pods(shoot: Cursor<'_>) -> (i64, Span) {
     let max_pods = |owner| field_at(owner, "kubernetes.kubelet.maxPods").integer();
     let cluster = max_pods(shoot.field("spec"));
-    let pools = field_at(shoot, "spec.provider.workers")
-        .list(max_pods)
-        .value;
-    let pools = pools
-        .into_iter()
-        .filter_map(|pods| Some(((*pods)?, pods.span)));
+    let pools = field_at(shoot, "spec.provider.workers").list(max_pods).value;
+    let pools = pools.into_iter().filter_map(|pods| Some(((*pods)?, pods.span)));
     let cluster = (cluster.unwrap_or(DEFAULT_MAX_PODS), cluster.span);
-    pools.fold(
-        cluster,
-        |largest, pool| {
-            if pool.0 > largest.0 { pool } else { largest }
-        },
-    )
+    pools.fold(cluster, |largest, pool| if pool.0 > largest.0 { pool } else { largest })
 }
 
 /// The IPv4 node mask with room for twice as many addresses as pods.
@@ -277,11 +244,7 @@ fn mask_size_for(max_pods: i64) -> i64 {
 }
 
 fn default_mask_size(shoot: Cursor<'_>) -> i64 {
-    if ip_families(shoot) == ["IPv6"] {
-        64
-    } else {
-        mask_size_for(largest_max_pods(shoot).0)
-    }
+    if ip_families(shoot) == ["IPv6"] { 64 } else { mask_size_for(largest_max_pods(shoot).0) }
 }
 
 fn fits_mask(max_pods: i64, size: i64) -> bool {

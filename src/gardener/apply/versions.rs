@@ -68,9 +68,7 @@ impl<'t> VersionField<'t> {
                 .field(&format!("k:{{\"name\":{name:?}}}"));
         }
         let steps = self.relative_path().split('.');
-        steps
-            .fold(owner, |owner, name| owner.field(&format!("f:{name}")))
-            .is_set()
+        steps.fold(owner, |owner, name| owner.field(&format!("f:{name}"))).is_set()
     }
 
     /// The value of this field in `cluster`, which describes the same Shoot.
@@ -130,10 +128,7 @@ fn read_fields<'t>(shoot: Cursor<'t>) -> Vec<VersionField<'t>> {
     };
     let spec = shoot.field("spec");
     let mut fields = vec![kubernetes(spec, None)];
-    let workers = spec
-        .field("provider")
-        .field("workers")
-        .list(|worker| worker);
+    let workers = spec.field("provider").field("workers").list(|worker| worker);
     for (index, &worker) in workers.iter().enumerate() {
         let pool = Some((index, *worker.field("name").string()));
         let image = worker.field("machine").field("image");
@@ -154,8 +149,6 @@ impl std::fmt::Display for VersionField<'_> {
             Some(image) => write!(f, "image `{}`", image.escape_debug())?,
             None => f.write_str("Kubernetes")?,
         }
-        self.pool.map_or(Ok(()), |(_, pool)| {
-            write!(f, " in worker pool `{}`", pool.escape_debug())
-        })
+        self.pool.map_or(Ok(()), |(_, pool)| write!(f, " in worker pool `{}`", pool.escape_debug()))
     }
 }

@@ -52,16 +52,9 @@ pub fn list_for_flavors<'t>(
     if version.capability_flavors.is_empty() {
         return distinct_spanned(vocabulary.architectures());
     }
-    let defaulted = |flavor| {
-        vocabulary
-            .defaulted(flavor, ARCHITECTURE)
-            .unwrap_or_default()
-    };
+    let defaulted = |flavor| vocabulary.defaulted(flavor, ARCHITECTURE).unwrap_or_default();
     distinct_spanned(
-        version
-            .capability_flavors
-            .iter()
-            .flat_map(|flavor| defaulted(&flavor.capabilities)),
+        version.capability_flavors.iter().flat_map(|flavor| defaulted(&flavor.capabilities)),
     )
 }
 
@@ -80,20 +73,13 @@ fn distinct_spanned<'a, 't: 'a>(
     values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
 ) -> Vec<Spanned<&'t str>> {
     let mut seen = HashSet::new();
-    values
-        .into_iter()
-        .copied()
-        .filter(|value| seen.insert(value.value))
-        .collect()
+    values.into_iter().copied().filter(|value| seen.insert(value.value)).collect()
 }
 
 fn distinct_names<'a, 't: 'a>(
     values: impl IntoIterator<Item = &'a Spanned<&'t str>>,
 ) -> Vec<&'t str> {
-    distinct_spanned(values)
-        .into_iter()
-        .map(|value| value.value)
-        .collect()
+    distinct_spanned(values).into_iter().map(|value| value.value).collect()
 }
 
 #[doc(hidden)]

@@ -59,11 +59,7 @@ pub struct Bit<'t> {
 impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     #[must_use]
     pub fn new(layout: &'l BitLayout<'t>) -> Self {
-        Self {
-            layout,
-            rows: Vec::new(),
-            numbers: Vec::new(),
-        }
+        Self { layout, rows: Vec::new(), numbers: Vec::new() }
     }
 
     /// Returns the row ID of a long-lived capability map, caching the result.
@@ -148,12 +144,7 @@ impl<'t> BitLayout<'t> {
                 bare[word] |= mask;
             }
         }
-        Self {
-            columns,
-            positions,
-            all,
-            flavor_defaults: bare,
-        }
+        Self { columns, positions, all, flavor_defaults: bare }
     }
 
     /// Returns the number of capabilities.
@@ -165,23 +156,17 @@ impl<'t> BitLayout<'t> {
     /// Returns the name of the capability at the given index.
     #[must_use]
     pub fn name(&self, capability: usize) -> &'t str {
-        self.columns
-            .get(capability)
-            .map_or("", |column| column.name)
+        self.columns.get(capability).map_or("", |column| column.name)
     }
 
     /// All bits, most preferred first.
     pub fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
         self.columns.iter().flat_map(|column| {
-            column.values.iter().enumerate().map(|(n, value)| {
-                (
-                    column.first_bit + n,
-                    Bit {
-                        capability: column.name,
-                        value,
-                    },
-                )
-            })
+            column
+                .values
+                .iter()
+                .enumerate()
+                .map(|(n, value)| (column.first_bit + n, Bit { capability: column.name, value }))
         })
     }
 
@@ -198,10 +183,7 @@ impl<'t> BitLayout<'t> {
     }
 
     fn encode(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        let mut row = CapabilityRow {
-            known,
-            unknown: Vec::new(),
-        };
+        let mut row = CapabilityRow { known, unknown: Vec::new() };
         let mut seen = vec![false; self.columns.len()];
         for written in capabilities {
             let Some(index) = self
@@ -283,9 +265,7 @@ impl<'t> BitLayout<'t> {
         };
         let column = &self.columns[capability];
         column.masks.iter().any(|(word, mask)| {
-            rest.iter().fold(first.known[*word] & mask, |bits, row| {
-                bits & row.known[*word]
-            }) != 0
+            rest.iter().fold(first.known[*word] & mask, |bits, row| bits & row.known[*word]) != 0
         }) || first.unknown.iter().any(|value| {
             value.0 == capability && rest.iter().all(|row| row.unknown.contains(value))
         })
@@ -302,12 +282,7 @@ impl CapabilityRow<'_> {
 
     #[must_use]
     pub fn common(&self, other: &Self) -> Self {
-        let known = self
-            .known
-            .iter()
-            .zip(&other.known)
-            .map(|(a, b)| a & b)
-            .collect();
+        let known = self.known.iter().zip(&other.known).map(|(a, b)| a & b).collect();
         let unknown = self
             .unknown
             .iter()

@@ -54,10 +54,7 @@ pub fn choose_flavor<'t>(
         if !layout.compatible(machine, row) {
             continue;
         }
-        match best
-            .first()
-            .map(|first| candidates[*first].preference().cmp(row.preference()))
-        {
+        match best.first().map(|first| candidates[*first].preference().cmp(row.preference())) {
             Some(std::cmp::Ordering::Greater) => {}
             Some(std::cmp::Ordering::Equal) => best.push(index),
             Some(std::cmp::Ordering::Less) | None => best = vec![index],
@@ -118,9 +115,8 @@ fn eliminate_candidates<'t>(
         if only_best_values && decided == Some(bit.capability) {
             continue;
         }
-        let (kept, dropped): (Vec<usize>, Vec<usize>) = remaining
-            .iter()
-            .partition(|index| candidates[**index].has(position));
+        let (kept, dropped): (Vec<usize>, Vec<usize>) =
+            remaining.iter().partition(|index| candidates[**index].has(position));
         if kept.is_empty() {
             continue;
         }
@@ -130,11 +126,7 @@ fn eliminate_candidates<'t>(
             steps.push(EliminationStep { bit, kept, dropped });
         }
     }
-    FlavorSelection {
-        compatible,
-        steps,
-        selected: to_outcome(remaining),
-    }
+    FlavorSelection { compatible, steps, selected: to_outcome(remaining) }
 }
 
 fn to_outcome(remaining: Vec<usize>) -> SelectionOutcome {

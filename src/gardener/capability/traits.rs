@@ -39,18 +39,8 @@ const TRAITS: [&str; 33] = [
     "accelerated",
 ];
 /// Pre-release labels. These are never features, even if they are defined as capability values.
-const STAGES: [&str; 10] = [
-    "alpha",
-    "beta",
-    "rc",
-    "pre",
-    "preview",
-    "dev",
-    "test",
-    "stable",
-    "supported",
-    "deprecated",
-];
+const STAGES: [&str; 10] =
+    ["alpha", "beta", "rc", "pre", "preview", "dev", "test", "stable", "supported", "deprecated"];
 
 /// A well-known capability that can be inferred from keywords in names and versions.
 #[derive(Debug)]
@@ -87,12 +77,7 @@ pub static FAMILIAR: [WellKnownCapability; 6] = [
         name: "generation",
         values: &["gen2", "gen1"],
         plain: "gen1",
-        words: &[
-            ("gen1", "gen1"),
-            ("g1", "gen1"),
-            ("gen2", "gen2"),
-            ("g2", "gen2"),
-        ],
+        words: &[("gen1", "gen1"), ("g1", "gen1"), ("gen2", "gen2"), ("g2", "gen2")],
         of_machine_types: &["gen1", "gen2"],
     },
     WellKnownCapability {
@@ -118,12 +103,7 @@ pub static FAMILIAR: [WellKnownCapability; 6] = [
         name: "firmware",
         values: &["uefi", "bios"],
         plain: "bios",
-        words: &[
-            ("uefi", "uefi"),
-            ("efi", "uefi"),
-            ("bios", "bios"),
-            ("legacy", "bios"),
-        ],
+        words: &[("uefi", "uefi"), ("efi", "uefi"), ("bios", "bios"), ("legacy", "bios")],
         of_machine_types: &["uefi", "bios"],
     },
     WellKnownCapability {
@@ -154,10 +134,7 @@ pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
 pub(crate) fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
     let normalize = |word: String| {
         let known = FAMILIAR.iter().find_map(|capability| {
-            let (_, value) = capability
-                .words
-                .iter()
-                .find(|(keyword, _)| *keyword == word)?;
+            let (_, value) = capability.words.iter().find(|(keyword, _)| *keyword == word)?;
             Some((*value, capability.plain))
         });
         match known {

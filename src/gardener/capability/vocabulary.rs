@@ -86,23 +86,18 @@ impl<'t> Vocabulary<'t> {
     /// Looks up a definition by name.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Definition<'t>> {
-        self.positions
-            .get(name)
-            .and_then(|index| self.definitions.get(*index))
+        self.positions.get(name).and_then(|index| self.definitions.get(*index))
     }
 
     /// The names of all capabilities, in order of preference.
     pub fn names(&self) -> impl Iterator<Item = &'t str> {
-        self.definitions
-            .iter()
-            .map(|definition| definition.name.value)
+        self.definitions.iter().map(|definition| definition.name.value)
     }
 
     /// Returns the values of the `architecture` capability, or an empty slice if it is undefined.
     #[must_use]
     pub fn architectures(&self) -> &[Spanned<&'t str>] {
-        self.get(ARCHITECTURE)
-            .map_or(&[], |definition| &definition.values)
+        self.get(ARCHITECTURE).map_or(&[], |definition| &definition.values)
     }
 
     /// Whether an image version has no flavors although multiple architectures make them mandatory.
@@ -131,12 +126,10 @@ impl<'t> Vocabulary<'t> {
         name: &str,
     ) -> Option<&'a [Spanned<&'t str>]> {
         let definition = self.get(name)?;
-        let written = capabilities
-            .iter()
-            .find(|capability| *capability.name == name);
-        Some(written.map_or(definition.values.as_slice(), |capability| {
-            capability.values.as_slice()
-        }))
+        let written = capabilities.iter().find(|capability| *capability.name == name);
+        Some(
+            written.map_or(definition.values.as_slice(), |capability| capability.values.as_slice()),
+        )
     }
 }
 
@@ -182,19 +175,14 @@ mod tests {
             definition("a", &["z"]),
         ]);
         assert_eq!(vocabulary.names().collect::<Vec<_>>(), ["a", "b"]);
-        let a = vocabulary
-            .get("a")
-            .map(|definition| (definition.has("x"), definition.has("z")));
+        let a = vocabulary.get("a").map(|definition| (definition.has("x"), definition.has("z")));
         assert_eq!(a, Some((false, true)));
     }
 
     #[test]
     fn defaulting_keeps_an_empty_list() {
         let vocabulary = Vocabulary::new(&[definition("a", &["x"]), definition("b", &["y"])]);
-        let map = vec![Capability {
-            name: spanned("a"),
-            values: values(&[]),
-        }];
+        let map = vec![Capability { name: spanned("a"), values: values(&[]) }];
         assert_eq!(vocabulary.defaulted(&map, "a").map(<[_]>::len), Some(0));
         assert_eq!(vocabulary.defaulted(&map, "b").map(<[_]>::len), Some(1));
         assert_eq!(vocabulary.defaulted(&map, "c").map(<[_]>::len), None);

@@ -70,9 +70,7 @@ pub fn worker_capability(name: &str, profile_type: &str) -> Option<&'static Work
 /// Returns the worker capabilities of a provider type, highest priority first.
 pub fn list_for_provider(profile_type: &str) -> impl Iterator<Item = &'static WorkerCapability> {
     WORKER_CAPABILITIES.iter().filter(move |capability| {
-        capability
-            .provider
-            .is_none_or(|provider| provider == profile_type)
+        capability.provider.is_none_or(|provider| provider == profile_type)
     })
 }
 
@@ -101,21 +99,16 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
             let missing: Vec<&str> = values
                 .filter(|value| own.values.iter().all(|known| known.value != *value))
                 .collect();
-            own.values
-                .value
-                .extend(missing.into_iter().map(|value| Spanned::new(value, at)));
+            own.values.value.extend(missing.into_iter().map(|value| Spanned::new(value, at)));
             continue;
         }
         let values = values.map(|value| Spanned::new(value, at)).collect();
-        profile
-            .machine_capabilities
-            .value
-            .push(CapabilityDefinition {
-                at,
-                name: Spanned::new(capability.name, at),
-                values: Spanned::new(values, at),
-                by_default: Some(capability.by_default),
-            });
+        profile.machine_capabilities.value.push(CapabilityDefinition {
+            at,
+            name: Spanned::new(capability.name, at),
+            values: Spanned::new(values, at),
+            by_default: Some(capability.by_default),
+        });
     }
 }
 
@@ -155,25 +148,13 @@ impl WorkerRequirements {
     /// Maps a GPU vendor to its capability value.
     #[must_use]
     pub fn gpu(kind: &str) -> &'static str {
-        GPUS.into_iter()
-            .find(|known| *known == kind)
-            .unwrap_or(NONE)
+        GPUS.into_iter().find(|known| *known == kind).unwrap_or(NONE)
     }
 
     /// Returns the required (capability, value) pairs.
     pub fn values(self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let boot = (
-            BOOT_TYPE,
-            if self.secure_boot {
-                "secure"
-            } else {
-                "standard"
-            },
-        );
-        let update = (
-            UPDATE_TYPE,
-            if self.in_place { "inPlace" } else { "rolling" },
-        );
+        let boot = (BOOT_TYPE, if self.secure_boot { "secure" } else { "standard" });
+        let update = (UPDATE_TYPE, if self.in_place { "inPlace" } else { "rolling" });
         let gpu = self.gpu.map(|kind| (GPU_SUPPORT, kind));
         let trusted = self.trusted_launch.then_some((TRUSTED_LAUNCH, "enabled"));
         [boot, update].into_iter().chain(gpu).chain(trusted)
@@ -182,9 +163,7 @@ impl WorkerRequirements {
     /// Returns the value required for a capability, if any.
     #[must_use]
     pub fn value(self, capability: &str) -> Option<&'static str> {
-        self.values()
-            .find(|(name, _)| *name == capability)
-            .map(|(_, value)| value)
+        self.values().find(|(name, _)| *name == capability).map(|(_, value)| value)
     }
 
     /// Converts the requirements to an explicit capability map.
@@ -202,10 +181,7 @@ impl WorkerRequirements {
     #[must_use]
     pub fn number(self) -> usize {
         let gpu = self.gpu.map_or(0, |kind| {
-            1 + GPUS
-                .iter()
-                .position(|known| *known == kind)
-                .unwrap_or(GPUS.len())
+            1 + GPUS.iter().position(|known| *known == kind).unwrap_or(GPUS.len())
         });
         usize::from(self.secure_boot)
             + 2 * (usize::from(self.in_place) + 2 * (usize::from(self.trusted_launch) + 2 * gpu))

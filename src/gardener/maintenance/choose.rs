@@ -155,9 +155,7 @@ pub(super) fn forced_target<'c, 't>(
         };
         below.into_iter().any(between)
     };
-    select(false)
-        .filter(|target| !skips_a_group(target))
-        .or_else(|| select(true))
+    select(false).filter(|target| !skips_a_group(target)).or_else(|| select(true))
 }
 
 /// Selects the forced Kubernetes upgrade target: the highest version of the consecutive minor. An

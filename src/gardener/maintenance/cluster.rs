@@ -13,10 +13,7 @@ impl<'t> Cluster<'t> {
     #[must_use]
     pub fn new(shoot: &Shoot<'t>) -> Self {
         let auto_update = match shoot.auto_update {
-            None => AutoUpdate {
-                kubernetes: true,
-                images: true,
-            },
+            None => AutoUpdate { kubernetes: true, images: true },
             Some(written) => AutoUpdate {
                 kubernetes: written.kubernetes_version.unwrap_or(false),
                 images: written.machine_image_version.unwrap_or(true),
@@ -42,10 +39,7 @@ fn convert_worker<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPoo
             version: image.version.filter(|text| !text.is_empty())?,
         })
     });
-    let runtimes = worker
-        .cri
-        .iter()
-        .flat_map(|cri| cri.container_runtimes.iter());
+    let runtimes = worker.cri.iter().flat_map(|cri| cri.container_runtimes.iter());
     MaintainedPool {
         name: *worker.name,
         machine_type: *worker.machine_type,
@@ -54,10 +48,7 @@ fn convert_worker<'t>(worker: &Worker<'t>, provider_type: &str) -> MaintainedPoo
         cri: worker.cri.as_ref().map_or(DEFAULT_CRI, |cri| *cri.name),
         container_runtimes: runtimes.map(|runtime| *runtime.runtime_type).collect(),
         in_place: worker.is_in_place(),
-        kubernetes: worker
-            .kubernetes
-            .as_ref()
-            .and_then(|kubernetes| *kubernetes.version),
+        kubernetes: worker.kubernetes.as_ref().and_then(|kubernetes| *kubernetes.version),
         demand: WorkerRequirements::of(worker, provider_type),
     }
 }
@@ -79,10 +70,7 @@ impl<'t> MaintainedPool<'t> {
             container_runtimes: Vec::new(),
             in_place,
             kubernetes: None,
-            demand: WorkerRequirements {
-                in_place,
-                ..WorkerRequirements::default()
-            },
+            demand: WorkerRequirements { in_place, ..WorkerRequirements::default() },
         })
     }
 }

@@ -153,10 +153,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             return;
         }
         let first = self.matcher.range_of(image).start;
-        let versions = timeline
-            .expiring
-            .iter()
-            .map(|expiring| first + expiring.entry);
+        let versions = timeline.expiring.iter().map(|expiring| first + expiring.entry);
         let in_places = self.update_modes(&versions.collect::<Vec<_>>());
         let kubelets = self.group_kubelets(image);
         // The affected machine types and Kubernetes versions, per version and failure.
@@ -219,9 +216,7 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Returns the update modes to simulate for the given versions (`true` means in place).
     pub(super) fn update_modes(&self, versions: &[usize]) -> &'static [bool] {
-        let mut versions = versions
-            .iter()
-            .map(|index| &self.matcher.versions()[*index]);
+        let mut versions = versions.iter().map(|index| &self.matcher.versions()[*index]);
         let supports = versions.any(IndexedImageVersion::supports_in_place_updates);
         if supports { &[false, true] } else { &[false] }
     }
@@ -236,27 +231,15 @@ impl<'t> Maintenance<'_, '_, 't> {
         in_place: bool,
         time: Time,
     ) -> Option<Outcome<'t>> {
-        let (listed, machine) = (
-            &self.matcher.versions()[version],
-            &self.matcher.machines()[machine],
-        );
-        let cri = listed
-            .version
-            .cri
-            .first()
-            .map_or(DEFAULT_CRI, |cri| *cri.name);
-        let image = PoolImage {
-            name: *listed.image.name,
-            version: listed.version.version().value,
-        };
+        let (listed, machine) =
+            (&self.matcher.versions()[version], &self.matcher.machines()[machine]);
+        let cri = listed.version.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
+        let image = PoolImage { name: *listed.image.name, version: listed.version.version().value };
         let pool = MaintainedPool {
             image: Some(image),
             ..MaintainedPool::for_machine_type(machine, cri, in_place)?
         };
-        let auto_update = AutoUpdate {
-            kubernetes: true,
-            images: true,
-        };
+        let auto_update = AutoUpdate { kubernetes: true, images: true };
         let number = Version::parse(kubelet.unwrap_or_default());
         let at_most = NormalisedComparison::new(Operator::LessEqual, image.version);
         if self
@@ -265,14 +248,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         {
             return None;
         }
-        let cluster = Cluster {
-            kubernetes: kubelet.unwrap_or_default(),
-            auto_update,
-            pools: Vec::new(),
-        };
-        self.plan_image(0, &pool, &cluster, time)
-            .ok()
-            .map(|step| step.outcome)
+        let cluster =
+            Cluster { kubernetes: kubelet.unwrap_or_default(), auto_update, pools: Vec::new() };
+        self.plan_image(0, &pool, &cluster, time).ok().map(|step| step.outcome)
     }
 
     /// Groups the usable machine types that are equivalent for every version of the image.
@@ -309,10 +287,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             group.versions.push(*listed.version);
         }
         if groups.is_empty() {
-            vec![KubeletGroup {
-                representative: None,
-                versions: Vec::new(),
-            }]
+            vec![KubeletGroup { representative: None, versions: Vec::new() }]
         } else {
             groups.into_values().collect()
         }
@@ -365,12 +340,7 @@ pub(super) fn group_by_outcome<'t, K: Ord>(
     let versions = |groups: Vec<&KubeletGroup<'t>>| {
         let is_universal = groups.len() == count;
         let groups = groups.into_iter().filter(|_| !is_universal);
-        groups
-            .flat_map(|kubelets| kubelets.versions.iter().copied())
-            .collect()
+        groups.flat_map(|kubelets| kubelets.versions.iter().copied()).collect()
     };
-    groups
-        .into_iter()
-        .map(|(key, groups)| (key, versions(groups)))
-        .collect()
+    groups.into_iter().map(|(key, groups)| (key, versions(groups))).collect()
 }

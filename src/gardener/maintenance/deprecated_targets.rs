@@ -70,10 +70,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let is_supported = |state| state == Classification::Supported;
         let (reach, versions): (_, Vec<_>) = match target.image {
             None => {
-                let listed = profile
-                    .kubernetes_versions
-                    .iter()
-                    .zip(&self.kubernetes_numbers);
+                let listed = profile.kubernetes_versions.iter().zip(&self.kubernetes_numbers);
                 let versions = listed
                     .map(|(entry, number)| (*number, is_supported(entry.classification_at(now))));
                 (UpdateScope::Minor, versions.collect())
@@ -84,10 +81,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 }
                 let range = self.matcher.range_of(image);
                 let versions = range.map(|index| {
-                    (
-                        self.numbers[index],
-                        is_supported(self.matcher.current(index, now)),
-                    )
+                    (self.numbers[index], is_supported(self.matcher.current(index, now)))
                 });
                 let strategy = Strategy::of(*profile.machine_images[image].update_strategy);
                 (strategy.reach(), versions.collect())
@@ -96,9 +90,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         let Some(&(Some(deprecated), _)) = versions.get(target.to) else {
             return DeprecatedTargetReason::NoSupported(reach);
         };
-        let supported = versions
-            .iter()
-            .filter_map(|(number, is_supported)| number.filter(|_| *is_supported));
+        let supported =
+            versions.iter().filter_map(|(number, is_supported)| number.filter(|_| *is_supported));
         let newer: Vec<Version<'_>> = supported.filter(|number| *number > deprecated).collect();
         let is_reached = |number: &Version<'_>| match reach {
             UpdateScope::Minor => {
@@ -129,16 +122,11 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut kubelets = self.group_kubelets(image);
         kubelets.retain(|group| {
             only.kubernetes.is_empty()
-                || group
-                    .versions
-                    .iter()
-                    .any(|version| only.kubernetes.contains(version))
+                || group.versions.iter().any(|version| only.kubernetes.contains(version))
         });
-        let mut pools = machines.iter().flat_map(|group| {
-            kubelets
-                .iter()
-                .map(|kubelet| (group[0], kubelet.representative))
-        });
+        let mut pools = machines
+            .iter()
+            .flat_map(|group| kubelets.iter().map(|kubelet| (group[0], kubelet.representative)));
         pools.find_map(|(machine, kubelet)| {
             let outcome = self.simulate_pool(deprecated, machine, kubelet, only.in_place, now)?;
             let update = outcome.moves()?;
@@ -198,11 +186,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let timeline = self.image_timeline(image, now, now);
         let requested: Vec<ExpiringVersion> = supported
             .iter()
-            .map(|from| ExpiringVersion {
-                entry: from - range.start,
-                date: None,
-                at: now,
-            })
+            .map(|from| ExpiringVersion { entry: from - range.start, date: None, at: now })
             .collect();
         let mut counts: Vec<(PoolCount<'t>, BTreeMap<usize, PoolCount<'t>>)> = Vec::new();
         counts.resize_with(requested.len(), Default::default);

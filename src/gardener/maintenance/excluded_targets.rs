@@ -37,9 +37,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     ) -> Option<ExcludedTargets<'t>> {
         let (in_use, machine) = (pool.image?, self.machine(pool.machine_type)?);
         let images = &self.matcher.profile().machine_images;
-        let image = images
-            .iter()
-            .position(|image| is_same_name(*image.name, in_use.name))?;
+        let image = images.iter().position(|image| is_same_name(*image.name, in_use.name))?;
         let strategy = Strategy::of(*images[image].update_strategy);
         let range =
             Some(self.matcher.range_of(image)).filter(|range| range.len() <= MAX_VERSIONS)?;
@@ -48,10 +46,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let mut newer: Vec<_> = range
             .filter_map(|index| {
-                Some((
-                    self.numbers[index].filter(|number| *number > current)?,
-                    index,
-                ))
+                Some((self.numbers[index].filter(|number| *number > current)?, index))
             })
             .collect();
         newer.stable_sort_by(|a, b| b.0.cmp(&a.0));
@@ -82,12 +77,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             CandidateExclusion::By(_) => None,
             CandidateExclusion::Aside(reason) => Some(*reason),
         });
-        Some(ExcludedTargets {
-            versions,
-            pool: Some(pool),
-            kubernetes,
-            strategy,
-        })
+        Some(ExcludedTargets { versions, pool: Some(pool), kubernetes, strategy })
     }
 
     /// Covers the minor version of `version` and the next one, because no upgrade skips a minor.
@@ -101,22 +91,19 @@ impl<'t> Maintenance<'_, '_, 't> {
         if listed.len() > MAX_VERSIONS {
             return None;
         }
-        let excluded = listed
-            .iter()
-            .zip(&self.kubernetes_numbers)
-            .filter_map(|(entry, number)| {
-                number.filter(|number| {
-                    *number > current
-                        && number.major == current.major
-                        && number.minor - current.minor <= 1
-                })?;
-                let reason = match entry.classification_at(time) {
-                    state if state == Classification::Preview => CandidateSkipReason::Preview,
-                    state if state == Classification::Expired => CandidateSkipReason::Expired,
-                    _ => return None,
-                };
-                Some((*entry.version, CandidateExclusion::Aside(reason)))
-            });
+        let excluded = listed.iter().zip(&self.kubernetes_numbers).filter_map(|(entry, number)| {
+            number.filter(|number| {
+                *number > current
+                    && number.major == current.major
+                    && number.minor - current.minor <= 1
+            })?;
+            let reason = match entry.classification_at(time) {
+                state if state == Classification::Preview => CandidateSkipReason::Preview,
+                state if state == Classification::Expired => CandidateSkipReason::Expired,
+                _ => return None,
+            };
+            Some((*entry.version, CandidateExclusion::Aside(reason)))
+        });
         Some(ExcludedTargets {
             versions: excluded.collect(),
             pool: None,
@@ -137,19 +124,10 @@ impl<'t> Maintenance<'_, '_, 't> {
             StuckOn::Kubernetes(index) => {
                 self.find_excluded_kubernetes(*listed.get(*index)?.version, time)
             }
-            StuckOn::Image {
-                version,
-                machines,
-                kubernetes,
-                in_place,
-            } => {
+            StuckOn::Image { version, machines, kubernetes, in_place } => {
                 let entry = self.matcher.versions().get(*version)?;
                 let machine = self.matcher.machines().get(*machines.first()?)?;
-                let cri = entry
-                    .version
-                    .cri
-                    .first()
-                    .map_or(DEFAULT_CRI, |cri| *cri.name);
+                let cri = entry.version.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
                 let pool = MaintainedPool {
                     image: Some(PoolImage {
                         name: *entry.image.name,

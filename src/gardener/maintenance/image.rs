@@ -72,9 +72,8 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         cluster: &Cluster<'t>,
         now: Time,
     ) -> Result<ImageStep<'t>, ImagesFault> {
-        let machine = self
-            .machine(pool.machine_type)
-            .ok_or(ImagesFault::UnknownMachineType(pool_index))?;
+        let machine =
+            self.machine(pool.machine_type).ok_or(ImagesFault::UnknownMachineType(pool_index))?;
         let Some(in_use) = pool.image else {
             return Ok(ImageStep {
                 image: None,
@@ -89,10 +88,8 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .position(|image| is_same_name(*image.name, in_use.name))
             .ok_or(ImagesFault::UnknownImage(pool_index))?;
         let strategy = Strategy::of(*images[image].update_strategy);
-        let current = self
-            .matcher
-            .range_of(image)
-            .find(|index| self.version_text(*index) == in_use.version);
+        let current =
+            self.matcher.range_of(image).find(|index| self.version_text(*index) == in_use.version);
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let filter = |index: usize| {
@@ -125,18 +122,10 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let outcome = match (cause, CurrentVersion::parse(in_use.version)) {
             (None, _) => Outcome::Stays(NoUpdateReason::NotAsked),
-            (Some(cause), None) => Outcome::Fails {
-                cause,
-                fault: UpdateFailure::NotAVersion,
-            },
+            (Some(cause), None) => Outcome::Fails { cause, fault: UpdateFailure::NotAVersion },
             (Some(cause), Some(in_use)) => select_update(list_candidates, &in_use, strategy, cause),
         };
-        Ok(ImageStep {
-            image: Some(image),
-            strategy,
-            current,
-            outcome,
-        })
+        Ok(ImageStep { image: Some(image), strategy, current, outcome })
     }
 
     /// Whether the profile lists a pool's machine type and image. Otherwise no image is updated.
@@ -192,19 +181,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             return Some(ImageFilter::Architecture(listed.architectures.clone()));
         }
         if !self.matcher.vocabulary().is_empty()
-            && !self
-                .matcher
-                .answer_for(machine, listed, pool.demand)
-                .compatible
+            && !self.matcher.answer_for(machine, listed, pool.demand).compatible
         {
             return Some(ImageFilter::Capabilities);
         }
         let missing_runtimes = |cri: &Cri<'t>| -> Vec<&'t str> {
-            let is_missing = |name: &&'t str| {
-                cri.container_runtimes
-                    .iter()
-                    .all(|listed| listed.value != *name)
-            };
+            let is_missing =
+                |name: &&'t str| cri.container_runtimes.iter().all(|listed| listed.value != *name);
             let required = pool.container_runtimes.iter().copied();
             required.filter(is_missing).collect()
         };
@@ -217,17 +200,15 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             }
             Some(_) => {}
         }
-        if !kubelet.map_or(
-            matches!(self.constraints[index], KubeletConstraint::Any),
-            |kubelet| self.allows_kubelet(index, kubelet),
-        ) {
+        if !kubelet.map_or(matches!(self.constraints[index], KubeletConstraint::Any), |kubelet| {
+            self.allows_kubelet(index, kubelet)
+        }) {
             return Some(ImageFilter::Kubelet(
                 version.kubelet_version_constraint.unwrap_or_default(),
             ));
         }
         if pool.in_place {
-            self.check_in_place(index, in_use.version, at_most)
-                .map(ImageFilter::InPlace)
+            self.check_in_place(index, in_use.version, at_most).map(ImageFilter::InPlace)
         } else {
             None
         }
@@ -248,10 +229,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         in_use: &str,
         at_most: &NormalisedComparison,
     ) -> Option<InPlaceFault<'t>> {
-        let updates = self.matcher.versions()[index]
-            .version
-            .in_place_updates
-            .as_ref();
+        let updates = self.matcher.versions()[index].version.in_place_updates.as_ref();
         let Some(updates) = updates.filter(|updates| updates.supported.value == Some(true)) else {
             return Some(InPlaceFault::Unsupported);
         };
@@ -298,10 +276,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             choose::skip_reason(&candidate, number.as_ref()?, step.strategy.reach())
                 .map(CandidateExclusion::Aside)
         };
-        self.matcher
-            .range_of(image)
-            .map(|index| (index, exclusion(index)))
-            .collect()
+        self.matcher.range_of(image).map(|index| (index, exclusion(index))).collect()
     }
 }
 

@@ -46,10 +46,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             }
         };
         let outcome = match CurrentVersion::parse(version) {
-            None => Outcome::Fails {
-                cause,
-                fault: UpdateFailure::NotAVersion,
-            },
+            None => Outcome::Fails { cause, fault: UpdateFailure::NotAVersion },
             Some(in_use) => select_update(&self.kubernetes_candidates(now), &in_use, cause),
         };
         KubernetesStep { current, outcome }
@@ -62,9 +59,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             return self.kubernetes_by_number.get(&number).copied();
         }
         let same = NormalisedComparison::new(Operator::Exact, version);
-        self.kubernetes
-            .iter()
-            .position(|number| number.is_some_and(|number| same.admits(&number)))
+        self.kubernetes.iter().position(|number| number.is_some_and(|number| same.admits(&number)))
     }
 
     fn kubernetes_candidates(&self, now: Time) -> Vec<UpdateCandidate<'t>> {
@@ -108,9 +103,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             && target > limit
         {
             let listed = &self.matcher.profile().kubernetes_versions;
-            to.index = listed
-                .iter()
-                .position(|listed| *listed.version == control_plane);
+            to.index = listed.iter().position(|listed| *listed.version == control_plane);
             to.state = to
                 .index
                 .and_then(|index| listed.get(index))
@@ -135,9 +128,6 @@ fn select_update<'t>(
     }
     match next_minor(candidates, in_use) {
         Some(to) => to.to_outcome(cause, UpdateMethod::Forced(ForcedUpdateScope::Minor)),
-        None => Outcome::Fails {
-            cause,
-            fault: UpdateFailure::NoNextMinor,
-        },
+        None => Outcome::Fails { cause, fault: UpdateFailure::NoNextMinor },
     }
 }

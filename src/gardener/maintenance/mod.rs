@@ -400,9 +400,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Returns the first machine type with the given name.
     #[must_use]
     pub fn machine(&self, name: &str) -> Option<&'m IndexedMachineType<'a, 't>> {
-        self.machines
-            .get(name)
-            .map(|index| &self.matcher.machines()[*index])
+        self.machines.get(name).map(|index| &self.matcher.machines()[*index])
     }
 
     /// Plans the image updates of all worker pools for a maintenance window at `now`.
@@ -439,10 +437,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     ) -> MaintenancePlan<'t> {
         // Images are planned against the kubelet versions from before the upgrade.
         let images = self.images(cluster, now);
-        let control_plane = kubernetes
-            .outcome
-            .moves()
-            .map_or(cluster.kubernetes, |to| to.to);
+        let control_plane = kubernetes.outcome.moves().map_or(cluster.kubernetes, |to| to.to);
         let worker = |pool: &MaintainedPool<'t>| {
             self.plan_worker_kubernetes(
                 pool.kubernetes,
@@ -452,11 +447,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             )
         };
         let workers_kubernetes = cluster.pools.iter().map(worker).collect();
-        MaintenancePlan {
-            images,
-            kubernetes,
-            workers_kubernetes,
-        }
+        MaintenancePlan { images, kubernetes, workers_kubernetes }
     }
 }
 
@@ -465,9 +456,7 @@ impl<'t> MaintenancePlan<'t> {
     pub fn outcomes(&self) -> impl Iterator<Item = &Outcome<'t>> {
         let images = self.images.iter().flatten().map(|step| &step.outcome);
         let workers = self.workers_kubernetes.iter().map(|step| &step.outcome);
-        images
-            .chain(std::iter::once(&self.kubernetes.outcome))
-            .chain(workers)
+        images.chain(std::iter::once(&self.kubernetes.outcome)).chain(workers)
     }
 
     #[must_use]

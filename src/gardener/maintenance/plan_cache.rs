@@ -20,12 +20,7 @@ pub struct PlanCache<'t> {
 impl<'t> PlanCache<'t> {
     #[must_use]
     pub fn new(maintenance: Maintenance<'t, 't, 't>, now: Time) -> Self {
-        Self {
-            maintenance,
-            now,
-            control_planes: Memo::new(),
-            known: Memo::new(),
-        }
+        Self { maintenance, now, control_planes: Memo::new(), known: Memo::new() }
     }
 
     /// Returns the planner for the profile.
@@ -44,8 +39,7 @@ impl<'t> PlanCache<'t> {
         self.known.get_or_compute(anonymous, || {
             let key @ (version, automatic) = (cluster.kubernetes, cluster.auto_update.kubernetes);
             let kubernetes = self.control_planes.get_or_compute(key, || {
-                self.maintenance
-                    .plan_kubernetes(version, automatic, self.now)
+                self.maintenance.plan_kubernetes(version, automatic, self.now)
             });
             Arc::new(self.maintenance.plan_pools(cluster, kubernetes, self.now))
         })

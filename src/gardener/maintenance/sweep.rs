@@ -73,27 +73,18 @@ impl<'t> VersionTimeline<'t> {
             timeline.places.push(None);
             timeline.start.push(version.classification_at(now));
             let later = version.transitions().into_iter();
-            for at in later
-                .map(|(date, _)| just_after(date))
-                .filter(|at| *at > now)
-            {
-                timeline
-                    .changes
-                    .push((at, entry, version.classification_at(at)));
+            for at in later.map(|(date, _)| just_after(date)).filter(|at| *at > now) {
+                timeline.changes.push((at, entry, version.classification_at(at)));
             }
             if let Some((date, at)) = find_expiration(version, now, until) {
                 timeline.expiring.push(ExpiringVersion { entry, date, at });
             }
         }
-        timeline
-            .order
-            .stable_sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
+        timeline.order.stable_sort_by_key(|(number, entry)| (*number, Reverse(*entry)));
         for (place, (_, entry)) in timeline.order.iter().enumerate() {
             timeline.places[*entry] = Some(place);
         }
-        timeline
-            .changes
-            .stable_sort_by_key(|(at, entry, _)| (*at, *entry));
+        timeline.changes.stable_sort_by_key(|(at, entry, _)| (*at, *entry));
         timeline.expiring.stable_sort_by_key(|expiring| expiring.at);
         timeline
     }
@@ -142,14 +133,8 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         };
         for (place, (number, entry)) in line.order.iter().enumerate() {
             if candidates.fits[*entry] {
-                candidates
-                    .lowest_of_minor
-                    .entry(number.minor)
-                    .or_insert(place);
-                candidates
-                    .lowest_of_major
-                    .entry(number.major)
-                    .or_insert(place);
+                candidates.lowest_of_minor.entry(number.minor).or_insert(place);
+                candidates.lowest_of_major.entry(number.major).or_insert(place);
             }
         }
         for (entry, state) in line.start.iter().enumerate() {
@@ -230,14 +215,10 @@ impl<'l, 't> CandidateIndex<'l, 't> {
         is_target: impl Fn(usize) -> bool,
     ) -> bool {
         let places = self.forced_range(in_use, next);
-        [&self.fresh, &self.deprecated, &self.expired]
-            .into_iter()
-            .any(|set| {
-                let mut entries = set
-                    .range(places.clone())
-                    .map(|place| self.timeline.order[*place].1);
-                entries.any(&is_target)
-            })
+        [&self.fresh, &self.deprecated, &self.expired].into_iter().any(|set| {
+            let mut entries = set.range(places.clone()).map(|place| self.timeline.order[*place].1);
+            entries.any(&is_target)
+        })
     }
 
     /// Returns the sorted index range of possible forced update targets.
@@ -248,9 +229,9 @@ impl<'l, 't> CandidateIndex<'l, 't> {
                 |number| (number.major, number.minor) <= (major, minor),
                 |number| number.major == major,
             ),
-            ForcedUpdateScope::Major => self
-                .timeline
-                .sorted_range(|number| number.major <= major, |_| true),
+            ForcedUpdateScope::Major => {
+                self.timeline.sorted_range(|number| number.major <= major, |_| true)
+            }
         }
     }
 
@@ -279,12 +260,10 @@ impl<'l, 't> CandidateIndex<'l, 't> {
             let rest = &self.timeline.order[places.clone()];
             let above =
                 places.start + rest.partition_point(|(number, _)| next.component(number) <= target);
-            let stops = [&self.fresh, &self.deprecated]
-                .into_iter()
-                .filter_map(|set| {
-                    let mut from = set.range(above..places.end);
-                    from.next().copied()
-                });
+            let stops = [&self.fresh, &self.deprecated].into_iter().filter_map(|set| {
+                let mut from = set.range(above..places.end);
+                from.next().copied()
+            });
             let stop = stops.min().unwrap_or(self.timeline.order.len());
             let between = next.component(&in_use.number) + 1..target;
             // The check for skipped minors also considers versions of other majors.
@@ -301,9 +280,7 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     fn highest(&self, sets: &[&BTreeSet<usize>], range: Range<usize>) -> Option<usize> {
         let last = |set: &&BTreeSet<usize>| set.range(range.clone()).next_back().copied();
         let number = self.timeline.order[sets.iter().filter_map(last).max()?].0;
-        let equal = self
-            .timeline
-            .sorted_range(|other| *other < number, |other| *other == number);
+        let equal = self.timeline.sorted_range(|other| *other < number, |other| *other == number);
         let first = |set: &&BTreeSet<usize>| set.range(equal.clone()).next().copied();
         sets.iter().filter_map(first).min()
     }
@@ -312,10 +289,9 @@ impl<'l, 't> CandidateIndex<'l, 't> {
     pub(crate) fn next_minor(&self, in_use: &CurrentVersion<'_>) -> Option<usize> {
         let next = (in_use.number.major, in_use.number.minor.checked_add(1)?);
         let minor_key = |number: &Version<'t>| (number.major, number.minor);
-        let places = self.timeline.sorted_range(
-            |number| minor_key(number) < next,
-            |number| minor_key(number) == next,
-        );
+        let places = self
+            .timeline
+            .sorted_range(|number| minor_key(number) < next, |number| minor_key(number) == next);
         let place = self
             .highest(&[&self.fresh, &self.deprecated], places.clone())
             .or_else(|| self.highest(&[&self.expired], places));
@@ -340,10 +316,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let mut candidates = self.kubernetes_candidate_index(timeline);
         let outcome = |expiring: &ExpiringVersion| {
             candidates.advance(expiring.at);
-            (
-                *expiring,
-                self.kubernetes_outcome(&candidates, expiring.entry),
-            )
+            (*expiring, self.kubernetes_outcome(&candidates, expiring.entry))
         };
         timeline.expiring.iter().map(outcome).collect()
     }
@@ -413,18 +386,16 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             let outcome = self.simulate_pool(version, machine, kubelet, in_place, expiring.at)?;
             Some(match outcome {
                 Outcome::Stays(_) => ExpirationOutcome::Stays,
-                Outcome::Moves(to) => to
-                    .index
-                    .map_or(ExpirationOutcome::Forced, ExpirationOutcome::Moves),
+                Outcome::Moves(to) => {
+                    to.index.map_or(ExpirationOutcome::Forced, ExpirationOutcome::Moves)
+                }
                 Outcome::Fails { fault, .. } => ExpirationOutcome::Fails(fault),
             })
         };
         let machine_type = &self.matcher.machines()[machine];
         // If machine type or image names are duplicated, maintenance uses the first.
         let is_first = self.machines.get(*machine_type.machine_type.name) == Some(&machine)
-            && images
-                .iter()
-                .position(|other| super::image::is_same_name(*other.name, name))
+            && images.iter().position(|other| super::image::is_same_name(*other.name, name))
                 == Some(image);
         let pool = MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place);
         let Some(pool) = pool.filter(|_| is_first) else {

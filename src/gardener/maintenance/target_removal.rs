@@ -14,10 +14,7 @@ pub(crate) struct TargetRemoval<'m, 'a, 't> {
 impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
     /// `image` is `None` for a Kubernetes version.
     pub(crate) fn new(matcher: &'m Matcher<'a, 't>, image: Option<&str>, version: &str) -> Self {
-        let forcing = || Maintenance {
-            forces_updates: true,
-            ..Maintenance::new(matcher)
-        };
+        let forcing = || Maintenance { forces_updates: true, ..Maintenance::new(matcher) };
         // A version without a number is never a candidate.
         let mut after = forcing();
         let kubernetes = matcher.profile().kubernetes_versions.iter();
@@ -31,11 +28,7 @@ impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
                 *number = None;
             }
         }
-        Self {
-            before: forcing(),
-            after,
-            version: version.to_owned(),
-        }
+        Self { before: forcing(), after, version: version.to_owned() }
     }
 
     /// Whether the removal leaves one of the cluster's versions without a target when it expires,

@@ -23,15 +23,10 @@ impl<'t> Maintenance<'_, '_, 't> {
     #[must_use]
     pub fn dates(&self, cluster: &Cluster<'_>, from: Time, until: Time) -> BTreeSet<Time> {
         let profile = self.matcher.profile();
-        let used: HashSet<String> = cluster
-            .pools
-            .iter()
-            .filter_map(|pool| Some(pool.image?.name.to_lowercase()))
-            .collect();
-        let images = profile
-            .machine_images
-            .iter()
-            .filter(|image| used.contains(&image.name.to_lowercase()));
+        let used: HashSet<String> =
+            cluster.pools.iter().filter_map(|pool| Some(pool.image?.name.to_lowercase())).collect();
+        let images =
+            profile.machine_images.iter().filter(|image| used.contains(&image.name.to_lowercase()));
         let versions =
             images.flat_map(|image| image.versions.iter().map(|version| &version.expirable));
         let transitions = profile
@@ -39,10 +34,7 @@ impl<'t> Maintenance<'_, '_, 't> {
             .iter()
             .chain(versions)
             .flat_map(ExpirableVersion::transitions);
-        transitions
-            .map(|(date, _)| date)
-            .filter(|date| (from..until).contains(date))
-            .collect()
+        transitions.map(|(date, _)| date).filter(|date| (from..until).contains(date)).collect()
     }
 
     /// Plans a window for the unmodified Shoot at the start of the range and at every date that
@@ -63,10 +55,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut windows = vec![window(None, from)];
         for date in self.dates(cluster, from, until) {
             let next = window(Some(date), just_after(date));
-            if windows
-                .last()
-                .is_none_or(|last| !last.plan.is_equivalent(&next.plan))
-            {
+            if windows.last().is_none_or(|last| !last.plan.is_equivalent(&next.plan)) {
                 windows.push(next);
             }
         }
@@ -76,12 +65,10 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Returns the next date at which maintenance would update the Shoot or fail.
     #[must_use]
     pub fn next_event(&self, cluster: &Cluster<'t>, after: Time) -> Option<Time> {
-        self.dates(cluster, after, Time::MAX)
-            .into_iter()
-            .find(|date| {
-                let plan = self.plan(cluster, just_after(*date));
-                plan.moves() || plan.fails()
-            })
+        self.dates(cluster, after, Time::MAX).into_iter().find(|date| {
+            let plan = self.plan(cluster, just_after(*date));
+            plan.moves() || plan.fails()
+        })
     }
 
     /// Returns an upper bound on the number of windows with updates. At worst, each component steps
@@ -113,9 +100,5 @@ pub(super) fn find_expiration(
     let expires = |(date, to): &(Time, CurrentClassification<'_>)| {
         *to == Classification::Expired && (now..until).contains(date)
     };
-    version
-        .transitions()
-        .into_iter()
-        .find(expires)
-        .map(|(date, _)| (Some(date), just_after(date)))
+    version.transitions().into_iter().find(expires).map(|(date, _)| (Some(date), just_after(date)))
 }

@@ -84,12 +84,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     ) -> Vec<UpgradePath<'t>> {
         let path = |((to, kubernetes), mut machines): ((usize, Vec<&'t str>), Vec<usize>)| {
             machines.sort_unstable();
-            UpgradePath {
-                date,
-                to: self.version_text(to),
-                machines,
-                kubernetes,
-            }
+            UpgradePath { date, to: self.version_text(to), machines, kubernetes }
         };
         by_target.into_iter().map(path).collect()
     }

@@ -108,10 +108,7 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Returns a version's classification at `now`.
     #[must_use]
     pub fn current(&self, version: usize, now: Time) -> CurrentClassification<'t> {
-        self.versions()[version]
-            .version
-            .expirable
-            .classification_at(now)
+        self.versions()[version].version.expirable.classification_at(now)
     }
 
     /// Returns the admission result for a pair, ignoring the version's lifecycle.
@@ -197,11 +194,7 @@ pub fn ask<'m, 'a, 't>(
         .into_iter()
         .map(|machines| evaluate_group(matcher, machines, (&versions, &active), request))
         .collect();
-    MatchResults {
-        asked: request.asked,
-        now: request.now,
-        machines,
-    }
+    MatchResults { asked: request.asked, now: request.now, machines }
 }
 
 fn evaluate_group<'m, 'a, 't>(
@@ -226,10 +219,7 @@ fn evaluate_group<'m, 'a, 't>(
     let images = versions.iter().map(|(image, versions)| {
         let group = |versions: &Vec<usize>| {
             let verdict = matcher.verdict(machine, &matcher.versions()[versions[0]]);
-            VersionGroup {
-                versions: versions.clone(),
-                verdict,
-            }
+            VersionGroup { versions: versions.clone(), verdict }
         };
         let groups: Vec<VersionGroup> = versions.groups.iter().map(group).collect();
         let available = versions.all.iter().filter(|(version, group)| {
@@ -243,12 +233,7 @@ fn evaluate_group<'m, 'a, 't>(
             default: default(Some(name)),
         }
     });
-    MachineGroup {
-        usable,
-        images: images.collect(),
-        default: default(None),
-        machines,
-    }
+    MachineGroup { usable, images: images.collect(), default: default(None), machines }
 }
 
 /// Groups equivalent machine types, in order of first occurrence.
@@ -259,11 +244,8 @@ fn group_machine_types<'a, 't>(
 ) -> Vec<Vec<usize>> {
     let key = |index: usize| {
         let machine = &matcher.machines()[index];
-        let origins: Vec<ValuesOrigin> = origins
-            .machine(matcher, index)
-            .iter()
-            .map(|side| side.origin)
-            .collect();
+        let origins: Vec<ValuesOrigin> =
+            origins.machine(matcher, index).iter().map(|side| side.origin).collect();
         let lacking: Vec<&str> =
             regions_without_machine_type(matcher.profile(), *machine.machine_type.name)
                 .map(|region| *region.name)
@@ -292,17 +274,12 @@ fn group_versions<'a, 't>(
     let mut by_image: BTreeMap<usize, Vec<usize>> =
         images.iter().map(|image| (*image, Vec::new())).collect();
     for index in versions {
-        by_image
-            .entry(matcher.versions()[*index].image_index)
-            .or_default()
-            .push(*index);
+        by_image.entry(matcher.versions()[*index].image_index).or_default().push(*index);
     }
     let key = |index: usize| {
         let flavors = origins.flavors(matcher, index);
-        let origins: Vec<Vec<ValuesOrigin>> = flavors
-            .iter()
-            .map(|flavor| flavor.iter().map(|side| side.origin).collect())
-            .collect();
+        let origins: Vec<Vec<ValuesOrigin>> =
+            flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect();
         (matcher.versions()[index].class, origins)
     };
     let sorted = by_image.into_iter().map(|(image, mut all)| {

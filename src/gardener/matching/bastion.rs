@@ -130,15 +130,10 @@ fn select_entries<'t>(
     bastion.wanted = list_supported_architectures(matcher, now);
 
     let machines = matcher.machines();
-    let by_name = |index| BastionChoice {
-        index,
-        by: BastionChoiceReason::Name,
-    };
+    let by_name = |index| BastionChoice { index, by: BastionChoiceReason::Name };
     let machine = match written.and_then(|bastion| bastion.machine_type) {
         Some(name) => {
-            let index = machines
-                .iter()
-                .position(|machine| *machine.machine_type.name == *name);
+            let index = machines.iter().position(|machine| *machine.machine_type.name == *name);
             by_name(index.ok_or(NoBastion::UnknownMachineType(*name))?)
         }
         None => select_smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
@@ -262,17 +257,11 @@ fn select_smallest(
 /// Collects the architectures of versions explicitly classified as supported, restricted to the
 /// image and version in `spec.bastion` if set.
 fn list_supported_architectures<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
-    let named = matcher
-        .profile()
-        .bastion
-        .as_ref()
-        .and_then(|bastion| bastion.machine_image);
+    let named = matcher.profile().bastion.as_ref().and_then(|bastion| bastion.machine_image);
     let is_named = |version: &&IndexedImageVersion<'_, 't>| {
         named.is_none_or(|(image, wanted)| {
             *version.image.name == *image
-                && wanted
-                    .value
-                    .is_none_or(|wanted| *version.version.version() == wanted)
+                && wanted.value.is_none_or(|wanted| *version.version.version() == wanted)
         })
     };
     let versions = matcher
@@ -280,9 +269,7 @@ fn list_supported_architectures<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTr
         .iter()
         .filter(is_named)
         .filter(|version| is_explicitly_supported(version.version, now));
-    versions
-        .flat_map(|version| version.architectures.iter().copied())
-        .collect()
+    versions.flat_map(|version| version.architectures.iter().copied()).collect()
 }
 
 fn is_explicitly_supported(version: &MachineImageVersion<'_>, now: Time) -> bool {
@@ -298,7 +285,5 @@ fn select_highest(
 ) -> Option<usize> {
     let number =
         |index: usize| version::Version::parse(*matcher.versions()[index].version.version());
-    versions
-        .filter(|index| compatible(*index))
-        .min_by_key(|index| Reverse(number(*index)))
+    versions.filter(|index| compatible(*index)).min_by_key(|index| Reverse(number(*index)))
 }

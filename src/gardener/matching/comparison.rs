@@ -119,11 +119,7 @@ impl<'a, 't> ValueOrigins<'a, 't> {
 }
 
 fn written_or_default(written: bool) -> ValuesOrigin {
-    if written {
-        ValuesOrigin::Written
-    } else {
-        ValuesOrigin::Defaulted
-    }
+    if written { ValuesOrigin::Written } else { ValuesOrigin::Defaulted }
 }
 
 fn collect_values<'t>(
@@ -153,11 +149,8 @@ impl<'a, 't> Matcher<'a, 't> {
         version: usize,
     ) -> CapabilityComparison<'t> {
         let legacy = self.vocabulary().is_empty();
-        let capabilities = if legacy {
-            vec![ARCHITECTURE]
-        } else {
-            self.vocabulary().names().collect()
-        };
+        let capabilities =
+            if legacy { vec![ARCHITECTURE] } else { self.vocabulary().names().collect() };
         let (machine_type, image_version) = (&self.machines()[machine], &self.versions()[version]);
         let reasons = self.reasons(machine_type, image_version);
         let flavor =
@@ -168,12 +161,8 @@ impl<'a, 't> Matcher<'a, 't> {
                     .collect();
                 FlavorSide { values, clashes }
             };
-        let flavors = origins
-            .flavors(self, version)
-            .into_iter()
-            .zip(&reasons.flavors)
-            .map(flavor)
-            .collect();
+        let flavors =
+            origins.flavors(self, version).into_iter().zip(&reasons.flavors).map(flavor).collect();
         let compatibility = self.answer(machine_type, image_version);
         let documented = (compatibility.documented != compatibility.selected)
             .then(|| documented_steps(self.layout(), &machine_type.row, &image_version.flavors));
@@ -193,10 +182,8 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Classifies an elimination step of a version's flavor selection.
     #[must_use]
     pub fn tie_break(&self, version: usize, step: &EliminationStep<'t>) -> TieBreak {
-        let Some(kept) = step
-            .kept
-            .first()
-            .and_then(|kept| self.versions()[version].flavors.get(*kept))
+        let Some(kept) =
+            step.kept.first().and_then(|kept| self.versions()[version].flavors.get(*kept))
         else {
             return TieBreak::Preferred;
         };
@@ -207,10 +194,6 @@ impl<'a, 't> Matcher<'a, 't> {
             .take_while(|(_, bit)| *bit != step.bit)
             .filter(|(_, bit)| bit.capability == step.bit.capability);
         let has_better = better.into_iter().any(|(position, _)| kept.has(position));
-        if has_better {
-            TieBreak::Breadth
-        } else {
-            TieBreak::Preferred
-        }
+        if has_better { TieBreak::Breadth } else { TieBreak::Preferred }
     }
 }

@@ -81,15 +81,8 @@ impl VersionPrefix {
             Some(part) if part.bytes().all(|b| b.is_ascii_digit()) => part.parse().ok().map(Some),
             Some(_) => None,
         };
-        let minor = if parts.len() == 2 {
-            number(parts.get(1))?
-        } else {
-            None
-        };
-        Some(Self {
-            major: number(parts.first())?,
-            minor,
-        })
+        let minor = if parts.len() == 2 { number(parts.get(1))? } else { None };
+        Some(Self { major: number(parts.first())?, minor })
     }
 
     /// Whether the API server ignores part of the prefix. With more than three components, it uses
@@ -183,10 +176,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         image_versions(image)
             .filter(|version| supports(version) && compatible(version) && in_place(version))
             .filter_map(|version| {
-                Some((
-                    version::Version::parse(version.version.version().value)?,
-                    version,
-                ))
+                Some((version::Version::parse(version.version.version().value)?, version))
             })
             .filter(|(number, _)| prefix.matches(number))
             .collect();
@@ -198,11 +188,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         });
         // The first entry wins a tie.
         let &(_, version) = eligible.min_by_key(|(number, _)| Reverse(*number))?;
-        Some(DefaultImageVersion::Chosen {
-            version,
-            only_deprecated,
-            candidates: candidates.len(),
-        })
+        Some(DefaultImageVersion::Chosen { version, only_deprecated, candidates: candidates.len() })
     };
     let chosen = highest(false).or_else(|| highest(true));
     chosen.ok_or_else(|| DefaultFault::NoCandidate {

@@ -190,12 +190,10 @@ impl<'a, 't> Matcher<'a, 't> {
         for (index, machine_type) in profile.machine_types.iter().enumerate() {
             let row = layout.machine_row(&machine_type.capabilities);
             let architecture = architecture::resolve_for_machine_type(machine_type, &vocabulary);
-            let class = *machine_keys
-                .entry((row.clone(), architecture))
-                .or_insert_with(|| {
-                    machine_classes.push(index);
-                    machine_classes.len() - 1
-                });
+            let class = *machine_keys.entry((row.clone(), architecture)).or_insert_with(|| {
+                machine_classes.push(index);
+                machine_classes.len() - 1
+            });
             machines.push(IndexedMachineType {
                 machine_type,
                 nth: count_occurrence(&mut machine_names, *machine_type.name),
@@ -311,12 +309,8 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Returns the index range of an image's versions in `versions`.
     #[must_use]
     pub fn range_of(&self, image: usize) -> Range<usize> {
-        let start = self
-            .versions
-            .partition_point(|version| version.image_index < image);
-        let end = self
-            .versions
-            .partition_point(|version| version.image_index <= image);
+        let start = self.versions.partition_point(|version| version.image_index < image);
+        let end = self.versions.partition_point(|version| version.image_index <= image);
         start..end
     }
 
@@ -347,10 +341,7 @@ impl<'a, 't> Matcher<'a, 't> {
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
         let results = self.results[version].get_or_init(|| {
             let version = &self.versions[self.version_classes[version]];
-            let machines = self
-                .machine_classes
-                .iter()
-                .map(|index| &self.machines[*index]);
+            let machines = self.machine_classes.iter().map(|index| &self.machines[*index]);
             machines
                 .map(|machine| {
                     self.compute_compatibility(&machine.row, machine, version, self.demand)
@@ -410,9 +401,7 @@ impl<'a, 't> Matcher<'a, 't> {
         if self.worker_results.is_empty() {
             return self.reasons(machine, version);
         }
-        let row = machine
-            .row
-            .common(&self.layout.machine_row(&demand.capabilities()));
+        let row = machine.row.common(&self.layout.machine_row(&demand.capabilities()));
         self.explain_row(&row, machine, version, Some(demand))
     }
 
@@ -478,11 +467,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 (values, ValuesOrigin::Defaulted, span)
             }
         };
-        CapabilityValues {
-            values: values.iter().map(|value| value.value).collect(),
-            origin,
-            span,
-        }
+        CapabilityValues { values: values.iter().map(|value| value.value).collect(), origin, span }
     }
 
     /// Returns a flavor's values and their origin, applying any flavor-specific default.
@@ -542,9 +527,8 @@ impl<'a, 't> Matcher<'a, 't> {
     ) -> PairCompatibility {
         let flavors = &version.flavors;
         if self.vocabulary.is_empty() {
-            let compatible = machine
-                .architecture
-                .is_some_and(|name| version.architectures.contains(&name));
+            let compatible =
+                machine.architecture.is_some_and(|name| version.architectures.contains(&name));
             return PairCompatibility {
                 compatible,
                 selected: SelectionOutcome::Nothing,
@@ -555,10 +539,7 @@ impl<'a, 't> Matcher<'a, 't> {
         // A version without flavors is compatible with every machine type, but offers only the
         // default worker capabilities.
         let fits_defaults = || {
-            demand.is_none()
-                || self
-                    .layout
-                    .compatible(row, &self.layout.row(&Capabilities::new()))
+            demand.is_none() || self.layout.compatible(row, &self.layout.row(&Capabilities::new()))
         };
         PairCompatibility {
             compatible: if flavors.is_empty() {

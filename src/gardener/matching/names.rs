@@ -94,28 +94,19 @@ impl VersionPattern {
         } else {
             VersionPrefix::parse(bare)
         };
-        Ok(Self {
-            name,
-            prefix,
-            image: None,
-        })
+        Ok(Self { name, prefix, image: None })
     }
 
     /// Restricts the pattern to the versions of the matching images.
     #[must_use]
     pub fn for_image(self, image: NamePattern) -> Self {
-        Self {
-            image: Some(image),
-            ..self
-        }
+        Self { image: Some(image), ..self }
     }
 
     /// Whether the pattern applies to the versions of this image.
     #[must_use]
     pub fn applies_to(&self, image: &str) -> bool {
-        self.image
-            .as_ref()
-            .is_none_or(|pattern| pattern.matches(image))
+        self.image.as_ref().is_none_or(|pattern| pattern.matches(image))
     }
 
     /// The pattern as the user wrote it.
@@ -135,9 +126,7 @@ impl VersionPattern {
     #[must_use]
     pub fn among(&self, versions: &[&str]) -> Vec<usize> {
         let positions = |wanted: &dyn Fn(&str) -> bool| {
-            (0..versions.len())
-                .filter(|index| wanted(versions[*index]))
-                .collect()
+            (0..versions.len()).filter(|index| wanted(versions[*index])).collect()
         };
         let named: Vec<usize> = positions(&|version| self.name.matches(version));
         match self.prefix {

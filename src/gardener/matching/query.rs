@@ -92,23 +92,15 @@ impl Query {
             QueriedKind::Image,
             &mut missing,
         );
-        let mut resolved = ResolvedQuery {
-            machines,
-            images,
-            versions: Vec::new(),
-            missing,
-        };
+        let mut resolved = ResolvedQuery { machines, images, versions: Vec::new(), missing };
         self.look_up_versions(matcher, &mut resolved);
         resolved
     }
 
     fn look_up_versions(&self, matcher: &Matcher<'_, '_>, resolved: &mut ResolvedQuery) {
         if self.versions.is_empty() {
-            resolved.versions = resolved
-                .images
-                .iter()
-                .flat_map(|image| matcher.range_of(*image))
-                .collect();
+            resolved.versions =
+                resolved.images.iter().flat_map(|image| matcher.range_of(*image)).collect();
             return;
         }
         let mut is_matched = vec![false; self.versions.len()];
@@ -129,19 +121,15 @@ impl Query {
             }
         }
         // Drop images without a matching version.
-        resolved
-            .images
-            .retain(|image| versions.range(matcher.range_of(*image)).next().is_some());
+        resolved.images.retain(|image| versions.range(matcher.range_of(*image)).next().is_some());
         resolved.versions = versions.into_iter().collect();
         let patterns = self.versions.iter().zip(is_matched);
         let unmatched =
             patterns.filter_map(|(pattern, is_matched)| (!is_matched).then_some(pattern));
-        resolved
-            .missing
-            .extend(unmatched.map(|pattern| UnmatchedName {
-                what: QueriedKind::Version,
-                text: pattern.text().to_owned(),
-            }));
+        resolved.missing.extend(unmatched.map(|pattern| UnmatchedName {
+            what: QueriedKind::Version,
+            text: pattern.text().to_owned(),
+        }));
     }
 }
 
@@ -153,10 +141,7 @@ fn match_names(
 ) -> Vec<usize> {
     for pattern in patterns {
         if !names.iter().any(|name| pattern.matches(name)) {
-            missing.insert(UnmatchedName {
-                what,
-                text: pattern.text().to_owned(),
-            });
+            missing.insert(UnmatchedName { what, text: pattern.text().to_owned() });
         }
     }
     let mut seen = HashSet::new();

@@ -12,9 +12,6 @@ pub fn regions_without_machine_type<'p, 't>(
     profile.regions.iter().filter(move |region| {
         let lacks = |list: &[Spanned<&str>]| list.iter().any(|name| name.value == machine_type);
         !region.zones.is_empty()
-            && region
-                .zones
-                .iter()
-                .all(|zone| lacks(&zone.unavailable_machine_types))
+            && region.zones.iter().all(|zone| lacks(&zone.unavailable_machine_types))
     })
 }

@@ -80,37 +80,20 @@ impl ProfileOverrides {
     ) -> Self {
         let kubernetes_versions = |spec| read_list(spec, "kubernetes", Some("versions"));
         let known = index_by_key(kubernetes_versions(alone), "version");
-        let ignored = kubernetes
-            .filter(|version| !known.contains_key(version))
-            .map(str::to_owned)
-            .collect();
+        let ignored =
+            kubernetes.filter(|version| !known.contains_key(version)).map(str::to_owned).collect();
         let both = |name| [alone, merged].map(|spec| read_list(spec, name, None));
         let versions = [alone, merged].map(kubernetes_versions);
         let lists = [
-            (
-                "kubernetes.versions",
-                compare_entries(versions, &sources.kubernetes, "version"),
-            ),
-            (
-                "machineImages",
-                compare_images(both("machineImages"), &sources.machine_images),
-            ),
-            (
-                "machineTypes",
-                compare_entries(both("machineTypes"), &sources.machine_types, "name"),
-            ),
-            (
-                "volumeTypes",
-                compare_entries(both("volumeTypes"), &sources.volume_types, "name"),
-            ),
+            ("kubernetes.versions", compare_entries(versions, &sources.kubernetes, "version")),
+            ("machineImages", compare_images(both("machineImages"), &sources.machine_images)),
+            ("machineTypes", compare_entries(both("machineTypes"), &sources.machine_types, "name")),
+            ("volumeTypes", compare_entries(both("volumeTypes"), &sources.volume_types, "name")),
         ];
         let mut limits = Vec::new();
         collect_differences("", alone.get("limits"), merged.get("limits"), &mut limits);
         Self {
-            lists: lists
-                .into_iter()
-                .filter(|(_, changes)| !changes.is_empty())
-                .collect(),
+            lists: lists.into_iter().filter(|(_, changes)| !changes.is_empty()).collect(),
             limits,
             bundle: compare_bundles(alone, merged),
             ignored,
@@ -127,9 +110,8 @@ impl ProfileOverrides {
 }
 
 fn read_list<'m>(spec: &'m Map<String, Json>, name: &str, inner: Option<&str>) -> &'m [Json] {
-    let value = spec
-        .get(name)
-        .and_then(|value| inner.map_or(Some(value), |inner| value.get(inner)));
+    let value =
+        spec.get(name).and_then(|value| inner.map_or(Some(value), |inner| value.get(inner)));
     value.and_then(Json::as_array).map_or(&[], Vec::as_slice)
 }
 
@@ -139,9 +121,7 @@ fn read_key<'j>(entry: &'j Json, key: &str) -> &'j str {
 
 /// Indexes entries by key. The last duplicate wins, as in the merge.
 fn index_by_key<'j>(list: &'j [Json], key: &str) -> BTreeMap<&'j str, &'j Json> {
-    list.iter()
-        .map(|entry| (self::read_key(entry, key), entry))
-        .collect()
+    list.iter().map(|entry| (self::read_key(entry, key), entry)).collect()
 }
 
 fn to_override_kind(source: EntryProvenance) -> Option<OverrideKind> {
@@ -162,9 +142,8 @@ fn compare_entries(
     let changes = after.iter().zip(sources).filter_map(|(entry, source)| {
         let how = to_override_kind(source.source)?;
         let mut fields = Vec::new();
-        if let Some(before) = known
-            .get(read_key(entry, name))
-            .filter(|_| how != OverrideKind::Added)
+        if let Some(before) =
+            known.get(read_key(entry, name)).filter(|_| how != OverrideKind::Added)
         {
             collect_differences("", Some(before), Some(entry), &mut fields);
         }
@@ -225,24 +204,14 @@ fn collect_differences(
         Some(value) => value.as_object().cloned(),
     };
     if let (Some(old), Some(new)) = (object(before), object(after)) {
-        let names = old
-            .keys()
-            .chain(new.keys().filter(|name| !old.contains_key(*name)));
+        let names = old.keys().chain(new.keys().filter(|name| !old.contains_key(*name)));
         for name in names {
-            let inner = if path.is_empty() {
-                name.clone()
-            } else {
-                format!("{path}.{name}")
-            };
+            let inner = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
             collect_differences(&inner, old.get(name), new.get(name), changes);
         }
         return;
     }
-    changes.push(FieldChange {
-        field: path.to_owned(),
-        from: before.cloned(),
-        to: after.cloned(),
-    });
+    changes.push(FieldChange { field: path.to_owned(), from: before.cloned(), to: after.cloned() });
 }
 
 fn compare_bundles(
@@ -250,10 +219,7 @@ fn compare_bundles(
     merged: &Map<String, Json>,
 ) -> Option<CaBundleAddition> {
     let text = |spec: &Map<String, Json>| {
-        spec.get("caBundle")
-            .and_then(Json::as_str)
-            .unwrap_or_default()
-            .to_owned()
+        spec.get("caBundle").and_then(Json::as_str).unwrap_or_default().to_owned()
     };
     let (before, after) = (text(alone), text(merged));
     let certificates = |text: &str| text.matches("-----BEGIN CERTIFICATE-----").count();

@@ -40,10 +40,7 @@ fn add_capabilities<'t>(machine_type: &mut MachineType<'t>, vocabulary: &Vocabul
             [single] => single.value,
             _ => legacy.value.unwrap_or(DEFAULT_ARCHITECTURE),
         };
-        machine_type
-            .capabilities
-            .value
-            .push(architecture_only(Spanned::new(value, legacy.span)));
+        machine_type.capabilities.value.push(architecture_only(Spanned::new(value, legacy.span)));
     }
 }
 
@@ -74,11 +71,7 @@ pub(crate) fn architecture_only(architecture: Spanned<&str>) -> Capability<'_> {
 
 /// Builds a generated flavor that has only an architecture.
 pub(crate) fn architecture_flavor(architecture: Spanned<&str>, at: Span) -> Flavor<'_> {
-    Flavor {
-        at,
-        span: Span::default(),
-        capabilities: vec![architecture_only(architecture)],
-    }
+    Flavor { at, span: Span::default(), capabilities: vec![architecture_only(architecture)] }
 }
 
 /// Iterates over the versions of all images.

@@ -47,10 +47,7 @@ pub struct MergeProvenance {
 
 impl MergedEntry {
     fn new(source: EntryProvenance) -> Self {
-        Self {
-            source,
-            filled: false,
-        }
+        Self { source, filled: false }
     }
 }
 
@@ -80,10 +77,8 @@ fn merge_by_key<'c, 't, T: Clone + 'c, P>(
     combine: impl Fn(&mut T, &mut P, &T),
 ) -> Vec<P> {
     keep_last_duplicates(list, &key);
-    let mut provenance: Vec<P> = list
-        .iter()
-        .map(|entry| new_provenance(entry, EntryProvenance::Parent))
-        .collect();
+    let mut provenance: Vec<P> =
+        list.iter().map(|entry| new_provenance(entry, EntryProvenance::Parent)).collect();
     let mut positions: HashMap<&str, usize> = list.iter().map(&key).zip(0..).collect();
     for entry in child {
         let index = *positions.entry(key(entry)).or_insert(list.len());
@@ -171,13 +166,7 @@ fn merge_images<'t>(
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
-    merge_by_key(
-        list,
-        child,
-        |image| *image.name,
-        new_provenance,
-        merge_image,
-    )
+    merge_by_key(list, child, |image| *image.name, new_provenance, merge_image)
 }
 
 fn merge_image<'t>(

@@ -55,9 +55,7 @@ impl DroppedVersions {
             Self::from_predicate(profile, |image, version| stored.keeps(image, version, now));
         for (position, image) in profile.machine_images.iter().enumerate() {
             let until = |last: usize| {
-                dropped
-                    .versions
-                    .partition_point(|(image_index, _)| *image_index < last)
+                dropped.versions.partition_point(|(image_index, _)| *image_index < last)
             };
             let is_empty = image.versions.len() == until(position + 1) - until(position);
             let strategy = image.update_strategy;
@@ -92,20 +90,14 @@ impl DroppedVersions {
 
     /// Removes the dropped entries from the profile.
     pub fn take_from(&self, profile: &mut CloudProfile<'_>) {
-        remove_indices(
-            &mut profile.kubernetes_versions.value,
-            self.kubernetes.iter().copied(),
-        );
+        remove_indices(&mut profile.kubernetes_versions.value, self.kubernetes.iter().copied());
         for image_versions in self.versions.chunk_by(|a, b| a.0 == b.0) {
             if let Some(image) = profile.machine_images.value.get_mut(image_versions[0].0) {
                 let removed = image_versions.iter().map(|(_, index)| *index);
                 remove_indices(&mut image.versions.value, removed);
             }
         }
-        remove_indices(
-            &mut profile.machine_images.value,
-            self.images.iter().copied(),
-        );
+        remove_indices(&mut profile.machine_images.value, self.images.iter().copied());
     }
 
     /// Whether any version is dropped.
@@ -117,11 +109,7 @@ impl DroppedVersions {
     /// Returns the (image, version) index pairs. The image is `None` for Kubernetes.
     pub fn positions(&self) -> impl Iterator<Item = (Option<usize>, usize)> {
         let kubernetes = self.kubernetes.iter().map(|index| (None, *index));
-        kubernetes.chain(
-            self.versions
-                .iter()
-                .map(|(position, index)| (Some(*position), *index)),
-        )
+        kubernetes.chain(self.versions.iter().map(|(position, index)| (Some(*position), *index)))
     }
 
     /// Returns the dropped versions of the original profile, in source order.
@@ -151,11 +139,7 @@ impl DroppedVersions {
 pub(super) fn remove_indices<T>(list: &mut Vec<T>, positions: impl Iterator<Item = usize>) {
     let removed: HashSet<usize> = positions.collect();
     let mut position = 0..;
-    list.retain(|_| {
-        position
-            .next()
-            .is_none_or(|position| !removed.contains(&position))
-    });
+    list.retain(|_| position.next().is_none_or(|position| !removed.contains(&position)));
 }
 
 /// A version that preparation drops.
@@ -181,9 +165,7 @@ impl DroppedVersion<'_, '_> {
 pub fn version_list(image: Option<usize>) -> FieldPath {
     match image {
         None => FieldPath::from("spec.kubernetes.versions"),
-        Some(position) => FieldPath::from("spec.machineImages")
-            .index(position)
-            .field("versions"),
+        Some(position) => FieldPath::from("spec.machineImages").index(position).field("versions"),
     }
 }
 
@@ -216,10 +198,7 @@ impl<'a> StoredVersionIndex<'a> {
                 }
             }
         }
-        Self {
-            keeps_all: matches!(before, PreviousState::Unknown),
-            versions,
-        }
+        Self { keeps_all: matches!(before, PreviousState::Unknown), versions }
     }
 
     fn keeps(&self, image: Option<&str>, version: &ExpirableVersion<'_>, now: Time) -> bool {

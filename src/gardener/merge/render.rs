@@ -129,10 +129,7 @@ impl SpecRenderer<'_> {
         let mut kubernetes = Map::new();
         set_or_remove(&mut kubernetes, "versions", non_empty_array(versions));
         spec.insert("kubernetes".to_owned(), Json::Object(kubernetes));
-        let images = profile
-            .machine_images
-            .iter()
-            .map(|image| self.render_image(image));
+        let images = profile.machine_images.iter().map(|image| self.render_image(image));
         spec.insert("machineImages".to_owned(), array_or_null(images));
         let machine_types = profile.machine_types.iter();
         let machine_types =
@@ -151,11 +148,7 @@ impl SpecRenderer<'_> {
         node: Option<NodeId>,
         path: &[&str],
     ) -> Map<String, Json> {
-        let raw = if span.is_elsewhere() {
-            self.parent
-        } else {
-            self.child
-        };
+        let raw = if span.is_elsewhere() { self.parent } else { self.child };
         let written = node.zip(type_at(path));
         written.map_or_else(Map::new, |(node, schema_type)| {
             canonical::object_to_json(raw.tree, node, schema_type, SerializationPurpose::Print)

@@ -32,11 +32,7 @@ pub fn stored(
 
 fn apply_defaults(spec: &mut Map<String, Json>) {
     for list in ["machineTypes", "volumeTypes"] {
-        for entry in list_mut(spec, list)
-            .into_iter()
-            .flatten()
-            .filter_map(Json::as_object_mut)
-        {
+        for entry in list_mut(spec, list).into_iter().flatten().filter_map(Json::as_object_mut) {
             entry.entry("usable").or_insert(Json::Bool(true));
         }
     }

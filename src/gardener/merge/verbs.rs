@@ -20,18 +20,9 @@ pub struct Verb {
 
 impl Verb {
     pub const ALL: [Self; 3] = [
-        Self {
-            field: "kubernetes",
-            name: "modify-spec-kubernetes",
-        },
-        Self {
-            field: "machineImages",
-            name: "modify-spec-machineimages",
-        },
-        Self {
-            field: "providerConfig",
-            name: "modify-spec-providerconfig",
-        },
+        Self { field: "kubernetes", name: "modify-spec-kubernetes" },
+        Self { field: "machineImages", name: "modify-spec-machineimages" },
+        Self { field: "providerConfig", name: "modify-spec-providerconfig" },
     ];
 
     /// Returns the verb that older releases require for a node limit above the parent's. Without a
@@ -46,14 +37,9 @@ impl Verb {
         let is_required = !release.has(Behavior::RaiseLimitsWithoutVerb)
             && old.is_none_or(|old| *old.max_nodes_total != Some(limit))
             && parent.is_none_or(|parent| {
-                parent
-                    .max_nodes_total
-                    .is_some_and(|inherited| limit > inherited)
+                parent.max_nodes_total.is_some_and(|inherited| limit > inherited)
             });
-        is_required.then_some(Self {
-            field: "limits",
-            name: "raise-spec-limits",
-        })
+        is_required.then_some(Self { field: "limits", name: "raise-spec-limits" })
     }
 }
 
@@ -74,15 +60,7 @@ pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
 /// Returns the spec as decoded by the API server.
 fn decode_spec(object: RawObject<'_>) -> Map<String, Json> {
     let schema_type = schema::root("NamespacedCloudProfile").and_then(|root| root.at(&["spec"]));
-    object
-        .spec()
-        .zip(schema_type)
-        .map_or_else(Map::new, |(node, schema_type)| {
-            canonical::object_to_json(
-                object.tree,
-                node,
-                schema_type,
-                SerializationPurpose::Compare,
-            )
-        })
+    object.spec().zip(schema_type).map_or_else(Map::new, |(node, schema_type)| {
+        canonical::object_to_json(object.tree, node, schema_type, SerializationPurpose::Compare)
+    })
 }

@@ -18,11 +18,7 @@ const NETWORKS: &str = "provider.infrastructureConfig.networks";
 /// What a change of the Kubernetes version does to the nodes of a pool.
 pub(super) fn kubernetes_effect(before: &str, after: &str) -> NodeEffect {
     let minor = |text| Version::parse(text).map(|version| (version.major, version.minor));
-    if minor(before) == minor(after) {
-        NodeEffect::RestartKubelet
-    } else {
-        NodeEffect::Update
-    }
+    if minor(before) == minor(after) { NodeEffect::RestartKubelet } else { NodeEffect::Update }
 }
 
 pub(super) struct CauseCollector<'s, 'a> {
@@ -59,21 +55,13 @@ impl<'a> CauseCollector<'_, 'a> {
         let kubernetes = |pool: PoolView<'_, 'a>| match field_at(pool.worker, "kubernetes.version")
         {
             own if own.is_set() => ("kubernetes.version", own),
-            _ => (
-                "spec.kubernetes.version",
-                pool.shoot.spec("kubernetes.version"),
-            ),
+            _ => ("spec.kubernetes.version", pool.shoot.spec("kubernetes.version")),
         };
         let (field, written) = kubernetes(new);
         let versions = Revisions::new(old.state.kubernetes, new.state.kubernetes);
         if versions.is_changed() {
             let effect = kubernetes_effect(versions.old, versions.new);
-            self.add_version(
-                effect,
-                field,
-                Revisions::new(kubernetes(old).1, written),
-                versions,
-            );
+            self.add_version(effect, field, Revisions::new(kubernetes(old).1, written), versions);
         }
         let image = |path: &str| Revisions::new(old, new).map(|pool| field_at(pool.worker, path));
         let names = Revisions::new(old.state.image_name, new.state.image_name);
@@ -111,11 +99,7 @@ impl<'a> CauseCollector<'_, 'a> {
             (effect, CauseKind::UnresolvedVersion)
         } else if !text.is_empty() && text == *written.old.string() && text != after {
             let [written, before, after] = [text, before, after].map(str::to_owned);
-            let kind = CauseKind::Resolved {
-                written,
-                before,
-                after,
-            };
+            let kind = CauseKind::Resolved { written, before, after };
             (effect, kind)
         } else {
             let [before, after] = [before, after].map(|text| Some(text.to_owned()));
@@ -143,16 +127,9 @@ impl<'a> CauseCollector<'_, 'a> {
             if !old.is_set() && !new.is_set() && !switches_kubelet {
                 continue;
             }
-            let values = Revisions::new(
-                (trigger.value)(old, &pair.old),
-                (trigger.value)(new, &pair.new),
-            );
-            self.compare_values(
-                trigger,
-                trigger.path,
-                Revisions::new(old, new),
-                values.as_ref(),
-            );
+            let values =
+                Revisions::new((trigger.value)(old, &pair.old), (trigger.value)(new, &pair.new));
+            self.compare_values(trigger, trigger.path, Revisions::new(old, new), values.as_ref());
         }
     }
 
@@ -253,10 +230,7 @@ impl<'a> CauseCollector<'_, 'a> {
         if self.pair.provider != "azure" {
             return None;
         }
-        let (before, zones) = (
-            old.shoot.spec(NETWORKS),
-            new.shoot.spec(NETWORKS).field("zones"),
-        );
+        let (before, zones) = (old.shoot.spec(NETWORKS), new.shoot.spec(NETWORKS).field("zones"));
         let subnets = zones.list(|zone| ["name", "cidr"].map(|name| *zone.field(name).string()));
         if subnets.is_empty() || !before.field("zones").list(|_| ()).is_empty() {
             return None;
@@ -264,10 +238,7 @@ impl<'a> CauseCollector<'_, 'a> {
         let cidr = *before.field("workers").string();
         let kept = subnets.iter().find(|[_, subnet]| *subnet == cidr);
         let kept = kept.map(|[zone, _]| *zone);
-        let is_only_cause = self
-            .causes
-            .iter()
-            .all(|cause| cause.effect > NodeEffect::Update);
+        let is_only_cause = self.causes.iter().all(|cause| cause.effect > NodeEffect::Update);
         if old.state.zones.iter().any(|(zone, _)| Some(*zone) != kept) {
             let field = format!("spec.{NETWORKS}.zones");
             self.add(NodeEffect::Replace, &field, zones, CauseKind::SubnetPerZone);
@@ -293,13 +264,10 @@ impl<'a> CauseCollector<'_, 'a> {
             changes.push((effect, FAULT_DOMAINS, counts));
         }
         let bundles = before.ca_bundles().into_iter().zip(after.ca_bundles());
-        changes.extend(bundles.map(|(old, new)| {
-            (
-                NodeEffect::RestartKubelet,
-                "caBundle",
-                Revisions { old, new },
-            )
-        }));
+        changes
+            .extend(bundles.map(|(old, new)| {
+                (NodeEffect::RestartKubelet, "caBundle", Revisions { old, new })
+            }));
         for (effect, field, values) in changes {
             let ((_, before), (file, after)) = (values.old, values.new);
             if *before.optional_string() == *after.optional_string() {
@@ -312,10 +280,7 @@ impl<'a> CauseCollector<'_, 'a> {
                     Revisions::both(&Json::Null),
                 ),
                 field: format!("spec.{field}"),
-                place: Place {
-                    file,
-                    span: after.span(),
-                },
+                place: Place { file, span: after.span() },
                 is_in_profile: true,
                 timing: NodeTiming::NextReconciliation,
             });
@@ -325,17 +290,13 @@ impl<'a> CauseCollector<'_, 'a> {
 
 /// Quotes scalars as they are written, or else as they are defaulted.
 fn describe_difference(fields: Revisions<Cursor<'_>>, values: Revisions<&Json>) -> CauseKind {
-    let Revisions {
-        old: before,
-        new: after,
-    } = Revisions::from_fn(
-        |side| match (*fields[side].optional_string(), values[side]) {
+    let Revisions { old: before, new: after } =
+        Revisions::from_fn(|side| match (*fields[side].optional_string(), values[side]) {
             (Some(text), _) => Some(text.to_owned()),
             (None, Json::String(text)) => Some(text.clone()),
             (None, value @ (Json::Bool(_) | Json::Number(_))) => Some(value.to_string()),
             (None, _) => None,
-        },
-    );
+        });
     let mut texts = before.iter().chain(&after).peekable();
     if texts.peek().is_some()
         && texts.all(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains('\n'))

@@ -60,10 +60,8 @@ pub(crate) fn compare_pools<'a>(
         _ => NodeTiming::Immediate,
     };
     let (old_pools, new_pools) = (list_pools(old), list_pools(new));
-    let mut remaining: HashMap<&str, PoolView<'_, 'a>> = old_pools
-        .iter()
-        .map(|pool| (pool.state.name, *pool))
-        .collect();
+    let mut remaining: HashMap<&str, PoolView<'_, 'a>> =
+        old_pools.iter().map(|pool| (pool.state.name, *pool)).collect();
     let mut changes = Vec::new();
     for pool in new_pools {
         changes.extend(match (remaining.remove(pool.state.name), hibernated) {
@@ -111,11 +109,7 @@ fn list_pools<'s, 'a>(shoot: &'s ShootState<'a>) -> Vec<PoolView<'s, 'a>> {
     let pools = shoot.pools.iter().zip(shoot.workers());
     pools
         .filter(|(state, _)| names.insert(state.name))
-        .map(|(state, worker)| PoolView {
-            shoot,
-            state,
-            worker,
-        })
+        .map(|(state, worker)| PoolView { shoot, state, worker })
         .collect()
 }
 
@@ -184,21 +178,13 @@ fn toggle_hibernation(old: PoolView<'_, '_>, new: PoolView<'_, '_>) -> PoolChang
     let mut zones = compare_zones(&old.state.zones, &new.state.zones);
     let hibernates = new.shoot.is_hibernated();
     for zone in &mut zones {
-        let size = if hibernates {
-            &mut zone.after
-        } else {
-            &mut zone.before
-        };
+        let size = if hibernates { &mut zone.after } else { &mut zone.before };
         *size = size.map(|_| NodeRange::default());
     }
     let mut change = change_without_action(new, zones, NodeTiming::Immediate);
     change.causes.push(NodeCause {
         effect: NodeEffect::Resize,
-        kind: if hibernates {
-            CauseKind::Hibernates
-        } else {
-            CauseKind::Wakes
-        },
+        kind: if hibernates { CauseKind::Hibernates } else { CauseKind::Wakes },
         field: "spec.hibernation.enabled".to_owned(),
         place: new.shoot.place(new.shoot.spec("hibernation.enabled")),
         is_in_profile: false,
@@ -252,9 +238,7 @@ fn update_pool<'a>(
         let mut shortfall = new.state.surge_shortfall()?;
         let rolled = affected.clone().filter(|(_, size)| size.maximum > 0);
         let rolled: HashSet<&str> = rolled.map(|(zone, _)| *zone).collect();
-        shortfall
-            .zones
-            .retain(|zone| rolled.contains(zone.as_str()));
+        shortfall.zones.retain(|zone| rolled.contains(zone.as_str()));
         (!shortfall.zones.is_empty()).then_some(shortfall)
     });
     let mut change = PoolChange {
@@ -267,11 +251,7 @@ fn update_pool<'a>(
             _ => old.state.size,
         },
         causes,
-        ..change_without_action(
-            new,
-            compare_zones(&old.state.zones, &new.state.zones),
-            timing,
-        )
+        ..change_without_action(new, compare_zones(&old.state.zones, &new.state.zones), timing)
     };
     let mut effects = change.causes.iter().map(|cause| cause.effect);
     change.restarts_kubelet =

@@ -48,10 +48,7 @@ pub(crate) enum WakeUp {
 impl Hibernation {
     /// Whether the Shoot is shut down at a time when it would otherwise run.
     pub(crate) fn adds_downtime(&self) -> bool {
-        matches!(
-            self.kind,
-            HibernationKind::Now | HibernationKind::Scheduled { .. }
-        )
+        matches!(self.kind, HibernationKind::Now | HibernationKind::Scheduled { .. })
     }
 }
 
@@ -71,10 +68,7 @@ impl<'a> ScheduledEvent<'a> {
     }
 
     fn key(&self) -> (&'a str, Vec<&'a str>) {
-        (
-            self.location,
-            self.field.string().value.split_whitespace().collect(),
-        )
+        (self.location, self.field.string().value.split_whitespace().collect())
     }
 }
 
@@ -84,10 +78,7 @@ fn subtract<'e, 'a>(
     others: &[ScheduledEvent<'a>],
 ) -> Vec<&'e ScheduledEvent<'a>> {
     let known: HashSet<_> = others.iter().map(ScheduledEvent::key).collect();
-    events
-        .iter()
-        .filter(|event| !known.contains(&event.key()))
-        .collect()
+    events.iter().filter(|event| !known.contains(&event.key())).collect()
 }
 
 fn read_events<'a>(shoot: &ShootState<'a>, key: &str) -> Vec<ScheduledEvent<'a>> {
@@ -132,16 +123,10 @@ pub(crate) fn compare_hibernation<'a>(
     let edit = added_starts.first().or(added_ends.first());
     let field = edit.map_or(new.spec("hibernation.schedules"), |event| event.field);
     // A new start is what matters, even if an existing one comes first.
-    let relevant = if added_starts.is_empty() && loses_end {
-        starts.iter().collect()
-    } else {
-        added_starts
-    };
+    let relevant =
+        if added_starts.is_empty() && loses_end { starts.iter().collect() } else { added_starts };
     if !relevant.is_empty() {
-        let first = relevant
-            .iter()
-            .filter_map(|start| start.next_after(now))
-            .min();
+        let first = relevant.iter().filter_map(|start| start.next_after(now)).min();
         let expressions = relevant.iter().filter_map(|start| start.expression());
         let recurrence = expressions.map(CronExpression::recurrence).min();
         let recurrence = recurrence.unwrap_or(Recurrence::Other);

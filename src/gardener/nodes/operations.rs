@@ -12,10 +12,7 @@ const MAINTAIN: &str = "maintain";
 
 const ANNOTATIONS: [(&str, NodeTiming); 2] = [
     (OPERATION, NodeTiming::Immediate),
-    (
-        "maintenance.gardener.cloud/operation",
-        NodeTiming::MaintenanceWindow,
-    ),
+    ("maintenance.gardener.cloud/operation", NodeTiming::MaintenanceWindow),
 ];
 
 /// Whether a Shoot asks for maintenance to run at once. That operation cannot be combined with others.
@@ -86,10 +83,7 @@ impl<'a> RequestedOperations<'a> {
                 rollouts.push((cause(effect), pools));
             }
         }
-        Self {
-            rollouts,
-            reconciles,
-        }
+        Self { rollouts, reconciles }
     }
 
     pub(crate) fn causes_for(&self, pool: &PoolState<'_>) -> Vec<NodeCause> {

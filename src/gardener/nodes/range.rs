@@ -21,10 +21,7 @@ pub(crate) struct NodeRange {
 
 impl NodeRange {
     pub(crate) fn exactly(count: u64) -> Self {
-        Self {
-            minimum: count,
-            maximum: count,
-        }
+        Self { minimum: count, maximum: count }
     }
 
     /// `3–9 nodes`, `up to 5 nodes` or `1 node`.
@@ -48,10 +45,7 @@ impl NodeRange {
     /// The share of the zone at `index`. The first zones get the remainder.
     pub(super) fn share(self, index: u64, zones: u64) -> Self {
         let share = |value: u64| value / zones + u64::from(index < value % zones);
-        Self {
-            minimum: share(self.minimum),
-            maximum: share(self.maximum),
-        }
+        Self { minimum: share(self.minimum), maximum: share(self.maximum) }
     }
 }
 

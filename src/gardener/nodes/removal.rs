@@ -20,9 +20,8 @@ pub(crate) struct PoolRemoval {
 /// Includes the pools of a hibernated Shoot, which are missing when it wakes.
 pub(crate) fn find_removed_pools(old: &ShootState<'_>, new: &ShootState<'_>) -> Vec<PoolRemoval> {
     let pools = new.pools.iter().zip(new.workers());
-    let remaining: HashMap<_, _> = pools
-        .map(|(pool, worker)| (pool.name, (pool.size, worker.field("maximum"))))
-        .collect();
+    let remaining: HashMap<_, _> =
+        pools.map(|(pool, worker)| (pool.name, (pool.size, worker.field("maximum")))).collect();
     let sized = old.pools.iter().filter(|pool| pool.size.maximum > 0);
     let removals = sized.filter_map(|pool| {
         let maximum = match remaining.get(pool.name) {
@@ -60,10 +59,7 @@ pub(crate) fn find_deletion_obstacle(shoot: Cursor<'_>) -> Option<DeletionObstac
     let confirmation = annotations.field("confirmation.gardener.cloud/deletion");
     if is_migrating {
         Some(DeletionObstacle::Migration)
-    } else if matches!(
-        *confirmation.string(),
-        "true" | "True" | "TRUE" | "t" | "T" | "1"
-    ) {
+    } else if matches!(*confirmation.string(), "true" | "True" | "TRUE" | "t" | "T" | "1") {
         None
     } else {
         Some(DeletionObstacle::NoConfirmation)

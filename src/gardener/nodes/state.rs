@@ -39,9 +39,8 @@ impl<'a> PoolState<'a> {
         let size = NodeRange::read(worker);
         let count = worker.zones.len() as u64;
         let zones = worker.zones.iter().zip(0..);
-        let mut zones: Vec<_> = zones
-            .map(|(zone, index)| (**zone, size.share(index, count)))
-            .collect();
+        let mut zones: Vec<_> =
+            zones.map(|(zone, index)| (**zone, size.share(index, count))).collect();
         if zones.is_empty() {
             zones.push(("", size));
         }
@@ -96,20 +95,13 @@ impl<'a> ShootState<'a> {
     /// The location of a scalar's value, or else of the nearest key.
     pub(super) fn place(&self, cursor: Cursor<'_>) -> Place {
         let scalar = cursor.optional_string();
-        Place {
-            file: self.file,
-            span: scalar.value.map_or(cursor.at(), |_| scalar.span),
-        }
+        Place { file: self.file, span: scalar.value.map_or(cursor.at(), |_| scalar.span) }
     }
 
     /// Without a profile nothing is defaulted, but a pool still keeps an image that it omits.
     pub(crate) fn keep_omitted_images(&mut self, stored: &Self) {
         let stored: HashMap<_, _> = stored.pools.iter().map(|pool| (pool.name, pool)).collect();
-        for pool in self
-            .pools
-            .iter_mut()
-            .filter(|pool| pool.image_version.is_empty())
-        {
+        for pool in self.pools.iter_mut().filter(|pool| pool.image_version.is_empty()) {
             if let Some(old) = stored.get(pool.name)
                 && ["", old.image_name].contains(&pool.image_name)
             {
@@ -149,13 +141,8 @@ impl<'a> ProfileNodeSettings<'a> {
     /// The `caBundle` of the CloudProfile and of the child. Nodes get both.
     pub(super) fn ca_bundles(&self) -> [(FileId, Cursor<'a>); 2] {
         let (file, spec) = self.cloud_profile;
-        let child = self
-            .child
-            .map(|(file, spec)| (file, spec.field("caBundle")));
-        [
-            (file, spec.field("caBundle")),
-            child.unwrap_or((file, spec.field(""))),
-        ]
+        let child = self.child.map(|(file, spec)| (file, spec.field("caBundle")));
+        [(file, spec.field("caBundle")), child.unwrap_or((file, spec.field("")))]
     }
 
     /// Whether a Shoot can be affected even though none of its versions changes.

@@ -25,15 +25,11 @@ impl PoolState<'_> {
             size.maximum > 0 && !has_surge && !may_be_unavailable
         };
         let zones = self.zones.iter().enumerate();
-        let zones: Vec<_> = zones
-            .filter(|(index, (_, size))| lacks_budget(*index, *size))
-            .collect();
+        let zones: Vec<_> =
+            zones.filter(|(index, (_, size))| lacks_budget(*index, *size)).collect();
         Some(SurgeShortfall {
             sufficient_surge: zones.last()?.0 + 1,
-            zones: zones
-                .iter()
-                .map(|(_, (name, _))| (*name).to_owned())
-                .collect(),
+            zones: zones.iter().map(|(_, (name, _))| (*name).to_owned()).collect(),
         })
     }
 }

@@ -47,13 +47,7 @@ const fn row(
     applies: fn(&PoolPair<'_, '_>) -> bool,
     value: fn(Cursor<'_>, &PoolView<'_, '_>) -> Json,
 ) -> Trigger {
-    Trigger {
-        section,
-        path,
-        effect,
-        applies,
-        value,
-    }
+    Trigger { section, path, effect, applies, value }
 }
 
 const LOCAL_DNS: &str = "systemComponents.nodeLocalDNS.enabled";
@@ -126,9 +120,7 @@ fn compares_json(pair: &PoolPair<'_, '_>) -> bool {
 }
 
 fn reserves_for_system(pair: &PoolPair<'_, '_>) -> bool {
-    [pair.old, pair.new]
-        .iter()
-        .any(|pool| pool.kubelet().field("systemReserved").is_set())
+    [pair.old, pair.new].iter().any(|pool| pool.kubelet().field("systemReserved").is_set())
 }
 
 /// From Kubernetes 1.34, node-local DNS is switched without a rollout, except with IPVS.

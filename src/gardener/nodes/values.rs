@@ -45,9 +45,7 @@ fn to_json(field: Cursor<'_>) -> Json {
 fn prune_empty(value: Json) -> Json {
     match value {
         Json::Object(fields) => {
-            let fields = fields
-                .into_iter()
-                .map(|(key, value)| (key, prune_empty(value)));
+            let fields = fields.into_iter().map(|(key, value)| (key, prune_empty(value)));
             let fields: Map<_, _> = fields.filter(|(_, value)| !value.is_null()).collect();
             (!fields.is_empty()).then_some(fields).into()
         }
@@ -135,9 +133,7 @@ pub(super) fn kube_reserved(reserved: Cursor<'_>, pool: &PoolView<'_, '_>) -> Js
 pub(super) fn total_reserved(kubelet: Cursor<'_>, pool: &PoolView<'_, '_>) -> Json {
     let reserved = kube_reserved(kubelet.field("kubeReserved"), pool);
     let totals = RESOURCES.map(|name| {
-        let own = reserved[name]
-            .as_str()
-            .and_then(|text| Quantity::parse(text).ok());
+        let own = reserved[name].as_str().and_then(|text| Quantity::parse(text).ok());
         let system = kubelet.field("systemReserved").field(name).quantity().value;
         let parts = own.iter().chain(&system).filter_map(Quantity::nano_units);
         parts.fold(0, i128::saturating_add).to_string()
@@ -147,11 +143,7 @@ pub(super) fn total_reserved(kubelet: Cursor<'_>, pool: &PoolView<'_, '_>) -> Js
 
 /// The settings that only restart kubelet. Those that spell out a default are left out.
 pub(super) fn other_kubelet_settings(kubelet: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    let pulls_in_parallel = kubelet
-        .field("maxParallelImagePulls")
-        .integer()
-        .unwrap_or(0)
-        > 1;
+    let pulls_in_parallel = kubelet.field("maxParallelImagePulls").integer().unwrap_or(0) > 1;
     let is_default = |name: &str, field: Cursor<'_>| match name {
         "maxPods" => *field.integer() == Some(110),
         "imageGCHighThresholdPercent" => *field.integer() == Some(50),
@@ -200,9 +192,7 @@ fn data_volumes(volumes: Cursor<'_>, fields: &[&str], sorts_by_name: bool) -> Js
         let values = fields.iter();
         values.map(|name| to_json(volume.field(name))).collect()
     };
-    (!volumes.is_empty())
-        .then(|| volumes.into_iter().map(select).collect::<Json>())
-        .into()
+    (!volumes.is_empty()).then(|| volumes.into_iter().map(select).collect::<Json>()).into()
 }
 
 pub(super) fn aws_data_volumes(volumes: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {

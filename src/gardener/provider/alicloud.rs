@@ -64,9 +64,6 @@ fn find_first_mapping<'a, 't>(
     entry: &'a ProviderVersion<'t>,
     region: &str,
 ) -> Option<FlavorCandidate<'a, 't>> {
-    let mapping = entry
-        .regions
-        .iter()
-        .find(|mapping| *mapping.name == region)?;
+    let mapping = entry.regions.iter().find(|mapping| *mapping.name == region)?;
     Some(lookup::legacy_format(entry, Vec::new(), Some(mapping)))
 }

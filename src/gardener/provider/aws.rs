@@ -87,9 +87,7 @@ fn default_regions(version: &mut Map<String, Json>) {
         region.retain(|name, value| name != "architecture" || *value != IGNORED);
     };
     for region in objects_mut(version, "regions") {
-        region
-            .entry("architecture")
-            .or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
+        region.entry("architecture").or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
         drop_ignored(region);
     }
     for flavor in objects_mut(version, "capabilityFlavors") {

@@ -74,22 +74,14 @@ pub static PROVIDER: Provider = Provider {
         ..ProviderSettings::NONE
     },
     lookup: ArtifactLookup {
-        vocabulary: &[
-            (ARCHITECTURE, &ARCHITECTURES),
-            (NETWORKING, &[ACCELERATED, BASIC]),
-        ],
+        vocabulary: &[(ARCHITECTURE, &ARCHITECTURES), (NETWORKING, &[ACCELERATED, BASIC])],
         ..ArtifactLookup::by_flavor(add_candidates)
     },
     ..Provider::BASE
 };
 
 /// The image reference fields, in the controllers' order of precedence.
-const REFERENCE_FIELDS: &[&str] = &[
-    "urn",
-    "communityGalleryImageID",
-    "sharedGalleryImageID",
-    "id",
-];
+const REFERENCE_FIELDS: &[&str] = &["urn", "communityGalleryImageID", "sharedGalleryImageID", "id"];
 /// The fields with the fault and update domain counts per region.
 const DOMAINS: [&str; 2] = ["countFaultDomains", "countUpdateDomains"];
 
@@ -178,13 +170,8 @@ fn validate_references<'t>(
 ) {
     let count = references.len();
     if count != 1 {
-        let span = references
-            .get(1)
-            .map_or(entry_span, |second| second.value.span);
-        let kind = WebhookErrorKind::NotOneReference {
-            fields: REFERENCE_FIELDS,
-            count,
-        };
+        let span = references.get(1).map_or(entry_span, |second| second.value.span);
+        let kind = WebhookErrorKind::NotOneReference { fields: REFERENCE_FIELDS, count };
         errors.add(path, span, kind);
     }
     for &ImageReference { field, value } in references {
@@ -368,15 +355,9 @@ fn add_candidates<'a, 't>(
     if !entry.flavors.is_empty() {
         return lookup::flavors(entry, None, false, candidates);
     }
-    let values: &[&str] = if entry.is_accelerated() {
-        &[BASIC, ACCELERATED]
-    } else {
-        &[BASIC]
-    };
-    let capabilities: Capabilities<'t> = vec![
-        architecture_only(entry.spanned_architecture()),
-        networking_capability(entry, values),
-    ];
+    let values: &[&str] = if entry.is_accelerated() { &[BASIC, ACCELERATED] } else { &[BASIC] };
+    let capabilities: Capabilities<'t> =
+        vec![architecture_only(entry.spanned_architecture()), networking_capability(entry, values)];
     candidates.push(lookup::legacy_format(entry, capabilities, None));
 }
 
@@ -386,12 +367,6 @@ fn networking_capability<'t>(
     values: &[&'static str],
 ) -> Capability<'t> {
     let span = entry.accelerated_networking.span;
-    let values = values
-        .iter()
-        .map(|value| Spanned::new(*value, span))
-        .collect();
-    Capability {
-        name: Spanned::new(NETWORKING, span),
-        values: Spanned::new(values, span),
-    }
+    let values = values.iter().map(|value| Spanned::new(*value, span)).collect();
+    Capability { name: Spanned::new(NETWORKING, span), values: Spanned::new(values, span) }
 }

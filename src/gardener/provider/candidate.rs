@@ -93,8 +93,5 @@ fn find_last_mapping<'a, 't>(
     regions: &'a [RegionMapping<'t>],
     region: &str,
 ) -> Option<&'a RegionMapping<'t>> {
-    regions
-        .iter()
-        .rev()
-        .find(|mapping| strings_equal(*mapping.name, region))
+    regions.iter().rev().find(|mapping| strings_equal(*mapping.name, region))
 }

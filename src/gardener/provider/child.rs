@@ -95,11 +95,7 @@ impl<'a, 't> NamespacedProfileConfig<'a, 't> {
             }
             for version in image.versions.iter() {
                 let mapped = mapped.unwrap_or_else(|| self.mapping.no_image());
-                let core = CoreVersion {
-                    image,
-                    version,
-                    mapped,
-                };
+                let core = CoreVersion { image, version, mapped };
                 let in_parent = self.parent_has(core.of());
                 compare(&ChildVersion { core, in_parent }, errors);
             }

@@ -138,9 +138,7 @@ impl<'t> ProviderImages<'t> {
         };
         Self {
             at: config.at(),
-            images: config
-                .field("machineImages")
-                .list(|node| ProviderImage::read(node, fields)),
+            images: config.field("machineImages").list(|node| ProviderImage::read(node, fields)),
             of_regions: Vec::new(),
             machine_types: config.field("machineTypes").list(machine_type).value,
         }
@@ -167,17 +165,11 @@ impl<'t> ProviderImage<'t> {
     /// Parses an element of `machineImages`.
     #[must_use]
     pub fn read(node: Cursor<'t>, fields: &ProviderFieldNames) -> Self {
-        let versions = node
-            .field("versions")
-            .optional_list(|node| ProviderVersion::read(node, fields));
+        let versions =
+            node.field("versions").optional_list(|node| ProviderVersion::read(node, fields));
         let lists_versions = versions.is_some();
         let versions = Spanned::new(versions.value.unwrap_or_default(), versions.span);
-        Self {
-            at: node.at(),
-            name: node.field("name").string(),
-            versions,
-            lists_versions,
-        }
+        Self { at: node.at(), name: node.field("name").string(), versions, lists_versions }
     }
 
     /// Groups the entries by version, keeping their order.
@@ -279,18 +271,13 @@ impl<'t> RegionMapping<'t> {
 }
 
 fn has_non_empty_reference(references: &[ImageReference<'_>]) -> bool {
-    references
-        .iter()
-        .any(|reference| !reference.value.is_empty())
+    references.iter().any(|reference| !reference.value.is_empty())
 }
 
 fn read_references<'t>(node: Cursor<'t>, fields: &ProviderFieldNames) -> Vec<ImageReference<'t>> {
     let present = fields.references.iter().filter_map(|field| {
         let Spanned { value, span } = node.field(field).optional_string();
-        Some(ImageReference {
-            field,
-            value: Spanned::new(value?, span),
-        })
+        Some(ImageReference { field, value: Spanned::new(value?, span) })
     });
     present.collect()
 }

@@ -25,11 +25,7 @@ impl<'a, 't> VersionEntries<'a, 't> {
     pub(super) fn new(core: &'a CoreVersion<'a, 't>) -> Self {
         let entries: Vec<_> = core.mapped.entries(*core.version.version()).collect();
         let architectures = entries.iter().map(|entry| entry.architecture()).collect();
-        Self {
-            core,
-            entries,
-            architectures,
-        }
+        Self { core, entries, architectures }
     }
 
     /// Checks that each of the version's legacy `architectures` has an entry.
@@ -73,8 +69,7 @@ impl<'a, 't> VersionEntries<'a, 't> {
         if self.entries.is_empty() {
             self.core.unmapped(path, errors);
         } else if !self.architectures.contains(*architecture) {
-            self.core
-                .report_unmapped_architecture(architecture, path, errors);
+            self.core.report_unmapped_architecture(architecture, path, errors);
         }
     }
 }
@@ -103,29 +98,23 @@ pub(super) fn compare_images<'t>(
     empty_images: EmptyImages,
     errors: &mut WebhookErrors<'t>,
 ) {
-    mapping::compare_images(
-        mapping,
-        &CORE_IMAGES,
-        empty_images,
-        errors,
-        |core, path, errors| {
-            let group = VersionEntries::new(core);
-            if !mapping.has_vocabulary() {
-                let list_path = path.field("architectures");
-                for architecture in core.version.architectures.iter() {
-                    mapping::validate_architecture(*architecture, &list_path, errors);
-                    group.require_architecture(*architecture, path, errors);
-                }
-            } else if group.entries.is_empty() {
-                core.unmapped(path, errors);
-            } else if let Some(entry) = first_with_flavors(&group.entries) {
-                core.flavors(mapping, &entry.flavors, path, errors);
-            } else {
-                let is_mapped = |architecture: &str| group.architectures.contains(architecture);
-                core.flavor_architectures(mapping, is_mapped, false, path, errors);
+    mapping::compare_images(mapping, &CORE_IMAGES, empty_images, errors, |core, path, errors| {
+        let group = VersionEntries::new(core);
+        if !mapping.has_vocabulary() {
+            let list_path = path.field("architectures");
+            for architecture in core.version.architectures.iter() {
+                mapping::validate_architecture(*architecture, &list_path, errors);
+                group.require_architecture(*architecture, path, errors);
             }
-        },
-    );
+        } else if group.entries.is_empty() {
+            core.unmapped(path, errors);
+        } else if let Some(entry) = first_with_flavors(&group.entries) {
+            core.flavors(mapping, &entry.flavors, path, errors);
+        } else {
+            let is_mapped = |architecture: &str| group.architectures.contains(architecture);
+            core.flavor_architectures(mapping, is_mapped, false, path, errors);
+        }
+    });
 }
 
 /// The (image, version) keys of a child with each of their architectures, taken from the flavors if

@@ -56,15 +56,8 @@ impl<'t> TruncatedNames<'t> {
     #[must_use]
     pub fn new(names: impl Iterator<Item = &'t str>, count: usize) -> Self {
         // "and 1 more" is not shorter than the name.
-        let shown = if count <= Self::MOST + 1 {
-            count
-        } else {
-            Self::MOST
-        };
-        Self {
-            first: names.take(shown).collect(),
-            more: count - shown,
-        }
+        let shown = if count <= Self::MOST + 1 { count } else { Self::MOST };
+        Self { first: names.take(shown).collect(), more: count - shown }
     }
 
     #[must_use]

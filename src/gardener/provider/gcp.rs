@@ -72,16 +72,12 @@ fn validate_entry<'t>(
     }
     match (version.flavors.is_empty(), version.has_reference()) {
         (true, true) => entries::validate_architecture(version, path, errors),
-        (true, false) => errors.add(
-            &image_path,
-            image.span,
-            WebhookErrorKind::NoFormat(entry.of()),
-        ),
-        (false, true) => errors.add(
-            &image_path,
-            image.span,
-            WebhookErrorKind::BothFormats(entry.of()),
-        ),
+        (true, false) => {
+            errors.add(&image_path, image.span, WebhookErrorKind::NoFormat(entry.of()))
+        }
+        (false, true) => {
+            errors.add(&image_path, image.span, WebhookErrorKind::BothFormats(entry.of()))
+        }
         (false, false) => {
             mapping.validate_flavors(version, path, errors, |flavor, path, errors| {
                 let image = flavor.references.first();
@@ -145,9 +141,8 @@ fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor
 
 /// Derives one flavor per architecture from legacy entries.
 pub(super) fn derive_legacy_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Vec<CoreFlavor<'t>> {
-    let legacy_entries = entries
-        .iter()
-        .filter(|entry| entry.flavors.is_empty() && entry.has_reference());
+    let legacy_entries =
+        entries.iter().filter(|entry| entry.flavors.is_empty() && entry.has_reference());
     derive::flavors_per_architecture(legacy_entries.map(|entry| entry.spanned_architecture()))
 }
 
@@ -166,7 +161,6 @@ fn add_candidates<'a, 't>(
 /// Defaults the legacy architecture, as decoding does.
 pub(super) fn default_architecture(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
     if version.flavors.is_empty() {
-        map.entry("architecture")
-            .or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
+        map.entry("architecture").or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
     }
 }

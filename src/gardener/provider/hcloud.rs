@@ -32,10 +32,8 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     for (index, region) in mapping.core.regions.iter().enumerate() {
         let path = regions.index(index);
         if let [_, second, ..] = region.zones.as_slice() {
-            let kind = WebhookErrorKind::SeveralZones {
-                region: *region.name,
-                count: region.zones.len(),
-            };
+            let kind =
+                WebhookErrorKind::SeveralZones { region: *region.name, count: region.zones.len() };
             errors.add(&path.field("zones"), second.at, kind);
         }
     }
@@ -48,8 +46,6 @@ fn find_entry<'a, 't>(
     _: &str,
     _: &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
-    let first = entries
-        .first()
-        .map(|entry| lookup::legacy_format(entry, Vec::new(), None));
+    let first = entries.first().map(|entry| lookup::legacy_format(entry, Vec::new(), None));
     Some(first.ok_or(NoArtifact::Elsewhere))
 }

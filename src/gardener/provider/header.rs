@@ -22,16 +22,8 @@ const CORE: (&str, &str) = ("core.gardener.cloud", "v1beta1");
 pub static OTHER_KIND: Type = Type {
     name: "another kind",
     fields: &[
-        Field {
-            name: "apiVersion",
-            shape: Shape::String,
-            omit: Omit::Empty,
-        },
-        Field {
-            name: "kind",
-            shape: Shape::String,
-            omit: Omit::Empty,
-        },
+        Field { name: "apiVersion", shape: Shape::String, omit: Omit::Empty },
+        Field { name: "kind", shape: Shape::String, omit: Omit::Empty },
     ],
 };
 
@@ -60,10 +52,7 @@ pub enum HeaderField {
 impl<'t> ConfigHeader<'t> {
     #[must_use]
     pub fn read(config: Cursor<'t>) -> Self {
-        let (api_version, kind) = (
-            read_string(config, "apiVersion"),
-            read_string(config, "kind"),
-        );
+        let (api_version, kind) = (read_string(config, "apiVersion"), read_string(config, "kind"));
         let readable = config.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
         let absent = |span: Span| Spanned::new(None, span);
         Self {
@@ -89,8 +78,7 @@ impl<'t> ConfigHeader<'t> {
     /// Whether its `apiVersion` has a version.
     #[must_use]
     pub fn has_version(&self) -> bool {
-        self.group_version()
-            .is_some_and(|(_, version)| !version.is_empty())
+        self.group_version().is_some_and(|(_, version)| !version.is_empty())
     }
 
     /// Resolves the header, applying the extension's defaults for omitted fields.
@@ -100,10 +88,7 @@ impl<'t> ConfigHeader<'t> {
             return HeaderField::Config;
         }
         let own_group = provider.api_version.split('/').next().unwrap_or_default();
-        let kind = self
-            .kind
-            .filter(|kind| !kind.is_empty())
-            .unwrap_or(CONFIG_KIND);
+        let kind = self.kind.filter(|kind| !kind.is_empty()).unwrap_or(CONFIG_KIND);
         let (group, version) = match self.group_version() {
             None => return HeaderField::Malformed,
             Some(("", "")) => (own_group, VERSION),
@@ -164,11 +149,7 @@ fn read_string<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t 
         .collect();
     keys.sort_unstable();
     let mut declared = Spanned::new(None, config.field(name).span());
-    for value in keys
-        .into_iter()
-        .map(|key| config.field(key))
-        .filter(|value| value.is_set())
-    {
+    for value in keys.into_iter().map(|key| config.field(key)).filter(|value| value.is_set()) {
         match value.value() {
             NodeValue::String(text) => declared = Spanned::new(Some(text), value.span()),
             _ => return Err(value.span()),

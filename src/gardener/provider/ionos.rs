@@ -9,9 +9,6 @@ pub(crate) static PROVIDER: Provider = Provider {
     title: "IONOS",
     api_version: "ionos.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::IONOS_CLOUDPROFILECONFIG),
-    checks: ProviderChecks {
-        needs_config: false,
-        ..ProviderChecks::WEBHOOK
-    },
+    checks: ProviderChecks { needs_config: false, ..ProviderChecks::WEBHOOK },
     ..Provider::BASE
 };

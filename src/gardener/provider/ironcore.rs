@@ -39,13 +39,7 @@ pub(crate) static PROVIDER: Provider = Provider {
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
     mapping::validate_structure(mapping.config, &IMAGES, errors, validate_entry);
-    mapping::compare_images(
-        mapping,
-        &CORE_IMAGES,
-        EmptyImages::Skipped,
-        errors,
-        compare_version,
-    );
+    mapping::compare_images(mapping, &CORE_IMAGES, EmptyImages::Skipped, errors, compare_version);
     if let Some(config) = mapping.part {
         validate_storage_classes(config.field("storageClasses"), errors);
     }
@@ -77,10 +71,7 @@ fn validate_storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<
             errors.add_malformed(&path.field("name"), name, ValueFormat::DnsLabel);
         }
     };
-    let (path, default) = (
-        PROVIDER_CONFIG.field("storageClasses"),
-        classes.field("default"),
-    );
+    let (path, default) = (PROVIDER_CONFIG.field("storageClasses"), classes.field("default"));
     if default.is_set() {
         validate_name(default, &path.field("defaultStorageClasses"));
     }
@@ -115,18 +106,14 @@ fn find_entry<'a, 't>(
     _: &str,
     architecture: &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
-    if let Some(entry) = entries
-        .iter()
-        .find(|entry| entry.architecture.value == Some(architecture))
+    if let Some(entry) = entries.iter().find(|entry| entry.architecture.value == Some(architecture))
     {
         return Some(Ok(lookup::legacy_format(entry, Vec::new(), None)));
     }
     if let Some(entry) = entries.iter().find(|entry| entry.architecture.is_none()) {
         return Some(Err(NoArtifact::NoArchitecture(entry.at)));
     }
-    let flavors: Vec<_> = entries
-        .iter()
-        .map(|entry| (entry.at, vec![ARCHITECTURE.to_owned()]))
-        .collect();
+    let flavors: Vec<_> =
+        entries.iter().map(|entry| (entry.at, vec![ARCHITECTURE.to_owned()])).collect();
     (!flavors.is_empty()).then_some(Err(NoArtifact::Incompatible { flavors }))
 }

@@ -18,10 +18,7 @@ pub(crate) static PROVIDER: Provider = Provider {
         ("InfrastructureConfig", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],
-    fields: ProviderFieldNames {
-        of_one_architecture: &[],
-        ..gcp::FIELDS
-    },
+    fields: ProviderFieldNames { of_one_architecture: &[], ..gcp::FIELDS },
     validate: gcp::validate,
     validate_child: Some(gcp::validate_child),
     merge: VersionMergeStrategy::ByVersion,
@@ -33,10 +30,8 @@ pub(crate) static PROVIDER: Provider = Provider {
 /// Returns the flavors of all entries, followed by one per legacy architecture. The validating
 /// webhook compares these only with the first entry that has flavors.
 fn derive_flavors<'t>(entries: &[&ProviderVersion<'t>]) -> Option<Vec<CoreFlavor<'t>>> {
-    let mut flavors: Vec<CoreFlavor<'t>> = entries
-        .iter()
-        .flat_map(|entry| derive::copy_flavors(&entry.flavors))
-        .collect();
+    let mut flavors: Vec<CoreFlavor<'t>> =
+        entries.iter().flat_map(|entry| derive::copy_flavors(&entry.flavors)).collect();
     flavors.extend(gcp::derive_legacy_flavors(entries));
     Some(flavors)
 }

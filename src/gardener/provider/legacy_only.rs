@@ -79,11 +79,7 @@ impl<'t> KnownVersions<'t> {
                 image: *image.name,
                 versions: TruncatedNames::new(unmapped.copied(), missing),
             };
-            let span = if image.name.is_empty() {
-                image.at
-            } else {
-                image.name.span
-            };
+            let span = if image.name.is_empty() { image.at } else { image.name.span };
             errors.add(path, span, kind);
         }
     }

@@ -54,9 +54,7 @@ impl<'t> Catalog<'_, 't> {
                         artifacts: Vec::new(),
                     });
                 }
-                lines[position]
-                    .artifacts
-                    .extend(region.map(|region| (region, artifact.clone())));
+                lines[position].artifacts.extend(region.map(|region| (region, artifact.clone())));
             }
         };
         let lines_in = |region: &str| self.list_in_region(image, version, region, architectures);
@@ -68,10 +66,7 @@ impl<'t> Catalog<'_, 't> {
                 if mapped.contains(region) {
                     add(Some(index), &lines_in(region));
                 } else {
-                    add(
-                        Some(index),
-                        fallback.get_or_insert_with(|| lines_in(region)),
-                    );
+                    add(Some(index), fallback.get_or_insert_with(|| lines_in(region)));
                 }
             }
             // Include rows that exist only in other regions.
@@ -86,10 +81,7 @@ impl<'t> Catalog<'_, 't> {
                     .map(|value| value.value)
             };
             lines.stable_sort_by_key(|line| {
-                (
-                    line.flavor,
-                    line.flavor.is_none().then(|| architecture(line)),
-                )
+                (line.flavor, line.flavor.is_none().then(|| architecture(line)))
             });
         } else {
             add(Some(0), &lines_in(""));
@@ -137,9 +129,8 @@ impl<'t> Catalog<'_, 't> {
         architectures: &[&'t str],
     ) -> Vec<RegionListing<'t>> {
         let without_flavors = |architecture: &str| {
-            let candidate = self
-                .lookup_without_flavors(image, version, region, architecture)?
-                .ok()?;
+            let candidate =
+                self.lookup_without_flavors(image, version, region, architecture)?.ok()?;
             Some(self.artifact_without_flavors(&candidate))
         };
         if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
@@ -147,11 +138,7 @@ impl<'t> Catalog<'_, 't> {
                 let artifact = without_flavors(architecture)?;
                 let capabilities =
                     vec![architecture_only(Spanned::new(*architecture, artifact.at))];
-                Some((
-                    (None, without_spans(&capabilities), 0),
-                    Some(capabilities),
-                    artifact,
-                ))
+                Some(((None, without_spans(&capabilities), 0), Some(capabilities), artifact))
             };
             return architectures.iter().filter_map(line).collect();
         }
@@ -185,10 +172,7 @@ fn without_spans<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, Vec<&'t s
     capabilities
         .iter()
         .map(|capability| {
-            (
-                *capability.name,
-                capability.values.iter().map(|value| value.value).collect(),
-            )
+            (*capability.name, capability.values.iter().map(|value| value.value).collect())
         })
         .collect()
 }

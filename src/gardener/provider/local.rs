@@ -92,12 +92,7 @@ fn require_image(
     path: &Path<'_>,
     errors: &mut WebhookErrors<'_>,
 ) {
-    mapping::require_reference(
-        Spanned::new(image_name(references), span),
-        "image",
-        path,
-        errors,
-    );
+    mapping::require_reference(Spanned::new(image_name(references), span), "image", path, errors);
 }
 
 /// Reports an image outside the flavors.
@@ -167,10 +162,7 @@ fn image_name<'t>(references: &[ImageReference<'t>]) -> &'t str {
 
 /// Renders the converted fields of a version, leaving the others as written.
 fn finish_version(version: &ProviderVersion<'_>, map: &mut Map<String, Json>) {
-    let written = map
-        .get("capabilityFlavors")
-        .and_then(Json::as_array)
-        .map_or(0, Vec::len);
+    let written = map.get("capabilityFlavors").and_then(Json::as_array).map_or(0, Vec::len);
     match version.flavors.first() {
         Some(flavor) if written == 0 => {
             map.remove("image");

@@ -70,12 +70,8 @@ impl<'a, 't> ImageMapping<'a, 't> {
         config: &'a ProviderImages<'t>,
         part: Option<Cursor<'t>>,
     ) -> Self {
-        let images = config
-            .images
-            .iter()
-            .enumerate()
-            .map(|(index, image)| (*image.name, index))
-            .collect();
+        let images =
+            config.images.iter().enumerate().map(|(index, image)| (*image.name, index)).collect();
         let versions = config.images.iter().map(|image| {
             let mut entries: BTreeMap<&'t str, Vec<usize>> = BTreeMap::new();
             for (index, version) in image.versions.iter().enumerate() {
@@ -123,10 +119,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
     /// Returns an empty placeholder for an image that is missing from `providerConfig`.
     #[must_use]
     pub fn no_image(&self) -> MappedImage<'_, 't> {
-        MappedImage {
-            image: &self.empty_image,
-            versions: &self.no_versions,
-        }
+        MappedImage { image: &self.empty_image, versions: &self.no_versions }
     }
 
     /// Returns a profile version's flavors, or a single unrestricted flavor if it lists none
@@ -157,10 +150,7 @@ impl<'a, 't> ImageMapping<'a, 't> {
     /// The architectures of a capability map after defaulting, as listed.
     #[must_use]
     pub fn architectures(&self, capabilities: &Capabilities<'t>) -> Vec<&'t str> {
-        let values = self
-            .vocabulary
-            .defaulted(capabilities, ARCHITECTURE)
-            .unwrap_or_default();
+        let values = self.vocabulary.defaulted(capabilities, ARCHITECTURE).unwrap_or_default();
         values.iter().map(|value| value.value).collect()
     }
 
@@ -289,10 +279,7 @@ pub struct MappedVersion<'a, 't> {
 impl<'t> MappedVersion<'_, 't> {
     #[must_use]
     pub fn of(&self) -> ImageVersionName<'t> {
-        ImageVersionName {
-            image: *self.image.name,
-            version: *self.version.version,
-        }
+        ImageVersionName { image: *self.image.name, version: *self.version.version }
     }
 
     /// Reports the flavors of the entry at `path`, for a profile that defines no capabilities.
@@ -324,10 +311,8 @@ pub fn validate_flavor<'t>(
         let path = path.field(*name);
         for (index, value) in capability.values.iter().enumerate() {
             if !definition.has(value.value) {
-                let kind = WebhookErrorKind::UnregisteredValue {
-                    capability: *name,
-                    value: value.value,
-                };
+                let kind =
+                    WebhookErrorKind::UnregisteredValue { capability: *name, value: value.value };
                 errors.add(&path.index(index), value.span, kind);
             }
         }
@@ -407,11 +392,7 @@ pub fn compare_images<'t>(
         };
         let path = path.field("versions");
         for (index, version) in image.versions.iter().enumerate() {
-            let core = CoreVersion {
-                image,
-                version,
-                mapped,
-            };
+            let core = CoreVersion { image, version, mapped };
             compare(&core, &path.index(index), errors);
         }
     }
@@ -436,10 +417,7 @@ pub struct CoreVersion<'a, 't> {
 impl<'a, 't> CoreVersion<'a, 't> {
     #[must_use]
     pub fn of(&self) -> ImageVersionName<'t> {
-        ImageVersionName {
-            image: *self.image.name,
-            version: *self.version.version(),
-        }
+        ImageVersionName { image: *self.image.name, version: *self.version.version() }
     }
 
     /// Returns the version's last entry in `providerConfig`.
@@ -460,10 +438,8 @@ impl<'a, 't> CoreVersion<'a, 't> {
         path: &Path<'_>,
         errors: &mut WebhookErrors<'t>,
     ) {
-        let kind = WebhookErrorKind::UnmappedArchitecture {
-            of: self.of(),
-            architecture: *architecture,
-        };
+        let kind =
+            WebhookErrorKind::UnmappedArchitecture { of: self.of(), architecture: *architecture };
         errors.add(path, architecture.span, kind);
     }
 
@@ -480,10 +456,8 @@ impl<'a, 't> CoreVersion<'a, 't> {
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
             if !rows.contains(&flavor.row) {
-                let kind = WebhookErrorKind::UnmappedFlavor {
-                    of: self.of(),
-                    flavor: flavor.capabilities,
-                };
+                let kind =
+                    WebhookErrorKind::UnmappedFlavor { of: self.of(), flavor: flavor.capabilities };
                 errors.add(&path.index(index), flavor.span, kind);
             }
         }

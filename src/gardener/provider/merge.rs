@@ -99,26 +99,17 @@ pub fn lost_entries<'c, 't>(
         merged_spans.insert((*image.name, version.at));
         merged_versions.insert((*image.name, *version.version), version);
     }
-    let schema_type = provider
-        .config
-        .and_then(|config| config.at(&["machineImages", "versions"]));
+    let schema_type = provider.config.and_then(|config| config.at(&["machineImages", "versions"]));
     let content =
         |version: &ProviderVersion<'t>| encode_object(section, version.node, schema_type?);
     let mut lost = Vec::new();
     for (position, image, version) in section.config.entries() {
-        let kept = merged_versions
-            .get(&(*image.name, *version.version))
-            .copied();
+        let kept = merged_versions.get(&(*image.name, *version.version)).copied();
         let replaces = |kept: &ProviderVersion<'t>| {
             kept.at.is_elsewhere() != version.at.is_elsewhere() || content(kept) == content(version)
         };
         if !merged_spans.contains(&(*image.name, version.at)) && !kept.is_some_and(replaces) {
-            lost.push(LostEntry {
-                position,
-                image,
-                version,
-                kept,
-            });
+            lost.push(LostEntry { position, image, version, kept });
         }
     }
     lost

@@ -193,12 +193,8 @@ impl Provider {
         }
         let empty = child::no_config(core.at);
         let config = section.map_or(&empty, |section| &*section.config);
-        let mapping = ImageMapping::new(
-            core,
-            vocabulary,
-            config,
-            section.map(|section| section.cursor),
-        );
+        let mapping =
+            ImageMapping::new(core, vocabulary, config, section.map(|section| section.cursor));
         (self.validate)(&mapping, &mut errors);
         errors.into_found()
     }
@@ -296,12 +292,8 @@ impl Provider {
             convert(&mut config, !vocabulary.is_empty());
         }
         let mut errors = WebhookErrors::default();
-        let mapping = ImageMapping::new(
-            core,
-            vocabulary,
-            &config,
-            section.map(|section| section.cursor),
-        );
+        let mapping =
+            ImageMapping::new(core, vocabulary, &config, section.map(|section| section.cursor));
         validate(&NamespacedProfileConfig::new(mapping, parent), &mut errors);
         errors.into_found()
     }
@@ -351,9 +343,7 @@ fn require_decodable(
     section: Option<&ProviderConfigSection<'_>>,
     webhook: Webhook,
 ) -> Result<(), Undecodable> {
-    section
-        .and_then(|section| section.undecodable(webhook))
-        .map_or(Ok(()), Err)
+    section.and_then(|section| section.undecodable(webhook)).map_or(Ok(()), Err)
 }
 
 pub static ALL: &[&Provider] = &[

@@ -71,12 +71,7 @@ impl<'t> ProviderConfigSection<'t> {
         let schema_type = header.named_type(provider);
         let spec_path = Path::new("spec");
         let mut problems = schema_type.map_or_else(Vec::new, |schema_type| {
-            shape::check_at(
-                cursor.tree(),
-                node,
-                schema_type,
-                &spec_path.field("providerConfig"),
-            )
+            shape::check_at(cursor.tree(), node, schema_type, &spec_path.field("providerConfig"))
         });
         if provider.checks.decoding == Decoding::Lenient {
             problems.retain(|problem| !matches!(problem.kind, ShapeKind::UnknownField { .. }));
@@ -85,13 +80,7 @@ impl<'t> ProviderConfigSection<'t> {
         if let Some(adjust) = provider.adjust {
             adjust(&mut config, cursor);
         }
-        Some(Self {
-            provider,
-            cursor,
-            header,
-            problems,
-            config: Arc::new(config),
-        })
+        Some(Self { provider, cursor, header, problems, config: Arc::new(config) })
     }
 
     /// Returns the decoding error that a webhook would report, if any.

@@ -104,9 +104,9 @@ mod tests {
         ] {
             assert_eq!(pattern_error(valid), None, "{valid}");
         }
-        for invalid in [
-            "(", "a)", "[a", "*", "a|*b", "a**", "+", r"a\", "(a", "[", "(?=a)", r"(a)\1", "a++",
-        ] {
+        for invalid in
+            ["(", "a)", "[a", "*", "a|*b", "a**", "+", r"a\", "(a", "[", "(?=a)", r"(a)\1", "a++"]
+        {
             assert!(pattern_error(invalid).is_some(), "{invalid}");
         }
     }

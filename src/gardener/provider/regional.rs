@@ -78,9 +78,7 @@ impl RegionalProvider {
             self.validate_regions(&version.regions, InRegion::Known, version_id, path, errors);
             entry.forbid_flavors(path, errors);
         } else if !version.regions.is_empty() {
-            let path = self
-                .both_formats_at
-                .map_or(*path, |field| path.field(field));
+            let path = self.both_formats_at.map_or(*path, |field| path.field(field));
             let kind = WebhookErrorKind::BothFormats(version_id);
             errors.add(&path, version.regions.span, kind);
         } else {
@@ -176,10 +174,7 @@ impl RegionalProvider {
 /// Whether any legacy region mapping has the given architecture.
 #[must_use]
 pub(crate) fn has_legacy_artifact(entry: &ProviderVersion<'_>, architecture: &str) -> bool {
-    entry
-        .regions
-        .iter()
-        .any(|region| region.architecture() == architecture)
+    entry.regions.iter().any(|region| region.architecture() == architecture)
 }
 
 /// Derives flavors for `spec.machineImages`, or returns `None` if the entry uses neither format.

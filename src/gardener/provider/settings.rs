@@ -27,11 +27,7 @@ pub struct OfRegions {
 
 impl ProviderSettings {
     /// The value for providers without such settings.
-    pub const NONE: Self = Self {
-        of_regions: &[],
-        patterns: None,
-        in_text: |_| Vec::new(),
-    };
+    pub const NONE: Self = Self { of_regions: &[], patterns: None, in_text: |_| Vec::new() };
 }
 
 // Names from earlier releases.

@@ -55,11 +55,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
 
 /// Maps the legacy region name to the current one for image lookups.
 fn canonical_region(region: &str) -> &str {
-    if region == "RegionOne" {
-        "eu01"
-    } else {
-        region
-    }
+    if region == "RegionOne" { "eu01" } else { region }
 }
 
 /// The endpoints of a child replace those of its parent.

@@ -62,10 +62,7 @@ pub(crate) fn parse_url(text: &str) -> ParsedUrl {
     let rest = rest.split('?').next().unwrap_or_default();
     if scheme.is_empty()
         && !rest.starts_with('/')
-        && rest
-            .split('/')
-            .next()
-            .is_some_and(|segment| segment.contains(':'))
+        && rest.split('/').next().is_some_and(|segment| segment.contains(':'))
     {
         return ParsedUrl::Broken;
     }
@@ -101,10 +98,7 @@ pub(crate) fn is_name_prefix(text: &str) -> bool {
 /// Returns the part before the first colon if it is empty or a valid scheme.
 fn find_scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
-    let starts_with_letter = scheme
-        .bytes()
-        .next()
-        .is_none_or(|byte| byte.is_ascii_alphabetic());
+    let starts_with_letter = scheme.bytes().next().is_none_or(|byte| byte.is_ascii_alphabetic());
     let has_valid_characters = scheme
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'-' | b'.'));
@@ -170,56 +164,29 @@ mod tests {
 
     #[test]
     fn addresses_and_networks() {
+        assert!(["10.0.0.1", "::1", "fe80::1%eth0", "::ffff:10.0.0.1"].into_iter().all(is_ip));
         assert!(
-            ["10.0.0.1", "::1", "fe80::1%eth0", "::ffff:10.0.0.1"]
+            !["", "10.0.0", "10.0.0.01", "10.0.0.1%eth0", "fe80::1%", "host"]
                 .into_iter()
-                .all(is_ip)
+                .any(is_ip)
         );
         assert!(
-            ![
-                "",
-                "10.0.0",
-                "10.0.0.01",
-                "10.0.0.1%eth0",
-                "fe80::1%",
-                "host"
-            ]
-            .into_iter()
-            .any(is_ip)
+            ["10.0.0.0/8", "0.0.0.0/0", "::/0", "10.1.2.3/32", "fd00::/128"]
+                .into_iter()
+                .all(is_cidr)
         );
         assert!(
-            [
-                "10.0.0.0/8",
-                "0.0.0.0/0",
-                "::/0",
-                "10.1.2.3/32",
-                "fd00::/128"
-            ]
-            .into_iter()
-            .all(is_cidr)
-        );
-        assert!(
-            ![
-                "10.0.0.0",
-                "10.0.0.0/33",
-                "10.0.0.0/",
-                "10.0.0.0/+8",
-                "::/129",
-                "10.0.0.0/8/8"
-            ]
-            .into_iter()
-            .any(is_cidr)
+            !["10.0.0.0", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0/+8", "::/129", "10.0.0.0/8/8"]
+                .into_iter()
+                .any(is_cidr)
         );
     }
 
     #[test]
     fn links() {
-        for text in [
-            "http://mirror",
-            "https://mirror:5000/v2?a=b#c",
-            "HTTPS://u@[::1]:443",
-            "http:",
-        ] {
+        for text in
+            ["http://mirror", "https://mirror:5000/v2?a=b#c", "HTTPS://u@[::1]:443", "http:"]
+        {
             assert_eq!(parse_url(text), ParsedUrl::Http, "{text}");
         }
         for text in ["", "mirror", "ftp://mirror", "/path", "mirror:5000"] {
@@ -240,28 +207,13 @@ mod tests {
 
     #[test]
     fn hosts_and_prefixes() {
+        assert!(["docker.io", "localhost:5000", "[::1]:5000"].into_iter().all(is_host));
         assert!(
-            ["docker.io", "localhost:5000", "[::1]:5000"]
+            !["", "https://docker.io", "docker.io/library", "a b", "docker.io:x", "u@docker.io"]
                 .into_iter()
-                .all(is_host)
-        );
-        assert!(
-            ![
-                "",
-                "https://docker.io",
-                "docker.io/library",
-                "a b",
-                "docker.io:x",
-                "u@docker.io"
-            ]
-            .into_iter()
-            .any(is_host)
+                .any(is_host)
         );
         assert!(["a", "0", "a-b", "a0"].into_iter().all(is_name_prefix));
-        assert!(
-            !["", "-a", "a-", "A", "a.b", "ä"]
-                .into_iter()
-                .any(is_name_prefix)
-        );
+        assert!(!["", "-a", "a-", "A", "a.b", "ä"].into_iter().any(is_name_prefix));
     }
 }

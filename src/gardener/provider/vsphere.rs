@@ -64,14 +64,9 @@ const REQUIRED_REGION_FIELDS: [&str; 7] = [
 fn read_regional_images<'t>(provider_images: &mut ProviderImages<'t>, config: Cursor<'t>) {
     let in_region = |region: Cursor<'t>| {
         let name = region.field("name").string();
-        let mut images = region
-            .field("machineImages")
-            .list(|image| ProviderImage::read(image, &FIELDS))
-            .value;
-        for version in images
-            .iter_mut()
-            .flat_map(|image| &mut image.versions.value)
-        {
+        let mut images =
+            region.field("machineImages").list(|image| ProviderImage::read(image, &FIELDS)).value;
+        for version in images.iter_mut().flat_map(|image| &mut image.versions.value) {
             *version = to_regional_entry(version, name);
         }
         images
@@ -125,9 +120,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     for (index, entry) in regions.iter().enumerate() {
         let path = regions_path.index(index);
         validate_region(*entry, config, &path, errors);
-        let images = entry
-            .field("machineImages")
-            .list(|image| ProviderImage::read(image, &FIELDS));
+        let images = entry.field("machineImages").list(|image| ProviderImage::read(image, &FIELDS));
         known.validate_images(&images, "path", &path.field("machineImages"), errors);
     }
 }

@@ -5,11 +5,7 @@
 use crate::base::model::schema::{Field, Omit, Shape, Type};
 
 const fn typed_field(name: &'static str, shape: Shape) -> Field {
-    Field {
-        name,
-        shape,
-        omit: Omit::Empty,
-    }
+    Field { name, shape, omit: Omit::Empty }
 }
 
 const fn string_field(name: &'static str) -> Field {
@@ -33,12 +29,7 @@ pub(crate) static LOCAL: Type = Type {
 
 static LOCAL_IMAGE: Type = Type {
     name: "v1alpha1.MachineImage",
-    fields: &[
-        string_field("name"),
-        string_field("version"),
-        string_field("image"),
-        CAPABILITIES,
-    ],
+    fields: &[string_field("name"), string_field("version"), string_field("image"), CAPABILITIES],
 };
 
 pub(crate) static AWS: Type = Type {

@@ -24,10 +24,7 @@ pub struct ImageLookupCache<'o, 'a> {
 impl<'o, 'a> ImageLookupCache<'o, 'a> {
     #[must_use]
     pub fn new(catalog: Catalog<'o, 'a>) -> Self {
-        Self {
-            catalog,
-            failures: Memo::new(),
-        }
+        Self { catalog, failures: Memo::new() }
     }
 
     /// Returns why the lookup fails, or `None` if it succeeds.
@@ -40,14 +37,10 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
         architecture: &'a str,
     ) -> Option<NoArtifact> {
         // 0xFF cannot occur in UTF-8.
-        let key = [image, version, region, machine_type, architecture]
-            .map(str::as_bytes)
-            .join(&0xFF);
-        let look_up = || {
-            self.catalog
-                .find(image, version, region, machine_type, architecture)
-                .err()
-        };
+        let key =
+            [image, version, region, machine_type, architecture].map(str::as_bytes).join(&0xFF);
+        let look_up =
+            || self.catalog.find(image, version, region, machine_type, architecture).err();
         self.failures.get_or_compute(key, look_up)
     }
 }
@@ -96,10 +89,7 @@ pub fn check_image_references<'a>(
         } else {
             ("image", version)
         };
-        let reason = ShootErrorReason::NoArtifact {
-            why,
-            refused: rejected,
-        };
+        let reason = ShootErrorReason::NoArtifact { why, refused: rejected };
         let error_type = rejected.then_some(ErrorType::Invalid);
         errors.record(error_type, &machine.field(field), value, reason);
     }
@@ -116,7 +106,5 @@ fn is_image_unchanged(
         return false;
     };
     *old.architecture == *worker.architecture
-        && old
-            .image
-            .is_some_and(|old| *old.name == *image.name && *old.version == *image.version)
+        && old.image.is_some_and(|old| *old.name == *image.name && *old.version == *image.version)
 }

@@ -77,25 +77,16 @@ impl<'a> ProfileCatalog<'a> {
             now,
             release,
             machines: index_by_key(
-                profile
-                    .machine_types
-                    .iter()
-                    .map(|machine_type| *machine_type.name),
+                profile.machine_types.iter().map(|machine_type| *machine_type.name),
             ),
             images: index_by_key(profile.machine_images.iter().map(|image| *image.name)),
             versions: index_by_key(versions.iter().map(key)),
             volume_types: index_by_key(
-                profile
-                    .volume_types
-                    .iter()
-                    .map(|volume_type| *volume_type.name),
+                profile.volume_types.iter().map(|volume_type| *volume_type.name),
             ),
             regions: index_by_key(profile.regions.iter().map(|region| *region.name)),
             kubernetes: index_by_key(
-                profile
-                    .kubernetes_versions
-                    .iter()
-                    .map(|version| *version.version),
+                profile.kubernetes_versions.iter().map(|version| *version.version),
             ),
             constraints: constraints.collect(),
             active: profile
@@ -134,10 +125,7 @@ impl<'a> ProfileCatalog<'a> {
     }
 
     pub(crate) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
-        self.profile()
-            .machine_images
-            .iter()
-            .map(|image| *image.name)
+        self.profile().machine_images.iter().map(|image| *image.name)
     }
 
     /// Returns the matcher's index of an image version, by exact string match.
@@ -153,32 +141,25 @@ impl<'a> ProfileCatalog<'a> {
 
     /// Returns the matcher's indexes of all versions of an image.
     pub fn versions_of(&self, image: &str) -> impl Iterator<Item = usize> {
-        self.image(image)
-            .map_or(0..0, |image| self.matcher.range_of(image))
+        self.image(image).map_or(0..0, |image| self.matcher.range_of(image))
     }
 
     /// Looks up a volume type.
     #[must_use]
     pub fn volume_type(&self, name: &str) -> Option<&'a VolumeType<'a>> {
-        self.volume_types
-            .get(name)
-            .map(|index| &self.profile().volume_types[*index])
+        self.volume_types.get(name).map(|index| &self.profile().volume_types[*index])
     }
 
     /// Looks up a region.
     #[must_use]
     pub fn region(&self, name: &str) -> Option<&'a Region<'a>> {
-        self.regions
-            .get(name)
-            .map(|index| &self.profile().regions[*index])
+        self.regions.get(name).map(|index| &self.profile().regions[*index])
     }
 
     /// Looks up a Kubernetes version by exact string match.
     #[must_use]
     pub fn kubernetes(&self, version: &str) -> Option<&'a ExpirableVersion<'a>> {
-        self.kubernetes
-            .get(version)
-            .map(|index| &self.profile().kubernetes_versions[*index])
+        self.kubernetes.get(version).map(|index| &self.profile().kubernetes_versions[*index])
     }
 
     /// The active Kubernetes versions, in the order of the profile.
@@ -208,16 +189,13 @@ impl<'a> ProfileCatalog<'a> {
     ) -> Vec<&'a str> {
         let machine = self.find_machine(*worker.machine_type);
         let requirements = WorkerRequirements::of(worker, *shoot.provider.provider_type);
-        let kubelet = worker
-            .kubernetes_version()
-            .unwrap_or(shoot.kubernetes_version);
+        let kubelet = worker.kubernetes_version().unwrap_or(shoot.kubernetes_version);
         let kubelet = version::Version::parse(kubelet.value);
         let mut versions: Vec<(Option<version::Version<'a>>, &'a str)> = Vec::new();
         for index in self.matcher.range_of(image) {
             let candidate = self.version_at(index);
-            let architecture = worker
-                .architecture
-                .is_some_and(|name| candidate.architectures.contains(&name));
+            let architecture =
+                worker.architecture.is_some_and(|name| candidate.architectures.contains(&name));
             let is_compatible = machine.is_none_or(|machine| {
                 self.matcher.verdict_for(machine, candidate, requirements) == PairVerdict::Fits
             });
@@ -226,9 +204,7 @@ impl<'a> ProfileCatalog<'a> {
                 || updates.is_some_and(|updates| *updates.supported == Some(true));
             let constraint = self.constraint(index).flatten();
             let kubelet = constraint.is_none_or(|constraint| {
-                kubelet
-                    .as_ref()
-                    .is_none_or(|kubelet| constraint.check(kubelet))
+                kubelet.as_ref().is_none_or(|kubelet| constraint.check(kubelet))
             });
             let is_active = self.matcher.current(index, self.now).is_active();
             if architecture && is_compatible && in_place && kubelet && is_active {

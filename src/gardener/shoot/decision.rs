@@ -113,13 +113,11 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
             defaulted: &admitted.shoot,
             unknown: new.unknown,
         },
-        old: replaced
-            .zip(admitted.old.as_ref())
-            .map(|(old, defaulted)| ShootRevision {
-                manifest: old.manifest,
-                defaulted: &defaulted.shoot,
-                unknown: old.unknown,
-            }),
+        old: replaced.zip(admitted.old.as_ref()).map(|(old, defaulted)| ShootRevision {
+            manifest: old.manifest,
+            defaulted: &defaulted.shoot,
+            unknown: old.unknown,
+        }),
         is_create: request.is_create && replaced.is_none(),
         is_stored: matches!(request.previous, PreviousShoot::Identical),
         provider: extension.provider.filter(|_| !has_wrong_type),
@@ -130,16 +128,12 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     // The extension's hook decides in which of its stages the profile is compared.
     let [reached, deferred] = [(); 2].map(|()| RefCell::new(Vec::<ShootError<'a>>::new()));
     let check_profile = |request: ProfileCheck| {
-        let mut errors = extension.profile.map_or_else(Vec::new, |profile| {
-            run_profile_check(&admitted, profile, request.check)
-        });
+        let mut errors = extension
+            .profile
+            .map_or_else(Vec::new, |profile| run_profile_check(&admitted, profile, request.check));
         errors.retain(|error| !request.may_omit_values || !error.value.is_empty());
         let has_failed = !errors.is_empty();
-        let target = if request.is_deferred {
-            &deferred
-        } else {
-            &reached
-        };
+        let target = if request.is_deferred { &deferred } else { &reached };
         target.borrow_mut().extend(errors);
         has_failed
     };
@@ -152,13 +146,9 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     extension_errors.extend(reached.take());
     // A later stage may repeat a comparison, and report the same value under another path.
     let is_new = |error: &ShootError<'_>| {
-        extension_errors
-            .iter()
-            .all(|reported| reported.span != error.span)
+        extension_errors.iter().all(|reported| reported.span != error.span)
     };
-    admitted
-        .afterwards
-        .extend(deferred.take().into_iter().filter(is_new));
+    admitted.afterwards.extend(deferred.take().into_iter().filter(is_new));
     drop_repeated_errors(&mut admitted);
     AdmissionDecision {
         admitted,
@@ -171,12 +161,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
 
 /// Drops the admission errors that static validation already reports.
 fn drop_repeated_errors(admitted: &mut AdmittedShoot<'_>) {
-    let reported: BTreeSet<_> = admitted
-        .statics
-        .iter()
-        .map(|error| (error.path.clone(), error.error))
-        .collect();
-    admitted
-        .admission
-        .retain(|error| !reported.contains(&(error.path.clone(), error.error)));
+    let reported: BTreeSet<_> =
+        admitted.statics.iter().map(|error| (error.path.clone(), error.error)).collect();
+    admitted.admission.retain(|error| !reported.contains(&(error.path.clone(), error.error)));
 }

@@ -64,12 +64,7 @@ pub fn list_defaulted_fields<'a>(
             ]);
         }
         path.extend(names.iter().map(key));
-        fields.push(DefaultedField {
-            worker,
-            path,
-            value,
-            rule,
-        });
+        fields.push(DefaultedField { worker, path, value, rule });
     };
     if *written.kubernetes_version != *stored.kubernetes_version {
         add(
@@ -85,10 +80,9 @@ pub fn list_defaulted_fields<'a>(
             .map(|auto| (*auto.kubernetes_version, *auto.machine_image_version))
             .unwrap_or_default()
     });
-    for (name, before, after) in [
-        ("kubernetesVersion", before.0, after.0),
-        ("machineImageVersion", before.1, after.1),
-    ] {
+    for (name, before, after) in
+        [("kubernetesVersion", before.0, after.0), ("machineImageVersion", before.1, after.1)]
+    {
         if let (None, Some(value)) = (before, after) {
             add(
                 None,
@@ -98,12 +92,7 @@ pub fn list_defaulted_fields<'a>(
             );
         }
     }
-    for (index, (before, after)) in written
-        .workers
-        .iter()
-        .zip(stored.workers.iter())
-        .enumerate()
-    {
+    for (index, (before, after)) in written.workers.iter().zip(stored.workers.iter()).enumerate() {
         list_pool_defaults(before, after, catalog, |names, value, rule| {
             add(Some(index), names, value, rule);
         });
@@ -125,16 +114,11 @@ fn list_pool_defaults<'a>(
         } else {
             DefaultSource::DefaultArchitecture
         };
-        add(
-            &["machine", "architecture"],
-            DefaultedValue::Text(value),
-            rule,
-        );
+        add(&["machine", "architecture"], DefaultedValue::Text(value), rule);
     }
     if let Some(image) = &after.image {
-        let written = before.image.map_or(("", ""), |image| {
-            (*image.name, image.version.unwrap_or_default())
-        });
+        let written =
+            before.image.map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
         let version = image.version.unwrap_or_default();
         if written.0 != *image.name {
             add(
@@ -166,26 +150,14 @@ fn list_pool_defaults<'a>(
         );
     }
     if let (None, Some(cri)) = (&before.cri, &after.cri) {
-        add(
-            &["cri", "name"],
-            DefaultedValue::Text(*cri.name),
-            DefaultSource::Fixed,
-        );
+        add(&["cri", "name"], DefaultedValue::Text(*cri.name), DefaultSource::Fixed);
     }
     if let (None, Some(value)) = (*before.update_strategy, *after.update_strategy) {
-        add(
-            &["updateStrategy"],
-            DefaultedValue::Text(value),
-            DefaultSource::Fixed,
-        );
+        add(&["updateStrategy"], DefaultedValue::Text(value), DefaultSource::Fixed);
     }
     let budgets = [
         ("maxSurge", *before.max_surge, *after.max_surge),
-        (
-            "maxUnavailable",
-            *before.max_unavailable,
-            *after.max_unavailable,
-        ),
+        ("maxUnavailable", *before.max_unavailable, *after.max_unavailable),
     ];
     for (name, before, after) in budgets {
         if let (None, Some(IntOrString::Int(value))) = (before, after) {

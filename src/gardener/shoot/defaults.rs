@@ -32,23 +32,14 @@ fn default_worker(worker: &mut Worker<'_>) {
         name: Spanned::new(CONTAINERD, at),
         container_runtimes: Spanned::new(Vec::new(), at),
     });
-    worker
-        .update_strategy
-        .value
-        .get_or_insert(UpdateStrategy::AutoRolling.as_str());
+    worker.update_strategy.value.get_or_insert(UpdateStrategy::AutoRolling.as_str());
     let (surge, unavailable) = match worker.strategy() {
         Some(UpdateStrategy::ManualInPlace) => return,
         Some(UpdateStrategy::AutoInPlace) => (0, 1),
         Some(UpdateStrategy::AutoRolling) | None => (1, 0),
     };
-    worker
-        .max_surge
-        .value
-        .get_or_insert(IntOrString::Int(surge));
-    worker
-        .max_unavailable
-        .value
-        .get_or_insert(IntOrString::Int(unavailable));
+    worker.max_surge.value.get_or_insert(IntOrString::Int(surge));
+    worker.max_unavailable.value.get_or_insert(IntOrString::Int(unavailable));
 }
 
 #[cfg(test)]
@@ -61,11 +52,8 @@ mod tests {
         let text = format!("spec: {spec}");
         let documents = yaml::read(&text);
         let tree = &documents[0].tree;
-        let mut shoot = Shoot::read(Cursor::new(
-            tree,
-            &text,
-            tree.root().unwrap_or_else(|| panic!("no root")),
-        ));
+        let mut shoot =
+            Shoot::read(Cursor::new(tree, &text, tree.root().unwrap_or_else(|| panic!("no root"))));
         apply_defaults(&mut shoot);
         run(&shoot)
     }
@@ -84,10 +72,7 @@ mod tests {
             Some((Some(true), None)),
             "a workerless Shoot has no images to update"
         );
-        assert_eq!(
-            auto("{provider: {workers: [{name: a}]}}"),
-            Some((Some(true), Some(true)))
-        );
+        assert_eq!(auto("{provider: {workers: [{name: a}]}}"), Some((Some(true), Some(true))));
         assert_eq!(
             auto("{maintenance: {autoUpdate: {}}}"),
             Some((Some(false), None)),
@@ -105,11 +90,7 @@ mod tests {
                 format!("{{provider: {{workers: [{{name: a, updateStrategy: {strategy}}}]}}}}");
             let shown = |value: Option<IntOrString<'_>>| value.map(|value| value.to_string());
             with(&spec, |shoot| {
-                [
-                    *shoot.workers[0].max_surge,
-                    *shoot.workers[0].max_unavailable,
-                ]
-                .map(shown)
+                [*shoot.workers[0].max_surge, *shoot.workers[0].max_unavailable].map(shown)
             })
         };
         let [zero, one] = ["0", "1"].map(|text| Some(text.to_owned()));

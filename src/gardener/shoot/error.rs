@@ -401,16 +401,9 @@ pub enum ProfileSwitchError<'a> {
     /// The old NamespacedCloudProfile is not in the input, so its parent is unknown.
     UnknownFamily { old: &'a str },
     /// The new profile lacks an image version that a pool has.
-    Image {
-        pool: &'a str,
-        image: &'a str,
-        version: &'a str,
-    },
+    Image { pool: &'a str, image: &'a str, version: &'a str },
     /// The new profile lacks the machine type of a pool.
-    MachineType {
-        pool: &'a str,
-        machine_type: &'a str,
-    },
+    MachineType { pool: &'a str, machine_type: &'a str },
     /// The new profile lacks the volume type of a pool.
     VolumeType { pool: &'a str, volume_type: &'a str },
 }
@@ -490,10 +483,7 @@ impl<'a> ShootErrors<'a> {
 
     /// Runs checks that the API server does not reach, and defers their errors.
     pub(super) fn defer(&mut self, validate: impl FnOnce(&mut Self)) {
-        let mut deferred = Self {
-            worker: self.worker,
-            ..Self::default()
-        };
+        let mut deferred = Self { worker: self.worker, ..Self::default() };
         validate(&mut deferred);
         self.deferred.append(&mut deferred.list);
     }

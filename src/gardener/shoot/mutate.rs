@@ -44,14 +44,7 @@ pub(super) fn apply_profile_defaults<'a>(
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
         errors.worker = Some(index);
         let requirements = WorkerRequirements::of(worker, provider_type);
-        default_pool_image(
-            worker,
-            requirements,
-            old,
-            catalog,
-            &WORKERS.index(index),
-            errors,
-        );
+        default_pool_image(worker, requirements, old, catalog, &WORKERS.index(index), errors);
     }
     errors.worker = None;
     later
@@ -76,12 +69,7 @@ fn default_kubernetes_versions<'a>(
         pool_errors.worker = Some(index);
         let path = WORKERS.index(index);
         let path = path.field("kubernetes");
-        complete_in_place(
-            &mut version,
-            catalog,
-            &path.field("version"),
-            &mut pool_errors,
-        );
+        complete_in_place(&mut version, catalog, &path.field("version"), &mut pool_errors);
         kubernetes.version.value = Some(*version);
     }
     let mut pool_errors = pool_errors.list.into_iter();
@@ -187,13 +175,7 @@ fn choose_image<'a>(
         demand: Some(requirements),
     };
     let machine = catalog.find_machine(*worker.machine_type);
-    match default_image_in(
-        catalog.release,
-        catalog.matcher,
-        machine,
-        wanted,
-        catalog.now,
-    ) {
+    match default_image_in(catalog.release, catalog.matcher, machine, wanted, catalog.now) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
             let at = worker.at;
             let place = |value: &str, span| if value.is_empty() { at } else { span };
@@ -214,9 +196,7 @@ fn choose_image<'a>(
             let version = written
                 .map(|image| image.version)
                 .filter(|version| version.is_some_and(|version| !version.is_empty()));
-            let name = written
-                .map(|image| image.name)
-                .filter(|name| !name.is_empty());
+            let name = written.map(|image| image.name).filter(|name| !name.is_empty());
             let (value, span) = match (version, name) {
                 (Some(version), _) if !matches!(fault, DefaultFault::NoSuchImage) => {
                     (version.unwrap_or_default(), version.span)
@@ -224,12 +204,7 @@ fn choose_image<'a>(
                 (_, Some(name)) => (*name, name.span),
                 _ => ("", worker.at),
             };
-            errors.add(
-                Invalid,
-                path,
-                Spanned::new(value, span),
-                ShootErrorReason::NoImage(fault),
-            );
+            errors.add(Invalid, path, Spanned::new(value, span), ShootErrorReason::NoImage(fault));
         }
     }
 }

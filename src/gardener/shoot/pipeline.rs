@@ -32,11 +32,8 @@ pub struct AdmittedShoot<'a> {
 impl<'a> AdmittedShoot<'a> {
     /// Adds deferred errors, except those that merely follow from an earlier error.
     fn add_deferred(&mut self, later: Vec<ShootError<'a>>) {
-        let unreadable = self
-            .mutation
-            .iter()
-            .chain(&self.admission)
-            .any(is_control_plane_version_error);
+        let unreadable =
+            self.mutation.iter().chain(&self.admission).any(is_control_plane_version_error);
         for error in later {
             let is_about_version = matches!(
                 error.reason,
@@ -64,11 +61,7 @@ impl<'a> AdmittedShoot<'a> {
     /// of profile paths.
     pub fn keep_parts(&mut self, is_read: impl Fn(&[&'static str]) -> bool) {
         self.statics.clear();
-        for errors in [
-            &mut self.mutation,
-            &mut self.admission,
-            &mut self.afterwards,
-        ] {
+        for errors in [&mut self.mutation, &mut self.admission, &mut self.afterwards] {
             errors.retain(|error| error.reason.parts().is_some_and(&is_read));
         }
         if self.mutation.is_empty() && self.admission.is_empty() {
@@ -77,11 +70,7 @@ impl<'a> AdmittedShoot<'a> {
     }
 
     pub fn faults(&self) -> impl Iterator<Item = &ShootError<'a>> {
-        self.mutation
-            .iter()
-            .chain(&self.statics)
-            .chain(&self.admission)
-            .chain(&self.afterwards)
+        self.mutation.iter().chain(&self.statics).chain(&self.admission).chain(&self.afterwards)
     }
 }
 
@@ -90,14 +79,10 @@ impl<'a> AdmittedShoot<'a> {
 pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> AdmittedShoot<'a> {
     let mut shoot = written.clone();
     apply_defaults(&mut shoot);
-    let stored = request
-        .old
-        .map(|(old, profile)| default_shoot(old, profile));
+    let stored = request.old.map(|(old, profile)| default_shoot(old, profile));
     let old = stored.as_ref();
     // A caller passes an exported Shoot as its own old object, which is not an update.
-    let is_update = request
-        .old
-        .is_some_and(|(old, _)| !std::ptr::eq(old, written));
+    let is_update = request.old.is_some_and(|(old, _)| !std::ptr::eq(old, written));
     let mut mutation = ShootErrors::default();
     reference::check_resolvable(&shoot, request.create, &mut mutation);
     if mutation.list.is_empty()
@@ -107,10 +92,7 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         reject_worker_removal(&shoot, &mut mutation);
     }
     // The mutator applies no defaults after the errors above.
-    let catalog = request
-        .profile
-        .catalog()
-        .filter(|_| mutation.list.is_empty());
+    let catalog = request.profile.catalog().filter(|_| mutation.list.is_empty());
     let afterwards = catalog.map_or_else(Vec::new, |catalog| {
         mutate::apply_profile_defaults(&mut shoot, old, catalog, &mut mutation)
     });
@@ -192,12 +174,7 @@ fn validate_defaulted<'a>(
     if let (Some(context), Some(reason)) = (context, skipped) {
         continue_admission(shoot, context, reason, &mut errors);
     }
-    StageErrors {
-        statics: static_errors.list,
-        admission,
-        deferred: errors.into_all(),
-        skipped,
-    }
+    StageErrors { statics: static_errors.list, admission, deferred: errors.into_all(), skipped }
 }
 
 /// Continues past the point where admission stops. A profile with none of the Shoot's machine types
@@ -209,10 +186,7 @@ fn continue_admission<'a>(
     errors: &mut ShootErrors<'a>,
 ) {
     let is_plausible_profile = || {
-        shoot
-            .workers
-            .iter()
-            .any(|worker| context.catalog.machine(*worker.machine_type).is_some())
+        shoot.workers.iter().any(|worker| context.catalog.machine(*worker.machine_type).is_some())
     };
     match reason {
         PoolSkipReason::Move if is_plausible_profile() => {
@@ -277,10 +251,7 @@ fn reject_worker_removal<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
         errors.reject(
             &WORKERS,
             shoot.workers.span,
-            ShootErrorReason::WorkersComeOrGo {
-                now: false,
-                mutator: true,
-            },
+            ShootErrorReason::WorkersComeOrGo { now: false, mutator: true },
         );
     }
 }

@@ -56,10 +56,7 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
             let runtimes = cri.container_runtimes.iter();
             runtimes.map(|runtime| *runtime.runtime_type).collect()
         };
-        let reserved = self
-            .kubelet
-            .settings
-            .filter(|_| worker.kubernetes.is_some());
+        let reserved = self.kubelet.settings.filter(|_| worker.kubernetes.is_some());
         PoolAdmissionKey {
             region: *shoot.region,
             kubernetes: (
@@ -76,10 +73,7 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
             reserved: reserved.map(|kubelet| {
                 [&kubelet.reserved_cpu, &kubelet.reserved_memory].map(|amount| amount.value.clone())
             }),
-            is_cluster_wide: worker
-                .kubernetes
-                .is_some()
-                .then_some(self.kubelet.is_cluster_wide),
+            is_cluster_wide: worker.kubernetes.is_some().then_some(self.kubelet.is_cluster_wide),
             requirements: WorkerRequirements::of(worker, *shoot.provider.provider_type),
         }
     }

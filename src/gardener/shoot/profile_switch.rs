@@ -34,29 +34,18 @@ pub(super) fn validate_profile_switch<'a>(
     let path = SPEC.field("cloudProfile");
     let mut reject =
         |error| errors.reject(&path, reference.name.span, ShootErrorReason::Move(error));
-    match (
-        find_root_profile(&old_reference, old_profile),
-        find_root_profile(&reference, new),
-    ) {
+    match (find_root_profile(&old_reference, old_profile), find_root_profile(&reference, new)) {
         // A missing profile is reported by other rules.
         (_, RootProfile::Unknown) => return,
         (RootProfile::Unknown, _) if !matches!(new, ProfileAvailability::Offer(_)) => return,
         (RootProfile::Unknown, _) => {
-            return reject(ProfileSwitchError::UnknownFamily {
-                old: *old_reference.name,
-            });
+            return reject(ProfileSwitchError::UnknownFamily { old: *old_reference.name });
         }
         (RootProfile::Named(old), RootProfile::Named(new)) if old == new => {}
         _ => {
-            let kind = if old_reference.kind.is_empty() {
-                "CloudProfile"
-            } else {
-                *old_reference.kind
-            };
-            return reject(ProfileSwitchError::Family {
-                kind,
-                old: *old_reference.name,
-            });
+            let kind =
+                if old_reference.kind.is_empty() { "CloudProfile" } else { *old_reference.kind };
+            return reject(ProfileSwitchError::Family { kind, old: *old_reference.name });
         }
     }
     let ProfileAvailability::Offer(catalog) = new else {
@@ -69,11 +58,7 @@ pub(super) fn validate_profile_switch<'a>(
             if old.version(*image.name, version).is_some()
                 && catalog.version(*image.name, version).is_none()
             {
-                return reject(ProfileSwitchError::Image {
-                    pool,
-                    image: *image.name,
-                    version,
-                });
+                return reject(ProfileSwitchError::Image { pool, image: *image.name, version });
             }
         }
         let machine_type = *worker.machine_type;
@@ -99,12 +84,7 @@ fn find_root_profile<'a>(
         (Some(ObjectKind::CloudProfile), _) if !reference.name.is_empty() => {
             RootProfile::Named(*reference.name)
         }
-        (
-            _,
-            ProfileAvailability::Absent {
-                family: Some(family),
-            },
-        ) => RootProfile::Named(family),
+        (_, ProfileAvailability::Absent { family: Some(family) }) => RootProfile::Named(family),
         (
             Some(ObjectKind::NamespacedCloudProfile),
             ProfileAvailability::Absent { family: None },

@@ -77,22 +77,12 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, errors: &mut ShootEr
     let by_name =
         read_if_set(shoot.cloud_profile_name).filter(|_| major_minor(shoot) >= Some((1, 34)));
     for _ in 0..=usize::from(update) {
-        if shoot
-            .profile()
-            .is_none_or(|profile| profile.name.is_empty())
-        {
+        if shoot.profile().is_none_or(|profile| profile.name.is_empty()) {
             let span = shoot
                 .cloud_profile
-                .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| {
-                    profile.at
-                });
+                .map_or(by_name.map_or(shoot.at, |name| name.span), |profile| profile.at);
             let reason = ShootErrorReason::NoProfile { retired: false };
-            errors.add_at(
-                Required,
-                &SPEC.field("cloudProfile").field("name"),
-                span,
-                reason,
-            );
+            errors.add_at(Required, &SPEC.field("cloudProfile").field("name"), span, reason);
         }
         if let Some(name) = by_name {
             errors.add(

@@ -122,11 +122,7 @@ pub(crate) fn find_disallowed_values<'a>(
     shoot: &Shoot<'a>,
     profile: WebhookProfile<'_, 'a>,
 ) -> Vec<Rejection<'a>> {
-    let Some(check) = profile
-        .provider
-        .shoots
-        .filter(|_| !shoot.workers.is_empty())
-    else {
+    let Some(check) = profile.provider.shoots.filter(|_| !shoot.workers.is_empty()) else {
         return Vec::new();
     };
     let request = ShootWebhookRequest {
@@ -168,10 +164,7 @@ fn convert_errors<'e, 'a: 'e>(
 }
 
 fn convert_violation<'a>(violation: &Violation) -> Option<Rejection<'a>> {
-    let is_warning = matches!(
-        violation.phase,
-        ValidationPhase::Warning | ValidationPhase::Upgrade
-    );
+    let is_warning = matches!(violation.phase, ValidationPhase::Warning | ValidationPhase::Upgrade);
     let (path, message) = (&violation.manifest_path, violation.message.clone());
     let cause = match violation.kind {
         _ if is_warning => return None,
@@ -201,23 +194,18 @@ fn list_causes<'a>(
     let machine_type = TypeName::Machine(machine_name);
     let image = worker
         .and_then(|worker| worker.image)
-        .map_or(("", ""), |image| {
-            (*image.name, image.version.unwrap_or_default())
-        });
+        .map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
     let in_zones = |name, zones: &[(&'a str, _)]| -> Vec<_> {
         let zones = zones.iter();
-        zones
-            .map(|(zone, _)| Cause::UnavailableInZone(name, zone))
-            .collect()
+        zones.map(|(zone, _)| Cause::UnavailableInZone(name, zone)).collect()
     };
     vec![match &error.reason {
         Reason::NoArtifact { refused: false, .. } => return Vec::new(),
         Reason::UnknownMachineType(_)
         | Reason::LostMachineType
-        | Reason::NoArtifact {
-            why: NoArtifact::UnknownMachineType,
-            ..
-        } => Cause::UnknownType(machine_type),
+        | Reason::NoArtifact { why: NoArtifact::UnknownMachineType, .. } => {
+            Cause::UnknownType(machine_type)
+        }
         Reason::NoArtifact { why, .. } => Cause::NoArtifact(image, why.clone()),
         Reason::KubernetesVersion { state: None, .. } => Cause::UnknownKubernetesVersion(value),
         Reason::KubernetesVersion { .. } => Cause::InactiveVersion(("", value)),
@@ -226,10 +214,7 @@ fn list_causes<'a>(
         }
         Reason::UnknownRegion(_)
         | Reason::RestrictionsWithoutRegion
-        | Reason::UnknownZone {
-            known_region: false,
-            ..
-        } => Cause::UnknownRegion(region),
+        | Reason::UnknownZone { known_region: false, .. } => Cause::UnknownRegion(region),
         Reason::UnknownZone { .. } => Cause::UnknownZone(value),
         Reason::UnknownRestriction(_) => Cause::UnknownRestriction(value),
         Reason::UnknownVolumeType(_) => Cause::UnknownType(TypeName::Volume(value)),
@@ -258,10 +243,7 @@ fn list_causes<'a>(
             };
             return causes.iter().map(convert).collect();
         }
-        Reason::VolumeTooSmall {
-            by_machine_type: true,
-            ..
-        } => Cause::VolumeTooSmall(machine_type),
+        Reason::VolumeTooSmall { by_machine_type: true, .. } => Cause::VolumeTooSmall(machine_type),
         Reason::VolumeTooSmall { .. } => {
             let name = worker.and_then(Worker::volume_type);
             Cause::VolumeTooSmall(TypeName::Volume(name.map_or("", |name| *name)))

@@ -52,18 +52,12 @@ pub struct StoredShoot<'a> {
 impl<'a> StoredShoot<'a> {
     pub(super) fn new(shoot: Shoot<'a>, admitted: bool) -> Self {
         let by_name = index_by_key(shoot.workers.iter().map(|worker| *worker.name));
-        Self {
-            shoot,
-            admitted,
-            by_name,
-        }
+        Self { shoot, admitted, by_name }
     }
 
     /// Looks up a pool by name. The first duplicate wins, as in the API server.
     #[must_use]
     pub fn worker(&self, name: &str) -> Option<&Worker<'a>> {
-        self.by_name
-            .get(name)
-            .and_then(|index| self.shoot.workers.get(*index))
+        self.by_name.get(name).and_then(|index| self.shoot.workers.get(*index))
     }
 }

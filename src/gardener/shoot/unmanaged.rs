@@ -11,9 +11,7 @@ pub(super) fn is_unmanaged(manifest: Cursor<'_>) -> bool {
     let spec = manifest.field("spec");
     let has_control_plane = || {
         let pools = spec.field("provider").field("workers");
-        pools
-            .list(|pool| pool.field("controlPlane").is_set())
-            .contains(&true)
+        pools.list(|pool| pool.field("controlPlane").is_set()).contains(&true)
     };
     !spec.field("credentialsBindingName").is_set()
         && !spec.field("secretBindingName").is_set()

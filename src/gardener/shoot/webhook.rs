@@ -83,10 +83,7 @@ pub(super) fn find_rejected_pools(admitted: &AdmittedShoot<'_>) -> Option<BTreeS
     if rejected_early || admitted.faults().any(ends) || admitted.shoot.region.is_empty() {
         return None;
     }
-    let by_profile = admitted
-        .mutation
-        .iter()
-        .chain(&admitted.admission)
-        .chain(&admitted.afterwards);
+    let by_profile =
+        admitted.mutation.iter().chain(&admitted.admission).chain(&admitted.afterwards);
     Some(by_profile.filter_map(|error| error.worker).collect())
 }

@@ -97,9 +97,8 @@ pub fn actions(
     }
     let mut actions = merge_duplicates(actions);
     actions.extend(documentation_actions(request, &selected));
-    let has_safe = findings
-        .iter()
-        .any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
+    let has_safe =
+        findings.iter().any(|(finding, _)| finding.fix.as_ref().is_some_and(|fix| fix.safe));
     // Automatic requests get fix-all only if they ask for that kind, as editors do on save.
     if has_safe
         && (request.by_person || request.only.is_some())
@@ -117,17 +116,12 @@ pub fn actions(
         let rewrites = build_expiration_rewrites(analysis, span);
         let migration = find_migration_title(analysis, span)
             .and_then(|title| Some((title, (rewriters.migrated)()?)));
-        actions.extend(
-            rewrites
-                .into_iter()
-                .chain(migration)
-                .map(|(title, text)| CodeAction {
-                    title: escape_line(&title).into_owned(),
-                    kind: Some(CodeActionKind::REFACTOR_REWRITE),
-                    edit: Some(build_edit(minimal_edit(positions, &text))),
-                    ..CodeAction::default()
-                }),
-        );
+        actions.extend(rewrites.into_iter().chain(migration).map(|(title, text)| CodeAction {
+            title: escape_line(&title).into_owned(),
+            kind: Some(CodeActionKind::REFACTOR_REWRITE),
+            edit: Some(build_edit(minimal_edit(positions, &text))),
+            ..CodeAction::default()
+        }));
     }
     actions
 }
@@ -188,9 +182,7 @@ fn documentation_actions(
 /// and new file contents.
 fn build_expiration_rewrites(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec<(String, String)> {
     let now = analysis.settings.now;
-    let date = next_midnight(Time::from_unix(
-        now.unix().saturating_add(DEFAULT_NOTICE_SECONDS),
-    ));
+    let date = next_midnight(Time::from_unix(now.unix().saturating_add(DEFAULT_NOTICE_SECONDS)));
     let texts = (analysis.sources, analysis.files);
     let mut rewrites = Vec::new();
     for item in &analysis.items {
@@ -203,18 +195,11 @@ fn build_expiration_rewrites(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec
         });
         let images = profile.machine_images.iter().flat_map(|image| {
             let key = (EntryKind::ImageVersion, *image.name);
-            image
-                .versions
-                .iter()
-                .map(move |version| (key, &version.expirable))
+            image.versions.iter().map(move |version| (key, &version.expirable))
         });
         for ((kind, image), version) in kubernetes.chain(images) {
             let own = version.node.map(|node| item.document.tree.span(node));
-            let key = EntryKey {
-                what: kind,
-                image,
-                name: *version.version,
-            };
+            let key = EntryKey { what: kind, image, name: *version.version };
             if own.is_some_and(|own| touches_cursor(own, span.start))
                 && let Some(text) = with_expiration_date(item, key, date, texts, analysis.settings)
             {
@@ -232,10 +217,7 @@ fn build_expiration_rewrites(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec
 
 /// The title of the migration action, if the cursor is in a legacy profile.
 fn find_migration_title(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<String> {
-    let profiles = analysis
-        .items
-        .iter()
-        .filter(|item| item.body.profile().is_some());
+    let profiles = analysis.items.iter().filter(|item| item.body.profile().is_some());
     let is_legacy = |item: &&&DecodedObject<'_>| match &item.body {
         ObjectSpec::CloudProfile(profile) => profile.machine_capabilities.is_empty(),
         ObjectSpec::NamespacedCloudProfile(child) => {
@@ -250,10 +232,7 @@ fn find_migration_title(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<S
     };
     let selected = profiles.clone().filter(is_legacy).find(is_here)?;
     Some(match profiles.count() {
-        1 => format!(
-            "migrate {} to capabilities",
-            messages::describe_object(selected)
-        ),
+        1 => format!("migrate {} to capabilities", messages::describe_object(selected)),
         _ => "migrate all profiles in this file to capabilities".to_owned(),
     })
 }
@@ -286,20 +265,9 @@ fn minimal_edit(positions: PositionConverter<'_>, new: &str) -> Vec<TextEdit> {
     let old = positions.source().text();
     let same = |(a, b): &(char, char)| a == b;
     let size = |(a, _): (char, char)| a.len_utf8();
-    let start: usize = old
-        .chars()
-        .zip(new.chars())
-        .take_while(same)
-        .map(size)
-        .sum();
+    let start: usize = old.chars().zip(new.chars()).take_while(same).map(size).sum();
     let (left, right) = (&old[start..], &new[start..]);
-    let end: usize = left
-        .chars()
-        .rev()
-        .zip(right.chars().rev())
-        .take_while(same)
-        .map(size)
-        .sum();
+    let end: usize = left.chars().rev().zip(right.chars().rev()).take_while(same).map(size).sum();
     let span = Span::new(start, old.len() - end);
     let text = new[start..new.len() - end].to_owned();
     vec![TextEdit::new(positions.range(span), text)]
@@ -314,11 +282,8 @@ fn suppression_edits(
     let comment = |(finding, _): &&(&Finding, Diagnostic)| build_suppression_comment(finding, file);
     let edits: Vec<Option<Edit>> = findings.iter().map(comment).collect();
     // Only a comment's position affects parsing, so verify each position once.
-    let places: BTreeMap<Span, &Edit> = edits
-        .iter()
-        .flatten()
-        .map(|comment| (comment.span, comment))
-        .collect();
+    let places: BTreeMap<Span, &Edit> =
+        edits.iter().flatten().map(|comment| (comment.span, comment)).collect();
     let places: Vec<&Edit> = places.into_values().collect();
     let kept = safe_positions(&places, file);
     let is_kept = |edit: &Edit| kept.contains(&edit.span);

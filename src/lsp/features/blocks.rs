@@ -7,18 +7,11 @@ use crate::output::{self, Document};
 const WIDTH: usize = 80;
 
 /// The display options for hovers.
-pub(super) const HOVER_OPTIONS: MatchDisplayOptions = MatchDisplayOptions {
-    color: false,
-    width: WIDTH,
-    expand: false,
-    explain: false,
-};
+pub(super) const HOVER_OPTIONS: MatchDisplayOptions =
+    MatchDisplayOptions { color: false, width: WIDTH, expand: false, explain: false };
 
 /// Renders a document as a fenced code block.
 pub(super) fn format_code_block(document: &Document) -> String {
-    let text = document.text(output::TerminalOptions {
-        width: WIDTH,
-        color: false,
-    });
+    let text = document.text(output::TerminalOptions { width: WIDTH, color: false });
     format!("```text\n{}\n```", text.trim().replace("```", "'''"))
 }

@@ -79,10 +79,7 @@ impl FolderReport {
         }
         let context = match self.context {
             0 => "none (add files with `with` or --with)".to_owned(),
-            number => format!(
-                "{} from `with` and --with",
-                messages::pluralize(number, "file")
-            ),
+            number => format!("{} from `with` and --with", messages::pluralize(number, "file")),
         };
         let passed = (!self.passed.is_empty()).then(|| {
             let names = messages::join_truncated(&self.passed, MAX_FILE_NAMES, MAX_FILE_NAMES);
@@ -122,31 +119,15 @@ impl FolderReport {
         );
         let mut table = DocumentTable::new(["Feature", "Requires", "Found"], ColumnWidths::Within);
         for [feature, needs, here] in [
-            [
-                "diagnostics and quick fixes",
-                "a Gardener manifest",
-                &answered,
-            ],
+            ["diagnostics and quick fixes", "a Gardener manifest", &answered],
             [
                 "CloudProfile hover and completion",
                 "a CloudProfile",
                 &by_kind(ObjectKind::CloudProfile),
             ],
-            [
-                "NamespacedCloudProfile hover and completion",
-                "its parent",
-                &share(self.children),
-            ],
-            [
-                "worker pool hover and completion",
-                "the Shoot's profile",
-                &share(self.shoots),
-            ],
-            [
-                "references, rename and usage counts",
-                "Shoots",
-                &by_kind(ObjectKind::Shoot),
-            ],
+            ["NamespacedCloudProfile hover and completion", "its parent", &share(self.children)],
+            ["worker pool hover and completion", "the Shoot's profile", &share(self.shoots)],
+            ["references, rename and usage counts", "Shoots", &by_kind(ObjectKind::Shoot)],
         ] {
             table.row([feature, needs, here]);
         }

@@ -159,10 +159,7 @@ pub(super) fn flow_context<'t>(
         let others = tree.entries(level.node);
         let others = others.filter(|entry| !is_here(tree.span(entry.key)));
         let keys = others.map(|entry| tree.key(entry.key)).collect();
-        return Some((
-            line,
-            CompletionContext::new(level.shape, keys, levels[..=depth].to_vec()),
-        ));
+        return Some((line, CompletionContext::new(level.shape, keys, levels[..=depth].to_vec())));
     }
     let around = levels.get(..depth)?.to_vec();
     let is_texts = matches!(level.shape, Some(Shape::List(Shape::String)));
@@ -216,10 +213,7 @@ fn split_entry(text: &str) -> Option<(&str, &str)> {
         let (key, rest) = (text[..*index].trim_end(), &text[index + 1..]);
         rest.starts_with([' ', '\n', '\r']) || key.ends_with(['"', '\''])
     };
-    let index = text
-        .match_indices(':')
-        .map(|(index, _)| index)
-        .find(is_colon)?;
+    let index = text.match_indices(':').map(|(index, _)| index).find(is_colon)?;
     Some((&text[..index], &text[index + 1..]))
 }
 
@@ -241,10 +235,7 @@ pub(super) fn block_context<'t>(
         return Some(context);
     }
     let column = |level: &EnclosingNode| first_column(tree, *level, file);
-    if let Some(index) = levels
-        .iter()
-        .rposition(|level| column(level) == Some(line.column))
-    {
+    if let Some(index) = levels.iter().rposition(|level| column(level) == Some(line.column)) {
         let level = levels[index];
         let keys = if line.is_element {
             BTreeSet::new()
@@ -258,11 +249,7 @@ pub(super) fn block_context<'t>(
                 .map(|entry| tree.key(entry.key))
                 .collect()
         };
-        return Some(CompletionContext::new(
-            level.shape,
-            keys,
-            levels[..=index].to_vec(),
-        ));
+        return Some(CompletionContext::new(level.shape, keys, levels[..=index].to_vec()));
     }
     // The first line below a key that has no value yet.
     let deepest = levels.last()?;
@@ -323,10 +310,7 @@ fn find_column(byte: u32, file: &ParsedFile<'_>) -> usize {
 impl<'t> CompletionContext<'t> {
     /// The names of the enclosing fields, outermost first.
     pub(crate) fn field_path(&self) -> Vec<&'static str> {
-        self.enclosing
-            .iter()
-            .filter_map(EnclosingNode::field_name)
-            .collect()
+        self.enclosing.iter().filter_map(EnclosingNode::field_name).collect()
     }
 
     fn new(shape: Option<Shape>, keys: BTreeSet<&'t str>, around: Vec<EnclosingNode>) -> Self {
@@ -334,14 +318,7 @@ impl<'t> CompletionContext<'t> {
             Some(Shape::Object(owner)) => Some(owner),
             _ => None,
         };
-        Self {
-            owner,
-            shape,
-            keys,
-            enclosing: around,
-            list: None,
-            others: Vec::new(),
-        }
+        Self { owner, shape, keys, enclosing: around, list: None, others: Vec::new() }
     }
 }
 

@@ -40,16 +40,10 @@ pub fn completions(
     let replaced = Span::new((byte - before) as usize, (byte + after) as usize);
     let complete = |label: &str, text: String| CompletionItem {
         label: label.to_owned(),
-        text_edit: Some(CompletionTextEdit::Edit(TextEdit::new(
-            positions.range(replaced),
-            text,
-        ))),
+        text_edit: Some(CompletionTextEdit::Edit(TextEdit::new(positions.range(replaced), text))),
         ..CompletionItem::default()
     };
-    let is_quoted = file
-        .source
-        .slice(Span::new(0, replaced.start as usize))
-        .ends_with(['"', '\'']);
+    let is_quoted = file.source.slice(Span::new(0, replaced.start as usize)).ends_with(['"', '\'']);
     // Do not add quotes inside quotes.
     let written = |value: &str| match is_quoted {
         true => value.to_owned(),
@@ -62,9 +56,7 @@ pub fn completions(
     };
     match line.key.or(context.list) {
         Some(key) => {
-            let schema = context
-                .owner
-                .and_then(|owner| Some((owner, owner.field(key)?)));
+            let schema = context.owner.and_then(|owner| Some((owner, owner.field(key)?)));
             let mut items = Vec::new();
             let mut add = |value: &str, detail: Option<String>| {
                 if context.others.contains(&value) {
@@ -145,10 +137,7 @@ fn snippet_item(
     complete: impl Fn(&str, String) -> CompletionItem,
 ) -> CompletionItem {
     let format = if with_placeholders {
-        (
-            InsertTextFormat::SNIPPET,
-            InsertTextMode::ADJUST_INDENTATION,
-        )
+        (InsertTextFormat::SNIPPET, InsertTextMode::ADJUST_INDENTATION)
     } else {
         (InsertTextFormat::PLAIN_TEXT, InsertTextMode::AS_IS)
     };

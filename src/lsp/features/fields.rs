@@ -77,12 +77,7 @@ pub(super) fn enclosing_nodes(item: &DecodedObject<'_>, byte: u32) -> Vec<Enclos
         if node == item.object.node {
             levels = vec![start(node)];
         } else if !levels.is_empty() {
-            levels.push(EnclosingNode {
-                node,
-                shape,
-                field,
-                key,
-            });
+            levels.push(EnclosingNode { node, shape, field, key });
         }
     }
     levels
@@ -103,12 +98,7 @@ fn child_schema(
                 return (None, None);
             };
             let key = tree.span(key);
-            let located = SchemaField {
-                owner,
-                field,
-                map,
-                key,
-            };
+            let located = SchemaField { owner, field, map, key };
             let shape = match field.shape {
                 Shape::Raw => schemas::provider_config_type(tree, value)
                     .or_else(|| {
@@ -130,30 +120,18 @@ pub(super) fn find_shoot_config(
     item: &DecodedObject<'_>,
     located: SchemaField,
 ) -> Option<(&'static Extension, ConfigSection)> {
-    let type_of = |section| {
-        *item
-            .cursor()
-            .field("spec")
-            .field(section)
-            .field("type")
-            .string()
-    };
+    let type_of = |section| *item.cursor().field("spec").field(section).field("type").string();
     let section = match (located.owner.name, located.field.name) {
         ("v1beta1.Provider", "infrastructureConfig") => ConfigSection::Infrastructure,
         ("v1beta1.Provider", "controlPlaneConfig") => ConfigSection::ControlPlane,
         ("v1beta1.Worker", "providerConfig") => ConfigSection::Worker,
         ("v1beta1.Networking", "providerConfig") => {
-            return Some((
-                Extension::find_network(type_of("networking"))?,
-                ConfigSection::Network,
-            ));
+            return Some((Extension::find_network(type_of("networking"))?, ConfigSection::Network));
         }
         ("v1beta1.Extension", "providerConfig") => {
             let tree = &item.document.tree;
             return Extension::find_addon(
-                *Cursor::new(tree, item.text, located.map)
-                    .field("type")
-                    .string(),
+                *Cursor::new(tree, item.text, located.map).field("type").string(),
             );
         }
         _ => return None,
@@ -164,10 +142,9 @@ pub(super) fn find_shoot_config(
 /// The value of a key node, without resolving merges.
 fn find_value(tree: &Tree<'_>, map: NodeId, key: NodeId) -> Option<NodeId> {
     match tree.node(map).kind {
-        NodeKind::Mapping(pairs) => pairs
-            .iter()
-            .find(|(candidate, _)| *candidate == key)
-            .map(|(_, value)| *value),
+        NodeKind::Mapping(pairs) => {
+            pairs.iter().find(|(candidate, _)| *candidate == key).map(|(_, value)| *value)
+        }
         _ => None,
     }
 }

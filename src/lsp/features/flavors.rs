@@ -21,20 +21,14 @@ pub(super) fn describe_flavors<'v>(
     levels: &[EnclosingNode],
 ) -> Option<String> {
     let tree = &item.document.tree;
-    let list = levels
-        .iter()
-        .rposition(|level| level.is_field("capabilityFlavors"))?;
+    let list = levels.iter().rposition(|level| level.is_field("capabilityFlavors"))?;
     let map_in = |name: &str| {
-        let index = levels[..list]
-            .iter()
-            .rposition(|level| level.is_field(name))?;
+        let index = levels[..list].iter().rposition(|level| level.is_field(name))?;
         Some(levels.get(index + 1)?.node)
     };
     let image = string_field(tree, map_in("machineImages")?, "name")?;
     let version = string_field(tree, map_in("versions")?, "version")?;
-    let in_config = levels[..list]
-        .iter()
-        .any(|level| level.is_field("providerConfig"));
+    let in_config = levels[..list].iter().any(|level| level.is_field("providerConfig"));
     let flavors = tree.items(levels[list].node);
     let selected = levels.get(list + 1).map(|level| level.node);
     analysis.with_profile(item, |profile| {
@@ -51,11 +45,7 @@ pub(super) fn describe_flavors<'v>(
         let descriptions: Vec<String> = requested
             .filter_map(|(position, node)| {
                 let cursor = Cursor::new(tree, item.text, *node);
-                let cursor = if in_config {
-                    cursor.field("capabilities")
-                } else {
-                    cursor
-                };
+                let cursor = if in_config { cursor.field("capabilities") } else { cursor };
                 let row = matcher.layout().row(&read_capabilities(cursor));
                 let flavor = matcher.flavor_with(entry, &row, position)?;
                 Some(format_code_block(&table::render_flavor(

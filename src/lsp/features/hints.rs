@@ -51,9 +51,7 @@ pub fn hints(
         label: InlayHintLabel::String(clean(&hint.label).into_owned()),
         kind: None,
         text_edits: None,
-        tooltip: hint
-            .tooltip
-            .map(|text| InlayHintTooltip::String(clean(&text).into_owned())),
+        tooltip: hint.tooltip.map(|text| InlayHintTooltip::String(clean(&text).into_owned())),
         padding_left: Some(true),
         padding_right: None,
         data: None,
@@ -124,21 +122,11 @@ fn default_hints(
         }));
     };
     let control_plane = &shoot.kubernetes_version;
-    fill(
-        **control_plane,
-        control_plane.span,
-        "Kubernetes",
-        resolved.kubernetes,
-    );
+    fill(**control_plane, control_plane.span, "Kubernetes", resolved.kubernetes);
     for (worker, pool) in shoot.workers.iter().zip(&resolved.pools) {
         let own = worker.kubernetes.as_ref().map(|own| &own.version);
         if let (Some(own), true) = (own, pool.own_kubernetes) {
-            fill(
-                own.value.unwrap_or_default(),
-                own.span,
-                "Kubernetes",
-                pool.kubernetes,
-            );
+            fill(own.value.unwrap_or_default(), own.span, "Kubernetes", pool.kubernetes);
         }
         let span = find_image_span(worker);
         let image = worker.image.as_ref();
@@ -189,9 +177,5 @@ fn build_flavor_hint(
             (label, artifacts::describe_ambiguity(tied))
         }
     };
-    Some(PendingHint {
-        offset: find_image_span(worker).end,
-        label,
-        tooltip: Some(tooltip),
-    })
+    Some(PendingHint { offset: find_image_span(worker).end, label, tooltip: Some(tooltip) })
 }

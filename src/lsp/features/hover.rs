@@ -27,15 +27,10 @@ use crate::output::views::uses as uses_view;
 /// The hover at an offset, as Markdown.
 #[must_use]
 pub fn hover(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<Hover> {
-    let (value, span) = analysis
-        .items
-        .iter()
-        .find_map(|item| hover_in_object(analysis, item, byte))?;
+    let (value, span) =
+        analysis.items.iter().find_map(|item| hover_in_object(analysis, item, byte))?;
     Some(Hover {
-        contents: HoverContents::Markup(MarkupContent {
-            kind: MarkupKind::Markdown,
-            value,
-        }),
+        contents: HoverContents::Markup(MarkupContent { kind: MarkupKind::Markdown, value }),
         range: Some(analysis.positions.range(span)),
     })
 }
@@ -55,21 +50,14 @@ fn hover_in_object<'v>(
         return Some((paragraphs.join("\n\n"), schema.key));
     }
     let pool = pools::find_pool(item, &levels);
-    let occurrence = find_occurrences(item)
-        .into_iter()
-        .find(|occurrence| is_here(&occurrence.span));
-    let span = occurrence
-        .as_ref()
-        .map(|occurrence| occurrence.span)
-        .or_else(|| {
-            let (_, map) = pool?;
-            pools::find_name_span(item, map).filter(is_here)
-        })?;
+    let occurrence =
+        find_occurrences(item).into_iter().find(|occurrence| is_here(&occurrence.span));
+    let span = occurrence.as_ref().map(|occurrence| occurrence.span).or_else(|| {
+        let (_, map) = pool?;
+        pools::find_name_span(item, map).filter(is_here)
+    })?;
     if let Err(reason) = analysis.snapshot.require_unambiguous(item) {
-        return Some((
-            escape_paragraph(&describe_uncertainty(&reason, analysis.sources)),
-            span,
-        ));
+        return Some((escape_paragraph(&describe_uncertainty(&reason, analysis.sources)), span));
     }
     let symbol = occurrence.as_ref().map(|occurrence| occurrence.symbol);
     let pool_value = || {
@@ -184,12 +172,9 @@ fn describe_symbol<'v>(
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
                 let both = |result: MatchView<'_, '_, '_>| {
-                    let artifacts = table::artifacts(&result, HOVER_OPTIONS)
-                        .as_ref()
-                        .map(format_code_block);
-                    std::iter::once(render_match(result))
-                        .chain(artifacts)
-                        .collect()
+                    let artifacts =
+                        table::artifacts(&result, HOVER_OPTIONS).as_ref().map(format_code_block);
+                    std::iter::once(render_match(result)).chain(artifacts).collect()
                 };
                 run_match(analysis, profile, names, None, both).unwrap_or_default()
             }
@@ -265,10 +250,7 @@ fn run_match<T>(
     render: impl FnOnce(MatchView<'_, '_, '_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
-        names
-            .iter()
-            .map(|name| NamePattern::parse(name))
-            .collect::<Result<_, _>>()
+        names.iter().map(|name| NamePattern::parse(name)).collect::<Result<_, _>>()
     };
     let versions = versions.iter().map(|name| VersionPattern::parse(name));
     let query = Query {
@@ -296,13 +278,7 @@ fn run_match<T>(
     let lookup = (&matcher, catalog.as_ref());
     let file = analysis.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(render(MatchView::new(
-        profile,
-        lookup,
-        resolved,
-        match_query,
-        file,
-    )))
+    Some(render(MatchView::new(profile, lookup, resolved, match_query, file)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.
@@ -313,10 +289,7 @@ fn describe_capability(
 ) -> Option<String> {
     let mut definitions = profile.machine_capabilities.iter();
     let definition = definitions.find(|capability| *capability.name == name)?;
-    let values = definition
-        .values
-        .iter()
-        .map(|value| messages::quoted(value.value));
+    let values = definition.values.iter().map(|value| messages::quoted(value.value));
     let values: Vec<String> = values.collect();
     let mut text = format!(
         "Values of capability {}, in order of preference: {}",
@@ -327,9 +300,7 @@ fn describe_capability(
         return Some(text);
     };
     let has = |capabilities: &crate::base::model::cloudprofile::Capabilities<'_>| {
-        let own = capabilities
-            .iter()
-            .find(|capability| *capability.name == name);
+        let own = capabilities.iter().find(|capability| *capability.name == name);
         own.is_none_or(|own| own.values.iter().any(|supported| supported.value == value))
     };
     let types: Vec<&str> = profile

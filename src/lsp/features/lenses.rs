@@ -15,10 +15,7 @@ pub fn lenses(analysis: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
     let uses = analysis.uses();
     let mut lenses = Vec::new();
     for item in &analysis.items {
-        let Some(profile) = uses
-            .profiles
-            .iter()
-            .find(|profile| profile.item.is_same_object(item))
+        let Some(profile) = uses.profiles.iter().find(|profile| profile.item.is_same_object(item))
         else {
             continue;
         };
@@ -38,9 +35,7 @@ pub fn lenses(analysis: &DocumentAnalysis<'_>) -> Vec<CodeLens> {
                 (ProfileSymbol::from_key(entry.key), shoots.len())
             })
             .collect();
-        for occurrence in find_occurrences(item)
-            .into_iter()
-            .filter(|occurrence| occurrence.defines)
+        for occurrence in find_occurrences(item).into_iter().filter(|occurrence| occurrence.defines)
         {
             let Some(shoots) = counts.get(&occurrence.symbol).filter(|shoots| **shoots > 0) else {
                 continue;

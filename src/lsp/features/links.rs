@@ -19,26 +19,21 @@ use crate::check::suppress::SuppressionIndex;
 pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<DocumentLink> {
     let mut links: Vec<(Span, DocumentLink)> = Vec::new();
     for item in &analysis.items {
-        for occurrence in find_occurrences(item)
-            .into_iter()
-            .filter(|occurrence| !occurrence.defines)
+        for occurrence in
+            find_occurrences(item).into_iter().filter(|occurrence| !occurrence.defines)
         {
             let target = find_profile_uri(analysis, item, &occurrence, uris);
-            links.extend(target.map(|target| {
-                (
-                    occurrence.span,
-                    build_link(analysis, occurrence.span, target),
-                )
-            }));
+            links
+                .extend(target.map(|target| {
+                    (occurrence.span, build_link(analysis, occurrence.span, target))
+                }));
         }
     }
     let items = analysis.items.iter().copied();
     let suppressions =
         SuppressionIndex::new(std::iter::once(analysis.file), items, analysis.sources);
-    let own = suppressions
-        .all
-        .iter()
-        .filter(|suppression| suppression.place.file == analysis.file.file);
+    let own =
+        suppressions.all.iter().filter(|suppression| suppression.place.file == analysis.file.file);
     for selector in own.flat_map(|suppression| &suppression.selectors) {
         let Some(rule) = rules::find(&selector.text) else {
             continue;
@@ -82,10 +77,7 @@ fn find_profile_uri<'v>(
     let profile = definers.find(|profile| {
         !profile.is_same_object(item) && *profile.object.meta.name.value == *name
     })?;
-    let line = profile
-        .source
-        .position(profile.object.meta.name.span.start)
-        .line;
+    let line = profile.source.position(profile.object.meta.name.span.start).line;
     let uri = uris.uri(profile.file)?;
     format!("{}#L{line}", uri.as_str()).parse().ok()
 }

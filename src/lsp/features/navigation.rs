@@ -29,9 +29,7 @@ impl<'v> DocumentAnalysis<'v> {
         item: &'v DecodedObject<'v>,
     ) -> Vec<&'v DecodedObject<'v>> {
         self.with_profile(item, |profile| {
-            std::iter::once(profile.item)
-                .chain(profile.parent)
-                .collect()
+            std::iter::once(profile.item).chain(profile.parent).collect()
         })
         .unwrap_or_else(|| vec![item])
     }
@@ -44,11 +42,7 @@ impl<'v> DocumentAnalysis<'v> {
         let is_definer =
             |item: &DecodedObject<'_>| definers.iter().any(|definer| definer.is_same_object(item));
         self.objects()
-            .filter(|item| {
-                self.find_defining_profiles(item)
-                    .into_iter()
-                    .any(is_definer)
-            })
+            .filter(|item| self.find_defining_profiles(item).into_iter().any(is_definer))
             .collect()
     }
 
@@ -59,10 +53,7 @@ impl<'v> DocumentAnalysis<'v> {
         uris: &dyn DocumentUris,
     ) -> Option<Location> {
         let positions = PositionConverter::new(self.sources.get(file), self.encoding);
-        Some(Location::new(
-            uris.uri(file)?,
-            positions.range(occurrence.span),
-        ))
+        Some(Location::new(uris.uri(file)?, positions.range(occurrence.span)))
     }
 }
 
@@ -103,10 +94,8 @@ pub fn references(
         return Vec::new();
     };
     let uses = analysis.uses();
-    let (symbol, definers) = (
-        occurrence.resolved_symbol(item, &uses),
-        analysis.find_defining_profiles(item),
-    );
+    let (symbol, definers) =
+        (occurrence.resolved_symbol(item, &uses), analysis.find_defining_profiles(item));
     let mut locations = Vec::new();
     for item in analysis.find_dependents(&definers) {
         let is_target = |occurrence: &SymbolOccurrence<'_>| {
@@ -130,9 +119,7 @@ pub fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
     let symbol = occurrence.resolved_symbol(item, &uses);
     let occurrences = analysis.items.iter();
     let occurrences = occurrences.flat_map(|item| {
-        find_occurrences(item)
-            .into_iter()
-            .map(move |occurrence| (*item, occurrence))
+        find_occurrences(item).into_iter().map(move |occurrence| (*item, occurrence))
     });
     occurrences
         .filter(|(item, occurrence)| occurrence.resolved_symbol(item, &uses) == symbol)

@@ -144,9 +144,7 @@ pub(super) fn find_occurrences<'t>(item: &'t DecodedObject<'_>) -> Vec<SymbolOcc
     };
     let shape = root(item.object.kind.as_str()).map(Shape::Object);
     collector.visit_node(item.object.node, shape);
-    collector
-        .occurrences
-        .stable_sort_by_key(|occurrence| occurrence.span);
+    collector.occurrences.stable_sort_by_key(|occurrence| occurrence.span);
     collector.occurrences
 }
 
@@ -181,10 +179,8 @@ impl<'t> SymbolCollector<'t, '_> {
         match (&tree.node(node).kind, shape) {
             (NodeKind::Mapping(pairs), Some(Shape::Object(owner))) => {
                 let image = self.image;
-                let is_image = self
-                    .path
-                    .last()
-                    .is_some_and(|name| matches!(*name, "machineImages" | "image"));
+                let is_image =
+                    self.path.last().is_some_and(|name| matches!(*name, "machineImages" | "image"));
                 if is_image {
                     self.image = string_field(tree, node, "name");
                 }
@@ -252,9 +248,7 @@ impl<'t> SymbolCollector<'t, '_> {
         if in_status || text.is_empty() {
             return None;
         }
-        let path = self
-            .path
-            .get(usize::from(self.path.first() == Some(&"spec"))..)?;
+        let path = self.path.get(usize::from(self.path.first() == Some(&"spec"))..)?;
         Some(match path {
             ["metadata", "name"] if self.is_profile => (ProfileSymbol::Profile(text), true),
             ["cloudProfile" | "parent", "name"] | ["cloudProfileName"] => {

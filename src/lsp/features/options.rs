@@ -20,12 +20,7 @@ pub struct HintOptions {
 
 impl Default for HintOptions {
     fn default() -> Self {
-        Self {
-            dates: true,
-            defaults: true,
-            flavors: true,
-            uses: true,
-        }
+        Self { dates: true, defaults: true, flavors: true, uses: true }
     }
 }
 

@@ -31,9 +31,7 @@ pub fn symbols(analysis: &DocumentAnalysis<'_>) -> Vec<DocumentSymbol> {
             };
             let children = tree
                 .get(item.object.node, "spec")
-                .map_or_else(Vec::new, |spec| {
-                    child_symbols(tree, spec.value, positions, 3)
-                });
+                .map_or_else(Vec::new, |spec| child_symbols(tree, spec.value, positions, 3));
             build_symbol(
                 name,
                 Some(item.object.kind.as_str()),
@@ -121,10 +119,7 @@ fn build_symbol(
 fn first_line(span: Span, positions: PositionConverter<'_>) -> Span {
     let source = positions.source();
     let end = source.line_span(source.line_index(span.start)).end;
-    Span {
-        start: span.start,
-        end: span.end.min(end).max(span.start),
-    }
+    Span { start: span.start, end: span.end.min(end).max(span.start) }
 }
 
 /// One folding range for each multi-line map value.
@@ -163,11 +158,7 @@ pub fn folds(analysis: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
 fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
     let text = file.text.get(span.range()).unwrap_or_default();
     let end = span.start as usize + text.trim_end().len();
-    Span::at(
-        file.source
-            .line_index(Span::at(end.saturating_sub(1)).start),
-    )
-    .start
+    Span::at(file.source.line_index(Span::at(end.saturating_sub(1)).start)).start
 }
 
 /// The enclosing nodes of each position, innermost first.
@@ -182,9 +173,8 @@ pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<
             if let Some(document) = file.document_at(byte) {
                 let tree = &document.tree;
                 let enclosing = tree.ids().map(|id| tree.span(id));
-                let mut enclosing: Vec<Span> = enclosing
-                    .filter(|span| touches_cursor(*span, byte))
-                    .collect();
+                let mut enclosing: Vec<Span> =
+                    enclosing.filter(|span| touches_cursor(*span, byte)).collect();
                 enclosing.stable_sort_by_key(|span| std::cmp::Reverse(span.len()));
                 spans.extend(enclosing);
                 spans.dedup();

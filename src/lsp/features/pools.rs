@@ -34,19 +34,9 @@ pub(super) fn with_resolved_shoot<'v, T>(
     validate: bool,
     consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
 ) -> Option<T> {
-    let others: Vec<&ParsedFile<'_>> = analysis
-        .files
-        .iter()
-        .filter(|file| file.file != analysis.file.file)
-        .collect();
+    let others: Vec<&ParsedFile<'_>> =
+        analysis.files.iter().filter(|file| file.file != analysis.file.file).collect();
     let files: [&[&ParsedFile<'_>]; 2] = [&[analysis.file], &others];
     let files = validate.then_some(files);
-    resolve_single_shoot(
-        item,
-        profile,
-        analysis.sources,
-        files,
-        analysis.settings,
-        consume,
-    )
+    resolve_single_shoot(item, profile, analysis.sources, files, analysis.settings, consume)
 }

@@ -26,11 +26,7 @@ impl PositionEncoding {
     /// Picks the preferred encoding among those that the client offers.
     #[must_use]
     pub fn of(available: &[PositionEncodingKind]) -> Self {
-        if available.contains(&PositionEncodingKind::UTF8) {
-            Self::Utf8
-        } else {
-            Self::Utf16
-        }
+        if available.contains(&PositionEncodingKind::UTF8) { Self::Utf8 } else { Self::Utf16 }
     }
 
     /// Its name in the protocol.
@@ -115,9 +111,6 @@ impl<'s> PositionConverter<'s> {
     #[must_use]
     pub fn span(&self, range: Range) -> Span {
         let start = self.byte(range.start);
-        Span {
-            start,
-            end: self.byte(range.end).max(start),
-        }
+        Span { start, end: self.byte(range.end).max(start) }
     }
 }

@@ -39,10 +39,9 @@ impl fmt::Display for RenameError {
             Self::EmptyName => f.write_str("the new name must not be empty"),
             Self::AmbiguousProfile(reason) => f.write_str(reason),
             Self::Duplicate { profile, name } => write!(f, "{profile} already defines {name}"),
-            Self::UsedInContext(file) => write!(
-                f,
-                "the name is also used in the read-only context file {file}"
-            ),
+            Self::UsedInContext(file) => {
+                write!(f, "the name is also used in the read-only context file {file}")
+            }
             Self::Alias => f.write_str("cannot rename a value that is shared through a YAML alias"),
             Self::SideEffect(file) => write!(f, "the rename would have side effects in {file}"),
             Self::Rejected(error) => write!(f, "the API server would reject the rename: {error}"),
@@ -56,10 +55,7 @@ impl std::error::Error for RenameError {}
 #[must_use]
 pub fn renamable(analysis: &DocumentAnalysis<'_>, byte: u32) -> Option<(Range, String)> {
     let (occurrence, _) = analysis.find_occurrence_at(byte)?;
-    Some((
-        analysis.positions.range(occurrence.span),
-        occurrence.symbol.name().to_owned(),
-    ))
+    Some((analysis.positions.range(occurrence.span), occurrence.symbol.name().to_owned()))
 }
 
 /// Renames the symbol at an offset throughout the workspace folder.
@@ -72,9 +68,7 @@ pub fn rename(
     new: &str,
     uris: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
-    let (occurrence, item) = analysis
-        .find_occurrence_at(byte)
-        .ok_or(RenameError::NoSymbol)?;
+    let (occurrence, item) = analysis.find_occurrence_at(byte).ok_or(RenameError::NoSymbol)?;
     let (symbol, definers) = (occurrence.symbol, analysis.find_defining_profiles(item));
     if matches!(symbol, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
@@ -83,13 +77,13 @@ pub fn rename(
         return Err(RenameError::EmptyName);
     }
     let ties = analysis.snapshot.ties();
-    if let Some(tie) = ties
-        .for_user(item)
-        .or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
+    if let Some(tie) =
+        ties.for_user(item).or_else(|| definers.iter().find_map(|profile| ties.of(profile)))
     {
-        return Err(RenameError::AmbiguousProfile(
-            messages::describe_ambiguous_profile(tie, analysis.sources),
-        ));
+        return Err(RenameError::AmbiguousProfile(messages::describe_ambiguous_profile(
+            tie,
+            analysis.sources,
+        )));
     }
     if new == symbol.name() {
         return Ok(WorkspaceEdit::default());
@@ -113,42 +107,23 @@ pub fn rename(
                 let span = occurrence.span;
                 let edit = Edit { span, text };
                 if is_definer {
-                    definer_edits
-                        .entry(item.file)
-                        .or_default()
-                        .push(edit.clone());
+                    definer_edits.entry(item.file).or_default().push(edit.clone());
                 }
                 edits.entry(item.file).or_default().push(edit);
             }
         }
     }
-    let context_files = analysis
-        .files
-        .get(analysis.folder_file_count..)
-        .unwrap_or_default();
-    if let Some(file) = context_files
-        .iter()
-        .find(|file| edits.contains_key(&file.file))
-    {
+    let context_files = analysis.files.get(analysis.folder_file_count..).unwrap_or_default();
+    if let Some(file) = context_files.iter().find(|file| edits.contains_key(&file.file)) {
         return Err(RenameError::UsedInContext(file.source.name().to_owned()));
     }
-    let documents = definers
-        .iter()
-        .map(|definer| (definer.file, definer.document.index));
-    verify_rename(
-        analysis,
-        [&definer_edits, &edits],
-        (symbol, new),
-        &documents.collect(),
-    )?;
+    let documents = definers.iter().map(|definer| (definer.file, definer.document.index));
+    verify_rename(analysis, [&definer_edits, &edits], (symbol, new), &documents.collect())?;
     let text_edits = |(file, edits): (&FileId, &Vec<Edit>)| {
         let positions = PositionConverter::new(analysis.sources.get(*file), analysis.encoding);
         (*file, to_text_edits(edits, positions))
     };
-    Ok(build_workspace_edit(
-        uris,
-        edits.iter().map(text_edits).collect(),
-    ))
+    Ok(build_workspace_edit(uris, edits.iter().map(text_edits).collect()))
 }
 
 /// Edits by file.
@@ -181,10 +156,7 @@ fn verify_rename(
     let all = step(all).ok_or(RenameError::Alias)?;
     let old_file = |file: &FileId| analysis.files.iter().find(|parsed| parsed.file == *file);
     let files_of = |changed: &BTreeMap<FileId, FileId>| {
-        let file = |file: &FileId| InputFile {
-            file: *file,
-            fault: None,
-        };
+        let file = |file: &FileId| InputFile { file: *file, fault: None };
         let inputs: Vec<InputFile> = changed.keys().map(file).collect();
         parse_files(&after, &inputs)
     };
@@ -257,9 +229,8 @@ fn list_symbols(
     let landscape = Manifests::with_preview([file], [], analysis.settings.preview).input;
     let symbols = |item| {
         let describe = |occurrence: SymbolOccurrence<'_>| {
-            let symbol = renamed.map_or(occurrence.symbol, |(old, new)| {
-                occurrence.symbol.renamed(old, new)
-            });
+            let symbol =
+                renamed.map_or(occurrence.symbol, |(old, new)| occurrence.symbol.renamed(old, new));
             (format!("{symbol:?}"), occurrence.defines)
         };
         find_occurrences(item).into_iter().map(describe).collect()

@@ -72,18 +72,12 @@ pub(super) fn build_snippet<'v>(
     }
     let path = context.field_path();
     let kind = SnippetKind::from_path(&path)?;
-    let list = context
-        .enclosing
-        .iter()
-        .rfind(|level| level.field.is_some())?;
+    let list = context.enclosing.iter().rfind(|level| level.field.is_some())?;
     let tree = &item.document.tree;
     let is_map = |node: &&NodeId| matches!(tree.node(**node).kind, NodeKind::Mapping(pairs) if !pairs.is_empty());
     let siblings = tree.items(list.node).iter().filter(is_map);
     let before = |node: &&NodeId| tree.span(**node).start < line.start;
-    let nearest = siblings
-        .clone()
-        .rfind(before)
-        .or_else(|| siblings.clone().next());
+    let nearest = siblings.clone().rfind(before).or_else(|| siblings.clone().next());
     let mut elsewhere = Vec::new();
     collect_entries(tree, item.object.node, &path, &mut elsewhere);
     let template = nearest.copied().or_else(|| elsewhere.first().copied());
@@ -94,20 +88,14 @@ pub(super) fn build_snippet<'v>(
             kind,
             in_config: path.contains(&"providerConfig"),
         };
-        template.map_or_else(
-            || builder.build_default_entry(),
-            |template| builder.copy_entry(template),
-        )
+        template
+            .map_or_else(|| builder.build_default_entry(), |template| builder.copy_entry(template))
     })??;
     let layout = SourceLayout::for_object(item);
     // Editors add the current line's indentation to the following lines of a snippet.
     let text = layout.render_block(&node.to_fragment(&mut Some(0)), line.column - line.dash);
     let plain = layout.render_block(&node.to_fragment(&mut None), line.column);
-    Some(EntrySnippet {
-        label: kind.label(),
-        text,
-        plain,
-    })
+    Some(EntrySnippet { label: kind.label(), text, plain })
 }
 
 /// Collects the maps in all lists at a field path.
@@ -194,10 +182,8 @@ impl SnippetBuilder<'_, '_> {
                 Some(SnippetNode::List(regions?, self.is_flow(node)))
             }
             NodeKind::Sequence(items) => {
-                let nodes: Option<Vec<SnippetNode>> = items
-                    .iter()
-                    .map(|element| self.copy_value(name, *element))
-                    .collect();
+                let nodes: Option<Vec<SnippetNode>> =
+                    items.iter().map(|element| self.copy_value(name, *element)).collect();
                 Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
             NodeKind::Alias(_) => None,
@@ -247,14 +233,12 @@ impl SnippetBuilder<'_, '_> {
     /// Copies a value verbatim.
     fn copy_verbatim(&self, node: NodeId) -> Option<SnippetNode> {
         match &self.tree().node(node).kind {
-            NodeKind::Mapping(pairs) => self.copy_map(node, pairs.iter().copied(), |_, value| {
-                self.copy_verbatim(value)
-            }),
+            NodeKind::Mapping(pairs) => {
+                self.copy_map(node, pairs.iter().copied(), |_, value| self.copy_verbatim(value))
+            }
             NodeKind::Sequence(items) => {
-                let nodes: Option<Vec<SnippetNode>> = items
-                    .iter()
-                    .map(|element| self.copy_verbatim(*element))
-                    .collect();
+                let nodes: Option<Vec<SnippetNode>> =
+                    items.iter().map(|element| self.copy_verbatim(*element)).collect();
                 Some(SnippetNode::List(nodes?, self.is_flow(node)))
             }
             NodeKind::Scalar { .. } => self.written(node).map(SnippetNode::Text),
@@ -300,26 +284,16 @@ impl SnippetBuilder<'_, '_> {
             return None;
         }
         let hole = |name: &str, default: &str| {
-            let quote = if name == "cpu" || name == "gpu" {
-                "\""
-            } else {
-                ""
-            };
-            (
-                name.to_owned(),
-                SnippetNode::Placeholder(default.to_owned(), quote),
-            )
+            let quote = if name == "cpu" || name == "gpu" { "\"" } else { "" };
+            (name.to_owned(), SnippetNode::Placeholder(default.to_owned(), quote))
         };
         let has_vocabulary = !self.profile.machine_capabilities.is_empty();
         let mut entries = match self.kind {
             SnippetKind::KubernetesVersion | SnippetKind::ImageVersion => vec![hole("version", "")],
             SnippetKind::Flavor => return has_vocabulary.then(|| self.build_flavor(false)),
-            SnippetKind::MachineType => vec![
-                hole("name", ""),
-                hole("cpu", "2"),
-                hole("gpu", "0"),
-                hole("memory", "8Gi"),
-            ],
+            SnippetKind::MachineType => {
+                vec![hole("name", ""), hole("cpu", "2"), hole("gpu", "0"), hole("memory", "8Gi")]
+            }
         };
         match self.kind {
             SnippetKind::ImageVersion if has_vocabulary => {
@@ -340,11 +314,7 @@ impl SnippetNode {
     fn to_fragment(&self, placeholders: &mut Option<usize>) -> Fragment {
         let is_snippet = placeholders.is_some();
         let literal = |text: &str| {
-            if is_snippet {
-                escape_snippet(text)
-            } else {
-                text.to_owned()
-            }
+            if is_snippet { escape_snippet(text) } else { text.to_owned() }
         };
         match self {
             Self::Text(text) => Fragment::Raw(literal(text)),

@@ -82,10 +82,7 @@ pub(super) fn list_value_candidates<'v>(
         && !extension.reads_plain_json(section)
     {
         return to_candidates(
-            extension
-                .schema(section)
-                .map(|_| extension.header_value(section, key))
-                .into_iter(),
+            extension.schema(section).map(|_| extension.header_value(section, key)).into_iter(),
         );
     }
     analysis
@@ -116,10 +113,7 @@ pub(super) fn list_value_candidates<'v>(
                 ["spec", "region"] => to_candidates(spec.regions.iter().map(|region| *region.name)),
                 [.., "workers", "zones"] | [.., "controlPlaneConfig", "zone"] => {
                     let region = find_nested_string(item, item.object.node, ["spec", "region"]);
-                    let regions = spec
-                        .regions
-                        .iter()
-                        .filter(|entry| Some(*entry.name) == region);
+                    let regions = spec.regions.iter().filter(|entry| Some(*entry.name) == region);
                     to_candidates(
                         regions.flat_map(|entry| entry.zones.iter().map(|zone| *zone.name)),
                     )
@@ -127,9 +121,7 @@ pub(super) fn list_value_candidates<'v>(
                 [.., "providerConfig", "serverGroup", "policy"] => {
                     let config = profile.terms().and_then(|webhook| webhook.part);
                     let policies = config.map(|config| {
-                        config
-                            .field("serverGroupPolicies")
-                            .list(|policy| *policy.string())
+                        config.field("serverGroupPolicies").list(|policy| *policy.string())
                     });
                     to_candidates(policies.into_iter().flat_map(|policies| policies.value))
                 }
@@ -177,10 +169,7 @@ fn list_profiles(
 }
 
 fn list_machine_types(spec: &CloudProfile<'_>) -> Vec<CompletionCandidate> {
-    let usable = spec
-        .machine_types
-        .iter()
-        .filter(|machine| *machine.usable != Some(false));
+    let usable = spec.machine_types.iter().filter(|machine| *machine.usable != Some(false));
     usable
         .map(|machine| {
             let text = |amount: Option<&crate::base::model::quantity::Quantity>| {
@@ -241,10 +230,8 @@ fn list_image_versions<'v>(
     };
     // Use the defaulted pool, which has an architecture.
     let workers = shoot.workers.iter().zip(stored.workers.iter());
-    let worker = workers
-        .filter(|(written, _)| is_here(written))
-        .map(|(_, defaulted)| defaulted)
-        .next();
+    let worker =
+        workers.filter(|(written, _)| is_here(written)).map(|(_, defaulted)| defaulted).next();
     let listed = |version: &str| {
         let position = matcher
             .range_of(image)
@@ -255,10 +242,7 @@ fn list_image_versions<'v>(
         Some(worker) => prepared.offer.compatible_versions(&stored, worker, image),
         None => Vec::new(),
     };
-    rank_versions(
-        analysis,
-        compatible.into_iter().filter_map(listed).collect(),
-    )
+    rank_versions(analysis, compatible.into_iter().filter_map(listed).collect())
 }
 
 /// The string at `parent.name` below a map.

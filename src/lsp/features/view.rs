@@ -50,12 +50,7 @@ pub fn analyze_document<T>(
         files: &files,
         folder_file_count: inputs[0].len(),
         positions: PositionConverter::new(sources.get(file), encoding),
-        items: snapshot
-            .input
-            .all()
-            .into_iter()
-            .filter(|item| item.file == file)
-            .collect(),
+        items: snapshot.input.all().into_iter().filter(|item| item.file == file).collect(),
         sources,
         settings,
         encoding,
@@ -99,8 +94,6 @@ impl<'v> DocumentAnalysis<'v> {
 
     /// All objects of the folder and its context.
     pub(super) fn objects(&self) -> impl Iterator<Item = &'v DecodedObject<'v>> {
-        [self.snapshot.input, self.snapshot.context]
-            .into_iter()
-            .flat_map(Landscape::all)
+        [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::all)
     }
 }

@@ -43,9 +43,7 @@ pub(super) fn build_workspace_edit(
                 edits: edits.into_iter().map(OneOf::Left).collect(),
             };
         return WorkspaceEdit {
-            document_changes: Some(DocumentChanges::Edits(
-                documents.map(document_edit).collect(),
-            )),
+            document_changes: Some(DocumentChanges::Edits(documents.map(document_edit).collect())),
             ..WorkspaceEdit::default()
         };
     }

@@ -35,13 +35,11 @@ fn find_values<'a>(capabilities: &'a CapabilityValues<'a>, name: &str) -> Option
 }
 
 fn describe_target(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String {
-    let region = region.map_or_else(
-        || "the global image".to_owned(),
-        |name| format!("region {name}"),
-    );
-    capabilities.iter().fold(region, |text, (name, values)| {
-        format!("{text}, {name}={}", values.join(" "))
-    })
+    let region =
+        region.map_or_else(|| "the global image".to_owned(), |name| format!("region {name}"));
+    capabilities
+        .iter()
+        .fold(region, |text, (name, values)| format!("{text}, {name}={}", values.join(" ")))
 }
 
 impl<'a> ArtifactTarget<'a> {
@@ -53,29 +51,21 @@ impl<'a> ArtifactTarget<'a> {
             tree.get(node?, "capabilities")
         });
         let strings = |list| {
-            tree.items(list)
-                .iter()
-                .filter_map(|value| match tree.value(*value) {
-                    NodeValue::String(text) => Some(text),
-                    _ => None,
-                })
+            tree.items(list).iter().filter_map(|value| match tree.value(*value) {
+                NodeValue::String(text) => Some(text),
+                _ => None,
+            })
         };
         let capabilities = match flavor {
             Some(flavor) => tree
                 .entries(flavor.value)
                 .map(|entry| (tree.key(entry.key), strings(entry.value).collect()))
                 .collect(),
-            None => slots[0]
-                .flavor
-                .iter()
-                .map(|name| (ARCHITECTURE, vec![name.as_str()]))
-                .collect(),
+            None => {
+                slots[0].flavor.iter().map(|name| (ARCHITECTURE, vec![name.as_str()])).collect()
+            }
         };
-        Self {
-            slots,
-            capabilities,
-            line: None,
-        }
+        Self { slots, capabilities, line: None }
     }
 
     /// Whether the flavor has all requested values. An omitted capability has every defined value.
@@ -84,9 +74,7 @@ impl<'a> ArtifactTarget<'a> {
             let supported =
                 find_values(&self.capabilities, name).or_else(|| find_values(defined, name));
             supported.is_none_or(|supported| {
-                values
-                    .iter()
-                    .all(|value| contains_ignoring_case(supported, value))
+                values.iter().all(|value| contains_ignoring_case(supported, value))
             })
         })
     }
@@ -154,30 +142,19 @@ impl ArtifactMatcher<'_> {
     fn assign(&mut self, row: &ArtifactRow) -> Result<(), ArtifactError> {
         let table = self.table;
         let error = |message: String| table.error(Some(row.line), message);
-        let cells = row
-            .cells
-            .iter()
-            .filter(|(name, _)| self.is_capability(name));
+        let cells = row.cells.iter().filter(|(name, _)| self.is_capability(name));
         let requested: CapabilityValues<'_> = cells
             .map(|(name, values)| {
                 let values = values.split([',', ';', ' ']);
-                (
-                    name.as_str(),
-                    values.filter(|value| !value.is_empty()).collect(),
-                )
+                (name.as_str(), values.filter(|value| !value.is_empty()).collect())
             })
             .collect();
         let region = row.get("region");
         let key = describe_target(region, &requested);
-        let mut candidates = self
-            .regions
-            .get(&region.map(str::to_lowercase))
-            .cloned()
-            .unwrap_or_default();
+        let mut candidates =
+            self.regions.get(&region.map(str::to_lowercase)).cloned().unwrap_or_default();
         candidates.retain(|index| self.targets[*index].supports(&requested, &self.defined));
-        let exact = candidates
-            .iter()
-            .find(|index| self.targets[**index].is_exactly(&requested));
+        let exact = candidates.iter().find(|index| self.targets[**index].is_exactly(&requested));
         let target = match (exact, &candidates[..]) {
             (Some(index), _) | (None, [index]) => &mut self.targets[*index],
             (None, []) => {
@@ -193,16 +170,11 @@ impl ArtifactMatcher<'_> {
             }
         };
         if let Some(first) = target.line {
-            return Err(error(format!(
-                "duplicate row for {key} (first on line {first})"
-            )));
+            return Err(error(format!("duplicate row for {key} (first on line {first})")));
         }
         target.line = Some(row.line);
         for field in &self.fields {
-            match (
-                target.slots.iter().find(|slot| slot.field == *field),
-                row.get(field),
-            ) {
+            match (target.slots.iter().find(|slot| slot.field == *field), row.get(field)) {
                 (Some(slot), Some(value)) => {
                     self.values.insert(slot.path.clone(), value.to_owned());
                 }
@@ -210,9 +182,7 @@ impl ArtifactMatcher<'_> {
                     return Err(error(format!("missing `{field}` for {key}")));
                 }
                 (None, Some(_)) => {
-                    return Err(error(format!(
-                        "the copied version has no `{field}` for {key}"
-                    )));
+                    return Err(error(format!("the copied version has no `{field}` for {key}")));
                 }
                 _ => {}
             }
@@ -233,10 +203,7 @@ pub(super) fn match_artifacts(
     let rows: Vec<_> = table
         .rows
         .iter()
-        .filter(|row| {
-            row.get("profile")
-                .is_none_or(|name| name.eq_ignore_ascii_case(profile))
-        })
+        .filter(|row| row.get("profile").is_none_or(|name| name.eq_ignore_ascii_case(profile)))
         .collect();
     if slots.is_empty() && !rows.is_empty() {
         let message = "the copied version has no image references in `providerConfig`, or the \
@@ -248,10 +215,7 @@ pub(super) fn match_artifacts(
         .iter()
         .flat_map(|profile| profile.machine_capabilities.iter())
         .map(|definition| {
-            (
-                *definition.name,
-                definition.values.iter().map(|value| value.value).collect(),
-            )
+            (*definition.name, definition.values.iter().map(|value| value.value).collect())
         })
         .collect();
     let mut matcher = ArtifactMatcher {
@@ -294,20 +258,12 @@ pub(super) fn match_artifacts(
     }
     for (names, subject) in [
         (columns, "ignored unknown columns".to_owned()),
-        (
-            regions,
-            format!("skipped the regions that `{profile}` does not offer"),
-        ),
-        (
-            architectures,
-            "skipped the architectures that the copied version lacks".to_owned(),
-        ),
+        (regions, format!("skipped the regions that `{profile}` does not offer")),
+        (architectures, "skipped the architectures that the copied version lacks".to_owned()),
     ] {
         if !names.is_empty() {
             let names = messages::quoted_short_list(names, MAX_LISTED);
-            matched
-                .notes
-                .push(format!("{}: {subject}: {names}", table.file));
+            matched.notes.push(format!("{}: {subject}: {names}", table.file));
         }
     }
     for target in &matcher.targets {

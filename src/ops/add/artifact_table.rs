@@ -22,10 +22,7 @@ pub(super) struct ArtifactRow {
 
 impl ArtifactRow {
     pub(crate) fn get(&self, column: &str) -> Option<&str> {
-        let cell = self
-            .cells
-            .iter()
-            .find(|(name, _)| name.eq_ignore_ascii_case(column));
+        let cell = self.cells.iter().find(|(name, _)| name.eq_ignore_ascii_case(column));
         cell.map(|(_, value)| value.as_str())
     }
 }
@@ -52,16 +49,9 @@ impl std::error::Error for ArtifactError {}
 impl ArtifactTable {
     /// Parses a table. The format is detected from the content, so that pipes work too.
     pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
-        let mut table = Self {
-            file: source.name().to_owned(),
-            rows: Vec::new(),
-        };
+        let mut table = Self { file: source.name().to_owned(), rows: Vec::new() };
         let text = source.text().trim_start_matches('\u{feff}');
-        let first_line = text
-            .trim_start()
-            .split(['\n', '\r'])
-            .next()
-            .unwrap_or_default();
+        let first_line = text.trim_start().split(['\n', '\r']).next().unwrap_or_default();
         if first_line.starts_with(['-', '[', '{', '#']) || first_line.contains(':') {
             table.parse_yaml(source)?;
         } else {
@@ -89,11 +79,7 @@ impl ArtifactTable {
     }
 
     pub(super) fn error(&self, line: Option<u32>, message: impl Into<String>) -> ArtifactError {
-        ArtifactError {
-            file: self.file.clone(),
-            line,
-            message: message.into(),
-        }
+        ArtifactError { file: self.file.clone(), line, message: message.into() }
     }
 
     fn push_row(
@@ -103,10 +89,7 @@ impl ArtifactTable {
     ) -> Result<(), ArtifactError> {
         cells.retain(|(_, value)| !value.is_empty());
         // Published image lists usually abbreviate this column.
-        if !cells
-            .iter()
-            .any(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE))
-        {
+        if !cells.iter().any(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE)) {
             for (name, _) in &mut cells {
                 if name.eq_ignore_ascii_case("arch") {
                     ARCHITECTURE.clone_into(name);
@@ -114,9 +97,8 @@ impl ArtifactTable {
             }
         }
         let mut seen = std::collections::HashSet::new();
-        if let Some((name, _)) = cells
-            .iter()
-            .find(|(name, _)| !name.is_empty() && !seen.insert(name.to_lowercase()))
+        if let Some((name, _)) =
+            cells.iter().find(|(name, _)| !name.is_empty() && !seen.insert(name.to_lowercase()))
         {
             return Err(self.error(Some(line), format!("duplicate column `{name}`")));
         }
@@ -129,18 +111,11 @@ impl ArtifactTable {
     fn parse_yaml(&mut self, source: &Source) -> Result<(), ArtifactError> {
         let line = |offset| source.position(offset).line;
         for document in yaml::read(source.text()) {
-            if let Some(problem) = document
-                .problems
-                .iter()
-                .find(|problem| problem.kind.rejects())
-            {
+            if let Some(problem) = document.problems.iter().find(|problem| problem.kind.rejects()) {
                 return Err(self.error(Some(line(problem.span.start)), "invalid YAML or JSON"));
             }
             let tree = &document.tree;
-            let Some(root) = tree
-                .root()
-                .filter(|root| tree.value(*root) != NodeValue::Null)
-            else {
+            let Some(root) = tree.root().filter(|root| tree.value(*root) != NodeValue::Null) else {
                 continue;
             };
             let rows = match tree.node(root).kind {

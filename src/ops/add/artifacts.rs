@@ -51,10 +51,7 @@ pub(super) fn list_blank_references(
         .into_iter()
         .zip(old_slots)
         .map(|(slot, before)| BlankReference {
-            place: Place {
-                file: new.file,
-                span: new.document.tree.span(slot.node),
-            },
+            place: Place { file: new.file, span: new.document.tree.span(slot.node) },
             path: slot.path.to_string(),
             field: slot.field,
             region: slot.region.map(str::to_owned),

@@ -83,11 +83,7 @@ impl<'a> VersionCopier<'a> {
         let mut changes = Vec::new();
         let mut change = |field, before: String, after: Option<&str>| {
             if after != Some(before.as_str()) {
-                changes.push(LifecycleChange {
-                    field,
-                    before,
-                    after: after.map(str::to_owned),
-                });
+                changes.push(LifecycleChange { field, before, after: after.map(str::to_owned) });
             }
         };
         if let Some(date) = template.expiration_date.time() {
@@ -104,11 +100,7 @@ impl<'a> VersionCopier<'a> {
                 })
                 .collect();
             let is_default = self.classification == Classification::Supported;
-            change(
-                LIFECYCLE,
-                stages.join(", "),
-                (!is_default).then_some(classification_name),
-            );
+            change(LIFECYCLE, stages.join(", "), (!is_default).then_some(classification_name));
         }
         match template.classification.value {
             Some(before) if has_stages => change(CLASSIFICATION, before.to_owned(), None),
@@ -125,8 +117,7 @@ impl<'a> VersionCopier<'a> {
     pub(crate) fn edit_text(&self, references: &HashMap<FieldPath, String>) -> Option<String> {
         let mut editor = ObjectEditor::new(self.item)?;
         // This must come first, because the insertion shifts list indices.
-        self.deprecations
-            .apply(&mut editor, self.item, self.request.entry, self.now)?;
+        self.deprecations.apply(&mut editor, self.item, self.request.entry, self.now)?;
         self.add_to_spec(&mut editor)?;
         if self.request.entry.what == EntryKind::ImageVersion {
             self.add_to_provider_config(&mut editor, references)?;
@@ -150,10 +141,7 @@ impl<'a> VersionCopier<'a> {
             let value = match (&change.after, change.field) {
                 (None, _) => {
                     if scratch.layout.uses_aliases(item) {
-                        scratch
-                            .expected_at(path)?
-                            .as_object_mut()?
-                            .remove(change.field);
+                        scratch.expected_at(path)?.as_object_mut()?.remove(change.field);
                     } else {
                         scratch.remove(path, node, change.field)?;
                     }
@@ -182,11 +170,7 @@ impl<'a> VersionCopier<'a> {
         let name = self.request.entry.name;
         scratch.set_string(&path.clone().field("version"), version, name)?;
         let expected = scratch.expected_at(path)?;
-        Some(ItemCopy {
-            item,
-            expected: expected.clone(),
-            edits: scratch.edits,
-        })
+        Some(ItemCopy { item, expected: expected.clone(), edits: scratch.edits })
     }
 
     fn add_to_provider_config(
@@ -244,9 +228,7 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
         .collect();
     let order = |a: &Version<'_>, b: &Version<'_>| a.cmp_precedence(b);
     let nearest = |side: Ordering| {
-        let on_side = known
-            .iter()
-            .filter(|(_, version)| order(version, &new) == side);
+        let on_side = known.iter().filter(|(_, version)| order(version, &new) == side);
         if side == Ordering::Greater {
             on_side.min_by(|(_, a), (_, b)| order(a, b))
         } else {
@@ -256,9 +238,7 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
     let (lower, higher) = (nearest(Ordering::Less), nearest(Ordering::Greater));
     let steps = |direction: Ordering| {
         let pairs = known.windows(2);
-        pairs
-            .filter(|pair| order(&pair[0].1, &pair[1].1) == direction)
-            .count()
+        pairs.filter(|pair| order(&pair[0].1, &pair[1].1) == direction).count()
     };
     let ascends = match (lower, higher) {
         (Some(lower), Some(higher)) => lower.0 < higher.0,
@@ -270,10 +250,7 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
             .iter()
             .filter(|(_, known)| order(known, version).is_eq())
             .map(|(index, _)| *index);
-        (
-            indices.clone().min().unwrap_or(0),
-            indices.max().unwrap_or(0),
-        )
+        (indices.clone().min().unwrap_or(0), indices.max().unwrap_or(0))
     };
     match (lower, higher) {
         (Some((_, lower)), _) if ascends => index_range(lower).1 + 1,

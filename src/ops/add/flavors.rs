@@ -46,17 +46,11 @@ pub(super) fn group_by_selected_flavor(
         };
         let name = (*machine.machine_type.name).to_owned();
         let labels: Vec<String> = if flavors.is_empty() && compatible {
-            machine
-                .architecture
-                .map(str::to_owned)
-                .into_iter()
-                .collect()
+            machine.architecture.map(str::to_owned).into_iter().collect()
         } else {
             let declared = &version.version.capability_flavors;
             let capabilities = flavors.iter().filter_map(|index| declared.get(*index));
-            capabilities
-                .map(|flavor| messages::format_capabilities(&flavor.capabilities))
-                .collect()
+            capabilities.map(|flavor| messages::format_capabilities(&flavor.capabilities)).collect()
         };
         ((flavors, labels, compatible), name)
     });

@@ -56,10 +56,7 @@ pub struct AddRequest<'r> {
 impl<'r> AddRequest<'r> {
     /// The entry to copy.
     fn template(self) -> EntryKey<'r> {
-        EntryKey {
-            name: self.like,
-            ..self.entry
-        }
+        EntryKey { name: self.like, ..self.entry }
     }
 }
 
@@ -117,14 +114,8 @@ pub fn add<T>(
     settings: &Settings,
     report: impl FnOnce(&Addition<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
-    add_version(
-        inputs,
-        request,
-        AddOptions::default(),
-        settings,
-        |addition, _, _| report(addition),
-    )
-    .map_err(|error| error.to_string())
+    add_version(inputs, request, AddOptions::default(), settings, |addition, _, _| report(addition))
+        .map_err(|error| error.to_string())
 }
 
 /// Further changes to make together with the new version.
@@ -173,21 +164,16 @@ pub(crate) struct RelatedChanges {
 #[derive(Debug)]
 pub(crate) enum AddError {
     Edit(EditError),
-    Artifacts {
-        profile: String,
-        errors: Vec<ArtifactError>,
-        notes: Vec<String>,
-    },
+    Artifacts { profile: String, errors: Vec<ArtifactError>, notes: Vec<String> },
 }
 
 impl fmt::Display for AddError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Edit(error) => error.fmt(f),
-            Self::Artifacts { profile, .. } => write!(
-                f,
-                "--artifacts does not match {profile}; no files were changed"
-            ),
+            Self::Artifacts { profile, .. } => {
+                write!(f, "--artifacts does not match {profile}; no files were changed")
+            }
         }
     }
 }
@@ -219,12 +205,7 @@ pub(crate) fn add_version<T>(
     };
     let (item, like) = select_template(&snapshot, inputs, request, &is_promotable)?;
     let Some(version) = find_listed(item, entry) else {
-        let copy = NewVersion {
-            item,
-            request: AddRequest { like, ..request },
-            options,
-            settings,
-        };
+        let copy = NewVersion { item, request: AddRequest { like, ..request }, options, settings };
         return copy_version(copy, inputs, &files, &snapshot, report);
     };
     if !options.promotes {
@@ -236,13 +217,7 @@ pub(crate) fn add_version<T>(
         }));
     }
     require_editable(item, &snapshot)?;
-    let promotion = Promotion {
-        item,
-        version,
-        request,
-        options,
-        settings,
-    };
+    let promotion = Promotion { item, version, request, options, settings };
     Ok(promotion.run(inputs, &files, report)?)
 }
 
@@ -267,16 +242,11 @@ fn copy_version<'a, T>(
     let (item, request, options, settings) = (new.item, new.request, new.options, new.settings);
     let (sources, entry, like, now) = (inputs.sources, request.entry, request.like, settings.now);
     let (spec, extension) = check_profile(item, snapshot, entry)?;
-    let fields = extension
-        .as_ref()
-        .map(|extension| &extension.provider.fields);
+    let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
     let matched = new_references(options.artifacts, item, &slots, snapshot)?;
     let copier_for = |classification: Option<Classification>, deprecate: bool| {
-        let request = AddRequest {
-            classification,
-            ..request
-        };
+        let request = AddRequest { classification, ..request };
         // A patch of an unreleased minor does not replace the released versions.
         let supersedes = classification.is_some() || !is_unreleased_line(spec, entry, now);
         let deprecations = match deprecate && supersedes {
@@ -287,9 +257,7 @@ fn copy_version<'a, T>(
     };
     let deprecate = options.deprecate_previous;
     let copier = copier_for(request.classification, deprecate);
-    let uneditable = || EditError::Uneditable {
-        profile: messages::describe_object(item),
-    };
+    let uneditable = || EditError::Uneditable { profile: messages::describe_object(item) };
     let text = copier.edit_text(&matched.values).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
     let mut known_references = matched.values;
@@ -369,10 +337,7 @@ fn new_references<'a>(
 ) -> Result<MatchedArtifacts, AddError> {
     let Some(table) = table else {
         let blanks = slots.iter().map(|slot| (slot.path.clone(), String::new()));
-        return Ok(MatchedArtifacts {
-            values: blanks.collect(),
-            ..MatchedArtifacts::default()
-        });
+        return Ok(MatchedArtifacts { values: blanks.collect(), ..MatchedArtifacts::default() });
     };
     let effective = snapshot.profile_for(item).ok();
     let profile = effective.map(|effective| &effective.profile);

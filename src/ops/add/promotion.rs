@@ -40,9 +40,7 @@ impl Promotion<'_> {
         report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
     ) -> Result<T, EditError> {
         let (item, entry, settings) = (self.item, self.request.entry, self.settings);
-        let uneditable = || EditError::Uneditable {
-            profile: messages::describe_object(item),
-        };
+        let uneditable = || EditError::Uneditable { profile: messages::describe_object(item) };
         let spec = item.body.profile().ok_or_else(uneditable)?;
         let superseded = plan_deprecations(spec, entry, self.options.expiration, settings.now);
         let deprecations = match self.options.deprecate_previous {
@@ -68,9 +66,7 @@ impl Promotion<'_> {
         let span = promoted.version.span;
         let related = RelatedChanges {
             action: match self.is_preview() {
-                true => VersionAction::Promote {
-                    expiration: expiration_date(self.version),
-                },
+                true => VersionAction::Promote { expiration: expiration_date(self.version) },
                 false => VersionAction::Keep,
             },
             deprecated: deprecations.versions,
@@ -154,11 +150,7 @@ impl Promotion<'_> {
                 self.item.source.name()
             )));
         }
-        Err(EditError::OptionNeedsNewVersion {
-            profile,
-            entry,
-            option,
-        })
+        Err(EditError::OptionNeedsNewVersion { profile, entry, option })
     }
 
     fn edit_text(&self, deprecations: &Deprecations) -> Option<String> {

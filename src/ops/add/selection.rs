@@ -138,10 +138,7 @@ pub(super) fn check_profile<'a>(
     entry: EntryKey<'_>,
 ) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditError> {
     require_editable(item, snapshot)?;
-    let spec = item
-        .body
-        .profile()
-        .ok_or_else(|| EditError::undecodable(item))?;
+    let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
     let (profile, title) = (messages::describe_object(item), entry_title(entry));
     if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
         && let Err(uncertainty) = snapshot.parent_of(item)
@@ -158,10 +155,7 @@ pub(super) fn check_profile<'a>(
         let lists = find_version_lists(item, &extension.provider.fields, entry.image);
         let mut versions = lists.iter().flat_map(|list| &list.versions);
         if versions.any(|listed| listed.version == entry.name) {
-            return Err(EditError::PartlyListed {
-                profile,
-                entry: title,
-            });
+            return Err(EditError::PartlyListed { profile, entry: title });
         }
     }
     Ok((spec, extension))

@@ -60,13 +60,7 @@ impl<'a> CauseFinder<'a> {
                 edits.entry(entry).or_insert(position);
             }
         }
-        Self {
-            index,
-            object,
-            edits,
-            capabilities,
-            unlisted: BTreeMap::new(),
-        }
+        Self { index, object, edits, capabilities, unlisted: BTreeMap::new() }
     }
 
     pub(crate) fn find(&mut self, effect: &RiskEffect<'a>) -> CauseId {
@@ -96,10 +90,7 @@ impl<'a> CauseFinder<'a> {
             };
             *self.unlisted.entry(key).or_insert(next)
         });
-        CauseId {
-            object: self.index,
-            number,
-        }
+        CauseId { object: self.index, number }
     }
 
     fn profile_edit(

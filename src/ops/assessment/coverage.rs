@@ -43,11 +43,7 @@ impl Coverage {
         coverage.extend(items.iter().filter_map(|item| {
             let (kind, subject) = find_gap(item, sources)?;
             let fails = item.fails;
-            Some(RecordedGap {
-                kind,
-                subject,
-                fails,
-            })
+            Some(RecordedGap { kind, subject, fails })
         }));
         coverage
     }
@@ -109,8 +105,7 @@ impl Assessment<'_> {
         for finding in duplicates.findings {
             // It is the error that fails, so the gap must not count as a second problem.
             let subject = name_subject(&finding.subject);
-            self.summary
-                .record_gap(CoverageGap::AmbiguousObject, subject);
+            self.summary.record_gap(CoverageGap::AmbiguousObject, subject);
             let category = match finding.severity {
                 Severity::Error => Category::Error,
                 _ => Category::Gap,
@@ -137,12 +132,10 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
             };
             Some((kind, name_subject(&question.subject)))
         }
-        ItemContent::Risk(risk) => risk.pools.is_empty().then(|| {
-            (
-                CoverageGap::NoShoots,
-                name_subject(risk.object.item.subject()),
-            )
-        }),
+        ItemContent::Risk(risk) => risk
+            .pools
+            .is_empty()
+            .then(|| (CoverageGap::NoShoots, name_subject(risk.object.item.subject()))),
         ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
             .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
         ItemContent::NodeRisk(_)

@@ -79,11 +79,7 @@ pub(crate) enum RiskCause {
 
 impl EntryName {
     pub(super) fn new(entry: &ImpactEntry<'_>) -> Self {
-        Self {
-            list: entry.list,
-            owner: entry.of.to_owned(),
-            name: entry.name.to_string(),
-        }
+        Self { list: entry.list, owner: entry.of.to_owned(), name: entry.name.to_string() }
     }
 
     pub(crate) fn entry(&self) -> ImpactEntry<'_> {
@@ -134,9 +130,7 @@ impl EditKey {
         let values = field.values.iter();
         Self::Field {
             path: field.path.clone(),
-            values: values
-                .map(|value| value.as_ref().map(ToString::to_string))
-                .collect(),
+            values: values.map(|value| value.as_ref().map(ToString::to_string)).collect(),
         }
     }
 
@@ -171,10 +165,7 @@ impl EditKey {
                 RiskCause::Edit(Box::new(key.as_removal(edit.is_removed()).unwrap_or(key)))
             }
             None => RiskCause::Unlisted(
-                first
-                    .changes
-                    .first()
-                    .and_then(|change| change.causes.first().copied()),
+                first.changes.first().and_then(|change| change.causes.first().copied()),
                 first.risk.entries.first().map(EntryName::new),
             ),
         };
@@ -189,10 +180,7 @@ impl EditKey {
     /// The edit that an entry with this key names, whether or not it causes a problem.
     pub(crate) fn named_edit(&self) -> Option<Self> {
         match self {
-            Self::Risk {
-                cause: RiskCause::Edit(edit),
-                ..
-            } => Some(Self::clone(edit)),
+            Self::Risk { cause: RiskCause::Edit(edit), .. } => Some(Self::clone(edit)),
             Self::Removal(_) => Some(self.clone()),
             Self::Change(_) => self.as_removal(false).or_else(|| Some(self.clone())),
             _ => None,
@@ -241,11 +229,7 @@ impl EditKey {
             return None;
         };
         let is_removal = is_in_use || change.kind == ImpactKind::Removed;
-        change
-            .entry
-            .clone()
-            .filter(|_| is_removal)
-            .map(Self::Removal)
+        change.entry.clone().filter(|_| is_removal).map(Self::Removal)
     }
 
     pub(crate) fn for_rollout(pool: PlannedPool<'_>) -> Self {

@@ -86,10 +86,9 @@ impl Failures {
 
     /// Adds the failures of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
-        for (own, added) in [
-            (&mut self.failing, other.failing),
-            (&mut self.accepted, other.accepted),
-        ] {
+        for (own, added) in
+            [(&mut self.failing, other.failing), (&mut self.accepted, other.accepted)]
+        {
             for (kind, scope) in added {
                 own.entry(kind).or_default().merge(scope);
             }
@@ -122,26 +121,20 @@ fn find_consequence<'a>(
         }
         ItemContent::Change(object, change) if item.category == Category::Error => {
             let object = &object.item.object;
-            scope
-                .objects
-                .insert((object.kind.as_str().to_owned(), object.qualified()));
+            scope.objects.insert((object.kind.as_str().to_owned(), object.qualified()));
             (FailureKind::DeletedInUse, change.pools.as_slice())
         }
         ItemContent::Risk(risk) => {
             for effect in &risk.effects {
                 scope.dates.insert(effect.risk.date);
-                scope
-                    .entries
-                    .extend(effect.risk.entries.first().map(EntryName::new));
+                scope.entries.extend(effect.risk.entries.first().map(EntryName::new));
             }
             (FailureKind::Risk(risk.kind), risk.pools.as_slice())
         }
         ItemContent::NodeRisk(node) => {
             if let NodeRisk::Handover(shoots) = &node.risk {
                 let unit = shoots[0].former_unit;
-                scope
-                    .objects
-                    .insert((unit.kind.to_owned(), unit.name.clone()));
+                scope.objects.insert((unit.kind.to_owned(), unit.name.clone()));
             }
             (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
         }
@@ -157,10 +150,7 @@ fn find_consequence<'a>(
         _ => return None,
     };
     let landscape = assessment.policy.landscape;
-    scope.shoots = pools
-        .iter()
-        .map(|pool| ShootId::new(landscape, pool))
-        .collect();
+    scope.shoots = pools.iter().map(|pool| ShootId::new(landscape, pool)).collect();
     Some((kind, scope))
 }
 
@@ -172,10 +162,7 @@ fn classify_error<'a>(
     if let Some(removal) = assessment.rejected_removal(error)
         && let Some(entry) = removal.entry.as_ref().filter(|_| !removal.pools.is_empty())
     {
-        return (
-            FailureKind::RemovedInUse(EntryName::new(entry)),
-            &removal.pools,
-        );
+        return (FailureKind::RemovedInUse(EntryName::new(entry)), &removal.pools);
     }
     if error.rule == DELETED_IN_USE {
         return (FailureKind::DeletedInUse, &[]);

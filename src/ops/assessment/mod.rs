@@ -158,10 +158,8 @@ impl<'a> Assessment<'a> {
             risks: risk_index::RiskIndex::default(),
             rejected_removals: HashMap::new(),
         };
-        assessment.summary.lacks_shoots = comparison
-            .coverage
-            .as_ref()
-            .is_some_and(|coverage| coverage.shoots == 0);
+        assessment.summary.lacks_shoots =
+            comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
         assessment.add_findings(Category::Unknown, unknown.cloned());
@@ -230,23 +228,17 @@ impl<'a> Assessment<'a> {
         }
         let fails = match &content {
             ItemContent::Risk(risk) => {
-                self.exit
-                    .fails_on_risk(risk.kind, &risk.decision, &risk.pools)
+                self.exit.fails_on_risk(risk.kind, &risk.decision, &risk.pools)
             }
             ItemContent::NodeRisk(node) => {
-                self.exit
-                    .fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
+                self.exit.fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
             }
             ItemContent::SkippedStage(..) => category == Category::Risk,
             _ if category == Category::Unknown && self.allows_missing(&content) => false,
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);
-        self.items.push(AssessedItem {
-            category,
-            fails,
-            content,
-        });
+        self.items.push(AssessedItem { category, fails, content });
     }
 
     fn add_objects(&mut self) {
@@ -315,11 +307,7 @@ impl<'a> Assessment<'a> {
         changes.stable_sort_by_key(|(_, object, change)| {
             // An addition is listed after the removals, and before what else its release changes.
             let kind = change.kind();
-            let rank = if kind == ImpactKind::Added {
-                ImpactKind::Flavor
-            } else {
-                kind
-            };
+            let rank = if kind == ImpactKind::Added { ImpactKind::Flavor } else { kind };
             (is_consequence(*object, change), rank)
         });
         for (category, object, change) in changes {

@@ -35,11 +35,7 @@ impl<'a> Assessment<'a> {
                 } else {
                     Category::Accepted
                 };
-                let risk = AssessedNodeRisk {
-                    risk,
-                    decision,
-                    pools,
-                };
+                let risk = AssessedNodeRisk { risk, decision, pools };
                 self.add(category, ItemContent::NodeRisk(risk));
             }
         }
@@ -59,11 +55,7 @@ impl<'a> Assessment<'a> {
         let renamed: HashSet<_> = surprises
             .iter()
             .filter(|risk| matches!(risk.kind(), RiskKind::ShootRenamed | RiskKind::PoolRenamed))
-            .flat_map(|risk| {
-                risk.affected_pools()
-                    .into_iter()
-                    .map(|pool| (risk.kind(), pool))
-            })
+            .flat_map(|risk| risk.affected_pools().into_iter().map(|pool| (risk.kind(), pool)))
             .filter(|(kind, pool)| {
                 self.decide_node_risk(*kind, &[*pool]) != RiskDecision::NotEnforced
             })

@@ -67,11 +67,7 @@ impl<'p> LandscapePolicy<'p> {
         now: Time,
     ) -> Self {
         static DEFAULT: LazyLock<CheckPolicy> = LazyLock::new(CheckPolicy::default);
-        Self {
-            policy: policy.unwrap_or(&DEFAULT),
-            landscape,
-            now,
-        }
+        Self { policy: policy.unwrap_or(&DEFAULT), landscape, now }
     }
 
     /// Returns a policy that accepts nothing, because every forced upgrade is due.
@@ -83,9 +79,7 @@ impl<'p> LandscapePolicy<'p> {
     pub(super) fn decide(self, risk: Risk, pools: &[AffectedPool<'_>]) -> RiskDecision<'p> {
         let notice = i64::from(self.policy.forced_upgrade_days) * SECONDS_PER_DAY;
         if risk.kind == RiskKind::ForcedUpgrade
-            && risk
-                .date
-                .is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
+            && risk.date.is_some_and(|date| date.unix().saturating_sub(notice) > self.now.unix())
         {
             return RiskDecision::HasNotice;
         }
@@ -136,13 +130,8 @@ impl<'p> LandscapePolicy<'p> {
 
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {
         entry.risk == kind.code()
-            && entry
-                .landscape
-                .as_deref()
-                .is_none_or(|name| self.landscape == Some(name))
-            && entry
-                .until
-                .is_none_or(|until| self.now.day() <= until.day())
+            && entry.landscape.as_deref().is_none_or(|name| self.landscape == Some(name))
+            && entry.until.is_none_or(|until| self.now.day() <= until.day())
             && entry
                 .shoots
                 .as_ref()
@@ -154,14 +143,9 @@ impl<'p> ExitPolicy<'p> {
     pub(super) fn fails_on(self, category: Category) -> bool {
         match category {
             Category::Error | Category::Denied => true,
-            Category::Unknown => matches!(
-                self,
-                Self::Gate
-                    | Self::Report {
-                        deny_unknown: true,
-                        ..
-                    }
-            ),
+            Category::Unknown => {
+                matches!(self, Self::Gate | Self::Report { deny_unknown: true, .. })
+            }
             _ => false,
         }
     }

@@ -19,10 +19,7 @@ pub(super) struct RemovalId {
 
 impl RemovalId {
     pub(super) fn of_error(error: &Finding) -> Option<Self> {
-        Some(Self {
-            profile: error.subject.qualified(),
-            definition: error.related.first()?.place,
-        })
+        Some(Self { profile: error.subject.qualified(), definition: error.related.first()?.place })
     }
 }
 
@@ -36,28 +33,18 @@ impl RejectedRemovals {
     pub(super) fn new(diff: &Diff<'_>, sources: &Sources) -> Self {
         let mut definitions: HashMap<_, Vec<_>> = HashMap::new();
         for error in &diff.refused {
-            if let Some(RemovalId {
-                profile,
-                definition,
-            }) = RemovalId::of_error(error)
-            {
+            if let Some(RemovalId { profile, definition }) = RemovalId::of_error(error) {
                 let text = sources.get(definition.file).slice(definition.span);
                 let name = (error.rule == removed_in_use::RULE.name)
                     .then(|| text.trim_matches(['"', '\'']).to_owned());
-                definitions
-                    .entry(profile)
-                    .or_default()
-                    .push((definition, name));
+                definitions.entry(profile).or_default().push((definition, name));
             }
         }
         // The Shoots either run such a version, so its removal is rejected, or are not affected.
         for open in &diff.open {
             if matches!(open.why, OpenReason::UnnamedVersions { .. }) {
                 let places = open.places.iter().map(|place| (*place, None));
-                definitions
-                    .entry(open.subject.qualified())
-                    .or_default()
-                    .extend(places);
+                definitions.entry(open.subject.qualified()).or_default().extend(places);
             }
         }
         Self { definitions }
@@ -70,26 +57,19 @@ impl RejectedRemovals {
         change: &Change<'_>,
     ) -> Option<RemovalId> {
         let entry = change.entry.as_ref()?;
-        if !matches!(
-            entry.list,
-            ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion
-        ) || change.kind() != ImpactKind::Removed && !change.is_removed()
+        if !matches!(entry.list, ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion)
+            || change.kind() != ImpactKind::Removed && !change.is_removed()
         {
             return None;
         }
         let profile = object.item.object.qualified();
         let definitions = self.definitions.get(&profile)?;
-        let in_base = definitions
-            .iter()
-            .find(|(place, _)| Some(*place) == change.old);
+        let in_base = definitions.iter().find(|(place, _)| Some(*place) == change.old);
         // If the profile is in an export, the error points there.
         let (definition, _) = in_base.or_else(|| {
             let mut definitions = definitions.iter().filter(|_| !change.pools.is_empty());
             definitions.find(|(_, name)| name.as_deref() == Some(&*entry.name))
         })?;
-        Some(RemovalId {
-            profile,
-            definition: *definition,
-        })
+        Some(RemovalId { profile, definition: *definition })
     }
 }

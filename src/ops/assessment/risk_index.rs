@@ -16,10 +16,7 @@ struct ShootKey {
 
 impl ShootKey {
     fn new(object: ComparedObject<'_>, pool: &AffectedPool<'_>) -> Self {
-        Self {
-            shoot: pool.at,
-            is_own: object.is_shoot(),
-        }
+        Self { shoot: pool.at, is_own: object.is_shoot() }
     }
 }
 
@@ -128,10 +125,9 @@ fn leads_to(change: &Change<'_>, risk: &ShootRisk<'_>) -> bool {
     use {ImpactKind as Impact, RiskKind as Risk};
 
     let is_like = match change.kind() {
-        _ if change.missing().is_some() => matches!(
-            risk.kind,
-            Risk::UpdatesBlocked | Risk::NoArtifact | Risk::ArtifactChanged
-        ),
+        _ if change.missing().is_some() => {
+            matches!(risk.kind, Risk::UpdatesBlocked | Risk::NoArtifact | Risk::ArtifactChanged)
+        }
         Impact::Impossible | Impact::Incompatible | Impact::Removed | Impact::Changed => {
             matches!(risk.kind, Risk::UpdatesBlocked | Risk::Unavailable)
         }

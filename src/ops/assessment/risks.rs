@@ -95,10 +95,8 @@ impl<'a> RiskAssessor<'a> {
     }
 
     pub(super) fn assess(&self) -> AssessedChanges<'a> {
-        let mut assessed = AssessedChanges {
-            index: self.index_risks(),
-            ..AssessedChanges::default()
-        };
+        let mut assessed =
+            AssessedChanges { index: self.index_risks(), ..AssessedChanges::default() };
         let mut pending = Vec::new();
         for &(object, risk) in assessed.index.list() {
             let denied = self.exit.denies_risk(risk.kind);
@@ -155,8 +153,7 @@ impl<'a> RiskAssessor<'a> {
         let object = self.objects[position];
         let (kept, is_rejected) = (self.kept_versions(object), self.is_rejected_shoot(object));
         let is_kept = |(image, version): (&str, &str)| {
-            kept.iter()
-                .any(|entry| entry.of == image && entry.name == version)
+            kept.iter().any(|entry| entry.of == image && entry.name == version)
         };
         let updates = object.details.updates.iter();
         assessed
@@ -271,21 +268,13 @@ pub(super) fn find_orphan_questions<'a>(
 fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
     let (mut by_cause, mut by_version) = (BTreeSet::new(), BTreeSet::new());
     for risk in &*risks {
-        if matches!(
-            risk.kind,
-            RiskKind::NoUpgradePath | RiskKind::MaintenanceFails
-        ) {
+        if matches!(risk.kind, RiskKind::NoUpgradePath | RiskKind::MaintenanceFails) {
             by_cause.extend(list_shoots(&risk.pools).map(|shoot| (risk.cause, shoot)));
         }
         if risk.kind == RiskKind::NoUpgradePath {
             for effect in risk.effects.iter().map(|effect| effect.risk) {
                 let version = effect.entries.first();
-                by_version.extend(
-                    effect
-                        .pools
-                        .iter()
-                        .map(|pool| (version, pool.at, pool.pool)),
-                );
+                by_version.extend(effect.pools.iter().map(|pool| (version, pool.at, pool.pool)));
             }
         }
     }
@@ -317,9 +306,7 @@ fn list_shoots(pools: &[AffectedPool<'_>]) -> impl Iterator<Item = Option<Place>
 /// An edit of a profile that is named as the cause of a risk needs no entry of its own.
 fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
     let causes = assessed.risks.iter().filter_map(|risk| {
-        let edit = risk
-            .edit
-            .filter(|edit| edit.entry.is_some() && !risk.is_scheduled())?;
+        let edit = risk.edit.filter(|edit| edit.entry.is_some() && !risk.is_scheduled())?;
         Some((risk.object.item.name_at(), edit.kind(), &edit.entry))
     });
     let causes: BTreeSet<_> = causes.collect();
@@ -331,10 +318,7 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
 }
 
 fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
-    change
-        .entry
-        .as_ref()
-        .is_some_and(|entry| entries.contains(&entry))
+    change.entry.as_ref().is_some_and(|entry| entries.contains(&entry))
 }
 
 /// Returns each pool once, ordered by name.

@@ -47,9 +47,6 @@ impl Assessment<'_> {
             RiskDecision::Unaccepted => Category::Risk,
             _ => Category::Accepted,
         };
-        self.add(
-            category,
-            ItemContent::SkippedStage(Box::new(stage), decision),
-        );
+        self.add(category, ItemContent::SkippedStage(Box::new(stage), decision));
     }
 }

@@ -80,32 +80,18 @@ pub(crate) struct Summary {
 
 impl Summary {
     pub(super) fn new(diff: &Diff<'_>, exit: ExitPolicy<'_>) -> Self {
-        let is_unpaired = diff
-            .open
-            .iter()
-            .any(|open| matches!(open.why, OpenReason::Pairing(_)));
+        let is_unpaired = diff.open.iter().any(|open| matches!(open.why, OpenReason::Pairing(_)));
         let objects = || diff.objects.iter();
         Self {
             is_unusable: matches!(exit, ExitPolicy::Report { is_complete, .. }
                 if !is_complete || is_unpaired || !diff.unreadable.is_empty()),
-            has_unread_input: matches!(
-                exit,
-                ExitPolicy::Report {
-                    is_complete: false,
-                    ..
-                }
-            ),
+            has_unread_input: matches!(exit, ExitPolicy::Report { is_complete: false, .. }),
             is_rejected_by_server: !diff.refused.is_empty()
                 || objects().any(ChangedObject::is_removed_in_use),
             rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
             side_effect: diff.notes.iter().filter_map(find_side_effect).min(),
-            needs_order: diff
-                .notes
-                .iter()
-                .any(|note| note.rule == apply_order::RULE.name),
-            changed_objects: objects()
-                .filter(|object| object.state != ChangeState::Same)
-                .count(),
+            needs_order: diff.notes.iter().any(|note| note.rule == apply_order::RULE.name),
+            changed_objects: objects().filter(|object| object.state != ChangeState::Same).count(),
             removed_shoots: objects()
                 .filter(|object| object.state == ChangeState::Removed)
                 .filter(|object| object.item.object.kind == ObjectKind::Shoot)
@@ -123,11 +109,7 @@ impl Summary {
     /// Rules out a green verdict, without failing the command.
     pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
         if let Some(coverage) = &mut self.coverage {
-            coverage.extend([RecordedGap {
-                kind,
-                subject,
-                fails: false,
-            }]);
+            coverage.extend([RecordedGap { kind, subject, fails: false }]);
         }
     }
 

@@ -117,20 +117,14 @@ impl ShootNodes {
     pub(crate) fn drained_by(events: &[TimelineEvent<'_>]) -> Self {
         let mut shoots: BTreeMap<&ShootId, (Self, Self)> = BTreeMap::new();
         for event in events {
-            let is_image = event
-                .update()
-                .is_some_and(|update| !update.image.is_empty());
+            let is_image = event.update().is_some_and(|update| !update.image.is_empty());
             for (shoot, nodes) in &event.scope.shoots {
                 let (kubernetes, images) = shoots.entry(shoot).or_default();
                 if is_image { images } else { kubernetes }.add_all(*nodes);
             }
         }
-        let size = |nodes: &Self| {
-            nodes
-                .replaced
-                .maximum
-                .saturating_add(nodes.updated_in_place.maximum)
-        };
+        let size =
+            |nodes: &Self| nodes.replaced.maximum.saturating_add(nodes.updated_in_place.maximum);
         let mut total = Self::default();
         for (kubernetes, images) in shoots.into_values() {
             total.add_all(std::cmp::max_by_key(kubernetes, images, size));
@@ -204,11 +198,7 @@ impl Timeline {
             for (time, kind, nodes) in list_planned_events(shoot) {
                 let is_in_place = kind == EventKind::UpdateNodesInPlace;
                 let scope = self.events.entry((time, kind)).or_default();
-                scope
-                    .shoots
-                    .entry(id.clone())
-                    .or_default()
-                    .add(nodes, is_in_place);
+                scope.shoots.entry(id.clone()).or_default().add(nodes, is_in_place);
             }
         }
     }
@@ -226,11 +216,7 @@ impl Timeline {
     pub(crate) fn events(&self) -> Vec<TimelineEvent<'_>> {
         let events = self.events.iter();
         let mut events: Vec<_> = events
-            .map(|((time, kind), scope)| TimelineEvent {
-                time: *time,
-                kind,
-                scope,
-            })
+            .map(|((time, kind), scope)| TimelineEvent { time: *time, kind, scope })
             .collect();
         events.stable_sort_by_key(|event| (event.time, Reverse(event.scope.shoots.len())));
         events
@@ -276,10 +262,7 @@ fn list_planned_events(shoot: &ShootPlan<'_>) -> Vec<(EventTime, EventKind, Node
             EventTime::Planned(timing.unwrap_or(pool.timing))
         };
         let removed = pool.removed_nodes();
-        let hibernates = pool
-            .causes
-            .iter()
-            .any(|cause| cause.kind == CauseKind::Hibernates);
+        let hibernates = pool.causes.iter().any(|cause| cause.kind == CauseKind::Hibernates);
         if removed.maximum > 0 && !hibernates {
             let time = find_time(pool.size_causes().collect());
             events.push((time, EventKind::RemoveNodes, removed));

@@ -52,9 +52,8 @@ pub(super) fn mark_existing(
     let path = |finding: &Finding| sources.get(finding.place.file).path();
     let landscape = Landscape::with_preview(changed, Preview::default());
     let objects = landscape.items.iter();
-    let objects: HashSet<_> = objects
-        .map(|item| (item.source.path(), name_object(item.subject())))
-        .collect();
+    let objects: HashSet<_> =
+        objects.map(|item| (item.source.path(), name_object(item.subject()))).collect();
     // Landscapes share names, so only an object that has left its file can be in another one.
     let has_left = |finding: &Finding| {
         !unchanged.contains(&finding.place.file)
@@ -63,12 +62,7 @@ pub(super) fn mark_existing(
     let mut is_matched = vec![false; base.len()];
     for is_moved in [false, true] {
         for identity in [Identity::Anchor, Identity::Message] {
-            let key = |finding| {
-                (
-                    identity.describe(finding),
-                    (!is_moved).then(|| path(finding)),
-                )
-            };
+            let key = |finding| (identity.describe(finding), (!is_moved).then(|| path(finding)));
             let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
             for (index, finding) in base.iter().enumerate() {
                 if !is_matched[index] && (!is_moved || has_left(finding)) {

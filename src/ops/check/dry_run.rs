@@ -61,12 +61,7 @@ pub(super) fn add_disagreement(
 ) {
     let describe = |error: &Finding| Label {
         place: error.place,
-        text: format!(
-            "{}{} ({})",
-            error.relative_prefix(),
-            error.message,
-            error.rule
-        ),
+        text: format!("{}{} ({})", error.relative_prefix(), error.message, error.rule),
     };
     let message = match result.overruled.len() {
         0 => return,
@@ -80,9 +75,7 @@ pub(super) fn add_disagreement(
     SourceMap::new(sources).relocate(&mut note);
     if result.lacks_forecast {
         let name = format!("the change to Shoot {}", result.subject.qualified());
-        assessment
-            .summary
-            .record_gap(CoverageGap::UnanalyzedField, name);
+        assessment.summary.record_gap(CoverageGap::UnanalyzedField, name);
         note.help = Some(
             "the forecast for this Shoot rests on the same error, so its risks are unknown"
                 .to_owned(),

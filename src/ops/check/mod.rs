@@ -106,20 +106,12 @@ pub(crate) fn check_change<'a>(
     request: CheckRequest<'a>,
     storage: &'a mut CheckStorage<'a>,
 ) -> (Comparison<'a>, ChangeFindings) {
-    let CheckRequest {
-        sources, settings, ..
-    } = request;
-    let (new, mut context) = (
-        parse_files(sources, request.new),
-        parse_files(sources, request.context),
-    );
+    let CheckRequest { sources, settings, .. } = request;
+    let (new, mut context) =
+        (parse_files(sources, request.new), parse_files(sources, request.context));
     let shared = find_shared_files(request.old, &new);
-    let old: Vec<InputFile> = request
-        .old
-        .iter()
-        .filter(|input| !shared.contains(&input.file))
-        .copied()
-        .collect();
+    let old: Vec<InputFile> =
+        request.old.iter().filter(|input| !shared.contains(&input.file)).copied().collect();
     let old = parse_files(sources, &old);
 
     // Lint rules consult the users of a profile only to tell what a Gardener upgrade breaks.
@@ -130,11 +122,7 @@ pub(crate) fn check_change<'a>(
                 settings: &Settings| {
         let others: Vec<&ParsedFile<'_>> = others
             .into_iter()
-            .chain(
-                context
-                    .iter()
-                    .filter(|file| is_upgrade || !file.source.has_stored_shoots()),
-            )
+            .chain(context.iter().filter(|file| is_upgrade || !file.source.has_stored_shoots()))
             .collect();
         let request = LintRequest {
             neighbors: Some(neighbors),
@@ -156,19 +144,12 @@ pub(crate) fn check_change<'a>(
     };
     let known_projects = ProjectNames::from_files(new.iter().chain(&context)).list_namespaces();
     let upgrade = take_release_findings(request, &mut outcome.findings);
-    let (changed, unchanged): (Vec<_>, Vec<_>) = new
-        .into_iter()
-        .partition(|file| !shared.contains(&file.file));
-    let mut comparison = LintComparison::new(
-        outcome,
-        request.deny,
-        &changed,
-        &shared,
-        sources,
-        |relevant| {
-            let (mut files, others): (Vec<_>, Vec<_>) = unchanged
-                .iter()
-                .partition(|file| relevant.contains(&file.file));
+    let (changed, unchanged): (Vec<_>, Vec<_>) =
+        new.into_iter().partition(|file| !shared.contains(&file.file));
+    let mut comparison =
+        LintComparison::new(outcome, request.deny, &changed, &shared, sources, |relevant| {
+            let (mut files, others): (Vec<_>, Vec<_>) =
+                unchanged.iter().partition(|file| relevant.contains(&file.file));
             files.extend(&old);
             let settings = Settings {
                 gates: request.base_gates,
@@ -179,20 +160,13 @@ pub(crate) fn check_change<'a>(
             let base: Vec<_> = old.iter().chain(&unchanged).chain(&context).collect();
             let neighbors = Neighbors::new(sources, &base, None);
             lint(files, others, &neighbors, &settings).findings
-        },
-    );
+        });
 
     comparison.add_new(upgrade, request.deny);
 
     context.extend(unchanged);
-    let revisions = ParsedRevisions {
-        sources,
-        old,
-        new: changed,
-        context,
-        are_files: false,
-        asked: None,
-    };
+    let revisions =
+        ParsedRevisions { sources, old, new: changed, context, are_files: false, asked: None };
     // Suppressing a finding does not make the API server accept the object.
     let unsuppressed = storage.settings.insert(Settings {
         choice: RuleSelection::default(),
@@ -201,22 +175,13 @@ pub(crate) fn check_change<'a>(
         baseline: None,
         ..settings.clone()
     });
-    let (compared, existing) = compare_with_base(
-        revisions,
-        unsuppressed,
-        request.dry_run,
-        &mut storage.comparison,
-    );
+    let (compared, existing) =
+        compare_with_base(revisions, unsuppressed, request.dry_run, &mut storage.comparison);
     comparison.account_for_operations(request, &compared.diff, &known_projects);
     comparison.reconcile(&compared, existing, sources);
     let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
     comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());
-    let findings = ChangeFindings {
-        unread_files,
-        dry_run,
-        lint: comparison,
-        neighbor_edits,
-    };
+    let findings = ChangeFindings { unread_files, dry_run, lint: comparison, neighbor_edits };
     (compared, findings)
 }
 
@@ -226,10 +191,7 @@ fn find_shared_files(old: &[InputFile], new: &[ParsedFile<'_>]) -> HashSet<FileI
     let in_base: HashSet<FileId> = old.iter().map(|input| input.file).collect();
     let is_readable = |file: &ParsedFile<'_>| {
         file.template.is_none()
-            && file
-                .documents
-                .iter()
-                .all(|document| document.problems.is_empty())
+            && file.documents.iter().all(|document| document.problems.is_empty())
     };
     new.iter()
         .filter(|file| in_base.contains(&file.file) && is_readable(file))
@@ -245,16 +207,11 @@ fn take_release_findings(request: CheckRequest<'_>, findings: &mut Vec<Finding>)
     };
     let mut sources = request.sources.clone();
     sources.set_release(previous);
-    let settings = Settings {
-        gates: request.base_gates,
-        ..request.settings.clone()
-    };
+    let settings = Settings { gates: request.base_gates, ..request.settings.clone() };
     let before = lint_with_context(&sources, request.new, request.context, &[], &settings);
     let mut caused = take_upgrade_findings(&before.findings, findings, deployment.release);
-    let (files, after) = (
-        [request.new, request.context].concat(),
-        (request.sources, request.settings),
-    );
+    let (files, after) =
+        ([request.new, request.context].concat(), (request.sources, request.settings));
     let stored = find_stored_release_findings((&sources, &settings), after, &files);
     add_stored_findings(&mut caused, stored);
     caused

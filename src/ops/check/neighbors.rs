@@ -100,10 +100,7 @@ pub(super) fn list_changed_neighbors(
         }
         Some(change)
     };
-    group_by_key(by_object)
-        .into_iter()
-        .filter_map(describe)
-        .collect()
+    group_by_key(by_object).into_iter().filter_map(describe).collect()
 }
 
 /// Finds the changed bindings and ConfigMaps.
@@ -129,9 +126,8 @@ fn find_references<'a>(
                         .any(|namespace| !manifests.find(kind, namespace, old.name).is_empty());
                     // The object may have belonged to a namesake in another landscape.
                     let is_shared = !is_one_landscape && base.namesakes(shoot).len() > 1;
-                    let may_have_moved = unread_files
-                        .iter()
-                        .any(|file| file.may_define(shoot, reference));
+                    let may_have_moved =
+                        unread_files.iter().any(|file| file.may_define(shoot, reference));
                     if remains
                         || may_have_moved
                         || may_be_hidden
@@ -147,13 +143,7 @@ fn find_references<'a>(
                 },
                 (None, Some(_)) => continue,
             };
-            found.push(Dependency {
-                object,
-                old,
-                edit,
-                role: reference.role(),
-                shoot,
-            });
+            found.push(Dependency { object, old, edit, role: reference.role(), shoot });
         }
     }
     found
@@ -169,8 +159,7 @@ fn find_unplaced<'a>(
     let name = literal(shoot.get(reference.path()))?;
     let mut unplaced = manifests.find(reference.kind(), "", name).iter().copied();
     let changed = unplaced.find(|new| {
-        base.counterpart(*new)
-            .is_none_or(|old| !new.list_effective_edits(old).is_empty())
+        base.counterpart(*new).is_none_or(|old| !new.list_effective_edits(old).is_empty())
     });
     changed.filter(|_| manifests.candidates(shoot, reference).is_empty())
 }
@@ -188,9 +177,8 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
     let removed = removed
         .filter(|old| manifests.namesakes(*old).is_empty() && !manifests.hides_names(old.kind))
         .map(|old| (old, NeighborEdit::Removed));
-    let (projects, registrations): (Vec<_>, Vec<_>) = edited
-        .chain(removed)
-        .partition(|(object, _)| object.kind == PROJECT);
+    let (projects, registrations): (Vec<_>, Vec<_>) =
+        edited.chain(removed).partition(|(object, _)| object.kind == PROJECT);
     let mut found = Vec::new();
     for (object, edit) in projects {
         let old = base.counterpart(object);
@@ -203,13 +191,7 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
                 Some(old) if is_member(old) => edit,
                 _ => continue,
             };
-            found.push(Dependency {
-                object,
-                old,
-                edit,
-                role: "project",
-                shoot,
-            });
+            found.push(Dependency { object, old, edit, role: "project", shoot });
         }
     }
     found.extend(find_extension_users(neighbors, base, &registrations));
@@ -277,9 +259,7 @@ fn describe_edit(
     let is_templated = || {
         let values = object.get("data").map(|_, value| value.string().value);
         object.kind == CONFIG_MAP
-            && values
-                .iter()
-                .any(|text| has_placeholder(object.cursor(), text))
+            && values.iter().any(|text| has_placeholder(object.cursor(), text))
     };
     let fields = worst.old.map(|old| object.list_effective_edits(old));
     let fields: Vec<_> = fields.iter().flatten().map(|path| quoted(path)).collect();
@@ -329,16 +309,12 @@ fn describe_edit(
             );
             (Category::Gap, CHANGED_OBJECT, message)
         }
-        NeighborEdit::Added => (
-            Category::Routine,
-            CHANGED_OBJECT,
-            format!("added as the {role} of {shoots}"),
-        ),
-        NeighborEdit::Modified => (
-            Category::Routine,
-            CHANGED_OBJECT,
-            format!("modified; it is the {role} of {shoots}"),
-        ),
+        NeighborEdit::Added => {
+            (Category::Routine, CHANGED_OBJECT, format!("added as the {role} of {shoots}"))
+        }
+        NeighborEdit::Modified => {
+            (Category::Routine, CHANGED_OBJECT, format!("modified; it is the {role} of {shoots}"))
+        }
     };
     let severity = match category {
         Category::Error => Severity::Error,
@@ -360,9 +336,5 @@ fn describe_edit(
         help: help.map(str::to_owned),
         ..Finding::without_rule(code, severity, Origin::Change, object.name_place(), message)
     };
-    Some(NeighborChange {
-        category,
-        gap,
-        finding,
-    })
+    Some(NeighborChange { category, gap, finding })
 }

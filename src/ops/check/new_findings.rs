@@ -46,12 +46,7 @@ impl LintComparison {
         sources: &Sources,
         lint_base: impl FnOnce(&HashSet<FileId>) -> Vec<Finding>,
     ) -> Self {
-        let LintOutcome {
-            mut findings,
-            summary,
-            skipped,
-            ..
-        } = outcome;
+        let LintOutcome { mut findings, summary, skipped, .. } = outcome;
         let total = findings.len();
         findings
             .retain(|finding| finding.severity >= deny || !unchanged.contains(&finding.place.file));
@@ -132,9 +127,7 @@ impl LintComparison {
                 covered.extend(shoots.map(|shoot| (shoot.file, shoot.object.qualified())));
             }
             let risks = object.details.risks.iter();
-            let pools = risks
-                .filter(|risk| risk.date.is_none())
-                .flat_map(|risk| &risk.pools);
+            let pools = risks.filter(|risk| risk.date.is_none()).flat_map(|risk| &risk.pools);
             covered.extend(
                 pools.map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
             );
@@ -151,26 +144,19 @@ impl LintComparison {
                 && object.item.object.kind == ObjectKind::Shoot
                 && !sources.deployment().stored_files.is_empty()
         });
-        let added: HashSet<_> = added
-            .map(|object| (object.item.file, object.item.object.qualified()))
-            .collect();
+        let added: HashSet<_> =
+            added.map(|object| (object.item.file, object.item.object.qualified())).collect();
         self.errors.retain(|error| {
             error.origin != Origin::Admission
                 || error.error_type.is_none()
                 || error.subject.kind() != ObjectKind::Shoot.as_str()
                 || !added.contains(&(error.place.file, error.subject.qualified()))
         });
-        let reported = [&diff.refused, &diff.unreadable, &diff.unchecked, &existing]
-            .into_iter()
-            .flatten();
-        let reported: HashSet<_> = reported
-            .map(|finding| (finding.rule, finding.place))
-            .collect();
-        let noted: HashSet<_> = diff
-            .notes
-            .iter()
-            .map(|finding| (finding.rule, finding.place))
-            .collect();
+        let reported =
+            [&diff.refused, &diff.unreadable, &diff.unchecked, &existing].into_iter().flatten();
+        let reported: HashSet<_> = reported.map(|finding| (finding.rule, finding.place)).collect();
+        let noted: HashSet<_> =
+            diff.notes.iter().map(|finding| (finding.rule, finding.place)).collect();
         let map = SourceMap::new(sources);
         for findings in [&mut self.errors, &mut self.warnings, &mut self.existing] {
             findings.retain(|finding| !is_covered(finding));
@@ -179,8 +165,7 @@ impl LintComparison {
                 !reported.contains(&(finding.rule, finding.place))
             });
         }
-        self.warnings
-            .retain(|finding| !noted.contains(&(finding.rule, finding.place)));
+        self.warnings.retain(|finding| !noted.contains(&(finding.rule, finding.place)));
         let noted = diff.notes.iter().filter(|note| note.rule == PLACEHOLDER);
         let noted: HashSet<_> = noted.map(|note| note.place.file).collect();
         self.warnings.retain(|finding| {
@@ -194,13 +179,11 @@ impl LintComparison {
         let changed: Vec<_> = diff.objects.iter().map(|object| object.item).collect();
         let path = DeploymentPath::new(&changed, sources);
         let blocks = |finding: &Finding| is_rejection(finding) && path.includes(finding);
-        self.blockers
-            .extend(existing.extract_if(.., |finding| blocks(finding)));
+        self.blockers.extend(existing.extract_if(.., |finding| blocks(finding)));
         // Admission may accept an existing object that `lint` validates as a new one.
-        self.blockers
-            .extend(self.existing.extract_if(.., |finding| {
-                blocks(finding) && matches!(finding.origin, Origin::Decode | Origin::Static)
-            }));
+        self.blockers.extend(self.existing.extract_if(.., |finding| {
+            blocks(finding) && matches!(finding.origin, Origin::Decode | Origin::Static)
+        }));
         self.existing.append(&mut existing);
     }
 }
@@ -211,9 +194,7 @@ fn count_unread_templates(files: &[ParsedFile<'_>], skipped: &[SkippedDocument])
     let count = |file: &ParsedFile<'_>| {
         let documents = file.documents.iter();
         let unread = documents.filter(|document| file.is_broken_template(document));
-        unread
-            .filter(|document| !skipped.contains(&(file.file, document.index)))
-            .count()
+        unread.filter(|document| !skipped.contains(&(file.file, document.index))).count()
     };
     files.iter().map(count).sum()
 }
@@ -227,9 +208,7 @@ fn drop_errors_after_rejected_removal(errors: &mut Vec<Finding>, diff: &Diff<'_>
     let files: HashSet<_> = users.map(|label| label.place.file).collect();
     let changed = diff.objects.iter();
     let changed = changed.filter(|object| object.state != ChangeState::Same);
-    let changed: HashSet<_> = changed
-        .map(|object| object.item.object.qualified())
-        .collect();
+    let changed: HashSet<_> = changed.map(|object| object.item.object.qualified()).collect();
     let is_in_child = |error: &Finding| {
         error.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
             && !changed.contains(&error.subject.qualified())

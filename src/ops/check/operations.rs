@@ -34,11 +34,7 @@ impl LintComparison {
         known_projects: &HashSet<String>,
     ) {
         let (mut added, mut sent) = (HashSet::new(), HashSet::new());
-        for object in diff
-            .objects
-            .iter()
-            .filter(|object| object.state != ChangeState::Same)
-        {
+        for object in diff.objects.iter().filter(|object| object.state != ChangeState::Same) {
             let name = (object.item.file, object.item.object.qualified());
             if object.state == ChangeState::Added && object.item.object.kind == ObjectKind::Shoot
                 || object.item.is_create_only(request.sources)
@@ -102,10 +98,7 @@ impl LintComparison {
         if !files.is_empty() {
             let outcome =
                 lint_with_context(request.sources, &files, &others, &files, request.settings);
-            let errors = outcome
-                .findings
-                .iter()
-                .filter(|error| error.severity == Severity::Error);
+            let errors = outcome.findings.iter().filter(|error| error.severity == Severity::Error);
             on_update.extend(errors.map(locate_finding));
         }
         let taken = self.errors.extract_if(.., |error| {
@@ -136,10 +129,7 @@ fn find_creation_warnings(request: CheckRequest<'_>, added: &HashSet<ObjectName>
         return Vec::new();
     }
     let [mut on_create, on_update] = [Operation::Create, Operation::Update].map(|operation| {
-        let settings = Settings {
-            operation,
-            ..request.settings.clone()
-        };
+        let settings = Settings { operation, ..request.settings.clone() };
         lint_with_context(request.sources, &files, &[], &[], &settings).findings
     });
     let known: HashSet<_> = on_update.iter().map(locate_finding).collect();

@@ -20,10 +20,8 @@ pub(crate) struct PolicyEdits<'a> {
 
 pub(crate) fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
     let settings = edits.config.into_iter().flat_map(describe_config_changes);
-    let settings = settings.map(|description| PolicyChange {
-        file: edits.config_name.to_owned(),
-        description,
-    });
+    let settings = settings
+        .map(|description| PolicyChange { file: edits.config_name.to_owned(), description });
     let baseline = edits.baseline.map(|path| PolicyChange {
         file: path.to_string_lossy().into_owned(),
         description: "the baseline of accepted findings changed".to_owned(),
@@ -63,10 +61,7 @@ fn compare_settings(path: &str, old: &Value, new: &Value, changes: &mut Vec<Stri
         (Value::Array(old), Value::Array(new)) if path == "landscapes" => {
             let [old, new] = [old, new].map(|landscapes| {
                 let by_name = |landscape: &Value| {
-                    (
-                        landscape["name"].to_string().replace('"', ""),
-                        landscape.clone(),
-                    )
+                    (landscape["name"].to_string().replace('"', ""), landscape.clone())
                 };
                 Value::Object(landscapes.iter().map(by_name).collect())
             });
@@ -89,9 +84,7 @@ fn compare_settings(path: &str, old: &Value, new: &Value, changes: &mut Vec<Stri
         // An unquoted 1.140 is a number, which would be printed as 1.14.
         _ if path.ends_with("gardener-version") && (old.is_number() || new.is_number()) => {
             let [old, new] = [old, new].map(|value| {
-                value
-                    .as_f64()
-                    .map_or_else(|| value.clone(), |number| format!("{number:.3}").into())
+                value.as_f64().map_or_else(|| value.clone(), |number| format!("{number:.3}").into())
             });
             compare_settings(path, &old, &new, changes);
         }

@@ -15,14 +15,9 @@ pub(crate) struct UnreadFile {
 impl UnreadFile {
     /// Returns `None` for any other file.
     pub(crate) fn new(name: &str, text: String) -> Option<Self> {
-        let file = Self {
-            name: name.to_owned(),
-            text,
-        };
+        let file = Self { name: name.to_owned(), text };
         let mut references = ShootReference::ALL.into_iter();
-        references
-            .any(|reference| file.has_kind(reference))
-            .then_some(file)
+        references.any(|reference| file.has_kind(reference)).then_some(file)
     }
 
     fn has_kind(&self, reference: ShootReference) -> bool {

@@ -22,17 +22,9 @@ pub(super) fn list_extensions<'a>(
             && child.object.kind == ObjectKind::NamespacedCloudProfile
             && let Some(parent) = revisions.referenced_profile(child)
         {
-            let mut finder = ExtensionFinder {
-                file: child.file,
-                edits: &mut details.other_edits,
-            };
+            let mut finder = ExtensionFinder { file: child.file, edits: &mut details.other_edits };
             let inherited = parent.cursor().field("spec");
-            for (name, own) in child
-                .cursor()
-                .field("spec")
-                .map(|name, own| (*name, own))
-                .value
-            {
+            for (name, own) in child.cursor().field("spec").map(|name, own| (*name, own)).value {
                 if name != "parent" {
                     finder.compare(inherited.field(name), own, name, format!("spec.{name}"));
                 }
@@ -71,10 +63,7 @@ impl ExtensionFinder<'_> {
                 is_unknown_field: false,
                 section: path.clone(),
                 path,
-                place: Place {
-                    file: self.file,
-                    span: own.at(),
-                },
+                place: Place { file: self.file, span: own.at() },
                 values: Revisions::new(inherited, own).map(|value| {
                     let node = value.node().filter(|_| value.is_set())?;
                     Some(value.tree().to_json(node))

@@ -79,9 +79,7 @@ pub(super) fn analyze_pairs<'a>(
 
     let snapshots = Revisions::new(old, new)
         .map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
-    let removed = pairs
-        .iter()
-        .filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
+    let removed = pairs.iter().filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
     let undeleted_shoots =
         deletions::find_remaining_users(removed, exports, &snapshots, settings.now);
     let compared = &*storage.compared.insert(ComparedRevisions {
@@ -178,9 +176,8 @@ fn simulate_change<'a>(
     });
     let exports = &*storage.exports.insert(outdated.update(paired.exports));
     let objects = Revisions::new(paired.old.objects, paired.new.objects);
-    let prediction = findings::predict_apply(
-        &changes, exports, objects, shared, sources, settings, extent,
-    );
+    let prediction =
+        findings::predict_apply(&changes, exports, objects, shared, sources, settings, extent);
     let shoots = &*storage.shoots.insert(prediction.shoots);
     let shoots = storage.decoded_shoots.insert(SimulatedShoots {
         stored: shoots.stored.landscape(),
@@ -193,14 +190,7 @@ fn simulate_change<'a>(
     let by_neighbors = neighbors::find_rejections(paired, settings);
     findings.extend_from_slice(&by_neighbors);
     if let Some(dry_run) = dry_run {
-        dry_run.review(
-            paired,
-            &changes,
-            exports,
-            settings,
-            &by_neighbors,
-            &mut findings,
-        );
+        dry_run.review(paired, &changes, exports, settings, &by_neighbors, &mut findings);
     }
     SimulatedChange {
         findings,

@@ -31,10 +31,8 @@ pub(super) struct UndeletedShoot<'a> {
 impl<'a> UndeletedShoot<'a> {
     /// Whether the change removes a version that the manifest names.
     fn loses_version(self, old: &Snapshot<'a>, new: &Snapshot<'a>, now: Time) -> bool {
-        let (Ok(old), Ok(new)) = (
-            old.profile_for(self.manifest),
-            new.profile_for(self.manifest),
-        ) else {
+        let (Ok(old), Ok(new)) = (old.profile_for(self.manifest), new.profile_for(self.manifest))
+        else {
             return false;
         };
         let removed = RemovedVersions::new(&old.profile, &new.profile, now);
@@ -42,9 +40,7 @@ impl<'a> UndeletedShoot<'a> {
         let mut images = shoot.workers.iter().filter_map(|worker| worker.image);
         removed.kubernetes.contains_key(*shoot.kubernetes_version)
             || images.any(|image| {
-                removed
-                    .images
-                    .contains_key(&(*image.name, image.version.unwrap_or_default()))
+                removed.images.contains_key(&(*image.name, image.version.unwrap_or_default()))
             })
     }
 }
@@ -97,9 +93,7 @@ fn find_undeleted_shoots<'a>(
     removed: impl Iterator<Item = &'a DecodedObject<'a>>,
     exports: &'a [DecodedObject<'a>],
 ) -> Vec<UndeletedShoot<'a>> {
-    let removed: Vec<_> = removed
-        .filter(|old| old.object.kind == ObjectKind::Shoot)
-        .collect();
+    let removed: Vec<_> = removed.filter(|old| old.object.kind == ObjectKind::Shoot).collect();
     if removed.is_empty() {
         return Vec::new();
     }

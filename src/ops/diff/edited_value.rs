@@ -30,10 +30,7 @@ impl FieldEdit {
 
     /// Whether only the order of a list changes.
     pub(crate) fn is_reordering(&self) -> bool {
-        let Revisions {
-            old: Some(Value::Array(old)),
-            new: Some(Value::Array(new)),
-        } = &self.values
+        let Revisions { old: Some(Value::Array(old)), new: Some(Value::Array(new)) } = &self.values
         else {
             return false;
         };

@@ -130,12 +130,8 @@ pub(super) fn add_field_edits(
     if profile.is_some_and(|profile| profile.artifacts.is_some()) {
         described.push(PROVIDER_IMAGES);
     }
-    let mut finder = FieldFinder {
-        described,
-        listed: table.listed,
-        file: items.new.file,
-        fields: Vec::new(),
-    };
+    let mut finder =
+        FieldFinder { described, listed: table.listed, file: items.new.file, fields: Vec::new() };
     let roots = AUTHORED_FIELDS.map(|path| {
         let values = items.map(|item| field_at(item.cursor(), path));
         (path, values)
@@ -164,30 +160,22 @@ pub(super) fn add_field_edits(
         for (path, values) in roots {
             finder.find_values(values, path, path);
         }
-        finder
-            .fields
-            .retain(|edit| !unanalyzed.contains(&edit.path));
+        finder.fields.retain(|edit| !unanalyzed.contains(&edit.path));
         details.other_edits = finder.fields;
     }
 }
 
 /// Whether an edit concerns only which floating pools a Shoot may use, and not their settings.
 fn selects_floating_pools(edit: &FieldEdit) -> bool {
-    let entry = edit
-        .path
-        .strip_prefix("spec.providerConfig.constraints.floatingPools[");
+    let entry = edit.path.strip_prefix("spec.providerConfig.constraints.floatingPools[");
     let field = entry.and_then(|entry| entry.split_once(']'));
     field.is_some_and(|(_, field)| matches!(field, "" | ".region" | ".domain" | ".nonConstraining"))
 }
 
 /// Lists every value that differs between two manifests.
 pub(super) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>) -> Vec<FieldEdit> {
-    let mut finder = FieldFinder {
-        described: Vec::new(),
-        listed: &[],
-        file: new.file,
-        fields: Vec::new(),
-    };
+    let mut finder =
+        FieldFinder { described: Vec::new(), listed: &[], file: new.file, fields: Vec::new() };
     for path in AUTHORED_FIELDS {
         let values = Revisions::new(old, new).map(|item| field_at(item.cursor(), path));
         finder.find_values(values, path, path);
@@ -204,10 +192,7 @@ struct FieldFinder {
 
 impl FieldFinder {
     fn is_listed(&self, pattern: &str) -> bool {
-        let mut suffixes = self
-            .listed
-            .iter()
-            .filter_map(|field| pattern.strip_prefix(field));
+        let mut suffixes = self.listed.iter().filter_map(|field| pattern.strip_prefix(field));
         suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
     }
 
@@ -300,11 +285,7 @@ impl FieldFinder {
             return;
         }
         let count = self.fields.len();
-        let are = |kind| {
-            values
-                .iter()
-                .all(|value| value.value() == kind || !value.is_set())
-        };
+        let are = |kind| values.iter().all(|value| value.value() == kind || !value.is_set());
         if are(NodeValue::Mapping) {
             // The header of an added or removed extension config is no setting of its own.
             let has_header = old.is_set() != new.is_set() && path.ends_with("Config");
@@ -334,10 +315,7 @@ impl FieldFinder {
             is_unknown_field: false,
             section: section.to_owned(),
             path,
-            place: Place {
-                file: self.file,
-                span: values.new.at(),
-            },
+            place: Place { file: self.file, span: values.new.at() },
             values: values.map(|value| {
                 let node = value.node().filter(|_| value.is_set())?;
                 Some(value.tree().to_json(node))

@@ -75,13 +75,8 @@ pub(super) fn predict_apply<'a>(
         ComparisonExtent::Deployment => simulate_changes(store, changes, exports, is_incomplete),
         ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),
     };
-    let mut findings = collect_findings(
-        &mut simulation,
-        Revisions { old, new },
-        context,
-        sources,
-        settings,
-    );
+    let mut findings =
+        collect_findings(&mut simulation, Revisions { old, new }, context, sources, settings);
     let mut existing = std::mem::take(&mut simulation.existing);
     if extent == ComparisonExtent::Change {
         merge_drift_warnings(&mut findings);
@@ -127,19 +122,12 @@ fn collect_findings<'a>(
     sources: &Sources,
     settings: &Settings,
 ) -> Vec<Finding> {
-    let manifests: Vec<&DecodedObject<'a>> = simulation
-        .objects
-        .iter()
-        .map(|object| object.request.manifest)
-        .collect();
-    let documents: HashSet<_> = manifests
-        .iter()
-        .map(|item| (item.file, item.document.index))
-        .collect();
+    let manifests: Vec<&DecodedObject<'a>> =
+        simulation.objects.iter().map(|object| object.request.manifest).collect();
+    let documents: HashSet<_> =
+        manifests.iter().map(|item| (item.file, item.document.index)).collect();
     let is_applied = |file: &&ParsedFile<'_>| {
-        file.documents
-            .iter()
-            .any(|document| documents.contains(&(file.file, document.index)))
+        file.documents.iter().any(|document| documents.contains(&(file.file, document.index)))
     };
     let mut findings = lint::check_syntax(sources, new.files().iter().copied().filter(is_applied));
     findings.retain(|finding| {
@@ -150,11 +138,7 @@ fn collect_findings<'a>(
         findings.append(&mut object.findings);
     }
     findings.retain(|finding| settings.choice.shows(finding.rule, finding.place.file));
-    let files = || {
-        [new, context, old]
-            .into_iter()
-            .flat_map(|side| side.files().iter().copied())
-    };
+    let files = || [new, context, old].into_iter().flat_map(|side| side.files().iter().copied());
     set_anchors(&mut findings, files());
     rules::causes::link_causes(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);
@@ -166,12 +150,10 @@ pub(super) fn partition_findings(
     findings: Vec<Finding>,
 ) -> (Vec<Finding>, Vec<Finding>, Vec<Finding>) {
     let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
-    let (unchecked, checked): (Vec<_>, Vec<_>) = findings
-        .into_iter()
-        .partition(|finding| has_role(finding, RuleRole::Unchecked));
-    let (errors, notes): (Vec<_>, Vec<_>) = checked
-        .into_iter()
-        .partition(|finding| finding.severity == Severity::Error);
+    let (unchecked, checked): (Vec<_>, Vec<_>) =
+        findings.into_iter().partition(|finding| has_role(finding, RuleRole::Unchecked));
+    let (errors, notes): (Vec<_>, Vec<_>) =
+        checked.into_iter().partition(|finding| finding.severity == Severity::Error);
     // Rejections that require a change to another object come first.
     let (mut rejections, others): (Vec<_>, Vec<_>) = errors.into_iter().partition(|finding| {
         finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)

@@ -7,14 +7,8 @@ use crate::ops::diff::FieldEdit;
 use crate::ops::diff::edited_value::is_within_any;
 
 /// The domains of the annotations that Gardener, its extensions or a deployer act on.
-const INTERPRETED_DOMAINS: [&str; 6] = [
-    "gardener.cloud",
-    "sapcloud.io",
-    "metal-stack.io",
-    "fluxcd.io",
-    "argoproj.io",
-    "helm.sh",
-];
+const INTERPRETED_DOMAINS: [&str; 6] =
+    ["gardener.cloud", "sapcloud.io", "metal-stack.io", "fluxcd.io", "argoproj.io", "helm.sh"];
 
 /// The operations that reach no node, or whose effect the node plan shows. Completing a rotation is
 /// not among them, because it invalidates credentials that clients may still use.
@@ -51,9 +45,7 @@ pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
         Some("gardener.cloud/operation" | "maintenance.gardener.cloud/operation") => {
             let mut requested = list_operations(new.as_ref());
             requested.all(|operation| {
-                let name = operation
-                    .split_once('=')
-                    .map_or(operation, |(name, _)| name);
+                let name = operation.split_once('=').map_or(operation, |(name, _)| name);
                 KNOWN_OPERATIONS.contains(&name)
                     || name == "maintain" && has_profile
                     || list_operations(old.as_ref()).any(|known| known == operation)

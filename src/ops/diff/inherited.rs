@@ -36,9 +36,7 @@ pub(super) fn merge_into_parents<'m, 'p>(
         for child in children {
             let (object, details) = &mut objects[child];
             let entries = child_entries(object.item);
-            merger.take_inherited(&mut details.changes, |change| {
-                entries.is_involved_in(change)
-            });
+            merger.take_inherited(&mut details.changes, |change| entries.is_involved_in(change));
             let risks = std::mem::take(&mut details.risks);
             let updates = std::mem::take(&mut details.updates);
             objects[parent].1.risks.extend(risks);
@@ -118,9 +116,7 @@ pub(super) fn child_entries<'a>(item: &'a DecodedObject<'a>) -> ChildEntries<'a>
         for image in child.spec.machine_images.iter() {
             entries.images.insert(*image.name);
             let versions = image.versions.iter();
-            entries
-                .versions
-                .extend(versions.map(|version| (*image.name, *version.version())));
+            entries.versions.extend(versions.map(|version| (*image.name, *version.version())));
         }
     }
     entries

@@ -95,9 +95,8 @@ pub(super) fn sort_missing_profiles<'a>(
     notes: &mut Vec<Finding>,
 ) {
     let dependent = pairs.iter().filter(|pair| depends_on_profile(pair));
-    let dependent: Vec<_> = dependent
-        .filter_map(|pair| Some((pair.new?, pair.is_selected)))
-        .collect();
+    let dependent: Vec<_> =
+        dependent.filter_map(|pair| Some((pair.new?, pair.is_selected))).collect();
     let item_key = |item: &DecodedObject<'_>| (item.file, item.subject().qualified());
     let finding_key = |finding: &Finding| (finding.place.file, finding.subject.qualified());
     let keys: HashSet<(FileId, String)> =

@@ -50,8 +50,7 @@ pub(super) fn exclude_unclear_moves(
                 quoted(&old.object.qualified())
             );
             let help = advise_namespace(new, sources);
-            gaps.unknown
-                .push(report_gap(MISSING_NAMESPACE, new, message, help));
+            gaps.unknown.push(report_gap(MISSING_NAMESPACE, new, message, help));
             continue;
         }
         let message = "the old manifest has no namespace, so cpcap cannot tell whether this is the \
@@ -65,10 +64,7 @@ pub(super) fn exclude_unclear_moves(
             gaps.unknown.push(gap);
         }
     }
-    pairs.retain(|pair| {
-        pair.item()
-            .is_none_or(|item| !excluded.contains(&item.object_id()))
-    });
+    pairs.retain(|pair| pair.item().is_none_or(|item| !excluded.contains(&item.object_id())));
     gaps
 }
 
@@ -79,21 +75,14 @@ pub(super) fn find_unplaced_shoots(
     context: &Landscape<'_>,
     sources: &Sources,
 ) -> Vec<Finding> {
-    let shoots = || {
-        new.items
-            .iter()
-            .chain(&context.items)
-            .filter(|item| item.is_shoot())
-    };
+    let shoots = || new.items.iter().chain(&context.items).filter(|item| item.is_shoot());
     if shoots().all(lacks_namespace) {
         return Vec::new();
     }
     // A Shoot that may be one of these is reported as such.
     let stored = shoots().filter(|shoot| shoot.is_stored_state(sources));
     let stored: HashSet<_> = stored.map(|shoot| *shoot.object.meta.name).collect();
-    let added = pairs
-        .iter()
-        .filter(|pair| pair.is_selected && pair.old.is_none());
+    let added = pairs.iter().filter(|pair| pair.is_selected && pair.old.is_none());
     let unplaced = added.filter_map(|pair| pair.new).filter(|item| {
         item.is_shoot()
             && item.object.namespace().is_empty()

@@ -97,10 +97,7 @@ pub(super) fn pair_objects<'a>(
             state,
             old,
             new,
-            is_selected: [old, new]
-                .into_iter()
-                .flatten()
-                .any(|item| selection.contains(item.file)),
+            is_selected: [old, new].into_iter().flatten().any(|item| selection.contains(item.file)),
         }
     };
     let mut objects: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
@@ -112,9 +109,7 @@ pub(super) fn pair_objects<'a>(
 
 /// The objects that the change removes, including those that are not selected.
 pub(super) fn removed_objects<'a>(pairs: &[ObjectPair<'a>]) -> BTreeSet<ObjectId<'a>> {
-    let removed = pairs
-        .iter()
-        .filter(|pair| pair.state == ChangeState::Removed);
+    let removed = pairs.iter().filter(|pair| pair.state == ChangeState::Removed);
     let ids = removed.filter_map(|pair| Some(pair.old?.object_id()));
     ids.collect()
 }
@@ -212,15 +207,10 @@ impl<'a> ComparedRevisions<'a> {
     ) -> Vec<ObjectComparison<'a>> {
         let Revisions { old, new } = self.snapshots.as_ref().map(Snapshot::parents);
         let uses = self.snapshots.new.uses_as_written();
-        let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> = uses
-            .profiles
-            .iter()
-            .map(|uses| (uses.item.object_id(), uses))
-            .collect();
-        let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> = pairs
-            .iter()
-            .filter_map(|pair| Some((pair.item()?.object_id(), pair)))
-            .collect();
+        let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
+            uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
+        let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> =
+            pairs.iter().filter_map(|pair| Some((pair.item()?.object_id(), pair))).collect();
         let is_removed = |pair: &ObjectPair<'_>| {
             matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
         };
@@ -277,9 +267,8 @@ impl<'a> ComparedRevisions<'a> {
                 Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
             });
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
-            let referrers = removed
-                .map(|(old, before)| before.find_dangling(old, &uses))
-                .unwrap_or_default();
+            let referrers =
+                removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
             Some(ObjectComparison {
                 pair,
                 item,
@@ -334,14 +323,9 @@ impl<'a> ComparedRevisions<'a> {
         let updates_shoot = |pair: &ObjectPair<'_>| {
             pair.is_selected
                 && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
-                && pair
-                    .new
-                    .is_some_and(|item| item.object.kind == ObjectKind::Shoot)
+                && pair.new.is_some_and(|item| item.object.kind == ObjectKind::Shoot)
         };
-        pairs
-            .iter()
-            .any(updates_shoot)
-            .then(|| self.snapshots.as_ref().map(Snapshot::referred))
+        pairs.iter().any(updates_shoot).then(|| self.snapshots.as_ref().map(Snapshot::referred))
     }
 
     pub(crate) fn compare<'m>(
@@ -409,18 +393,13 @@ fn compare_object<'m>(
         && after.object.kind == ObjectKind::Shoot
     {
         if let Some(shoots) = shoots {
-            details = shoots
-                .compare(job.stored_shoot.unwrap_or(Revisions::new(before, after)))
-                .into();
+            details =
+                shoots.compare(job.stored_shoot.unwrap_or(Revisions::new(before, after))).into();
         }
         add_field_edits(&mut details, Revisions::new(before, after), None);
     }
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
-        let pools = job
-            .referrers
-            .shoots
-            .iter()
-            .map(|shoot| AffectedPool::whole(shoot));
+        let pools = job.referrers.shoots.iter().map(|shoot| AffectedPool::whole(shoot));
         let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
         details.changes.push(removal);
     }
@@ -428,10 +407,7 @@ fn compare_object<'m>(
     let object = ChangedObject {
         item: job.item,
         state: job.pair.state,
-        profiles: job
-            .profiles
-            .as_ref()
-            .map(|Revisions { old, new }| [old, new]),
+        profiles: job.profiles.as_ref().map(|Revisions { old, new }| [old, new]),
         has_namesake: job.has_namesake,
         other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
@@ -492,20 +468,12 @@ fn referencing_shoot<'a>(
     pair: Option<&&ObjectPair<'a>>,
 ) -> Option<ReferencingShoot<'a>> {
     let Some(pair) = pair else {
-        return Some(ReferencingShoot {
-            old: new,
-            new,
-            changed: false,
-        });
+        return Some(ReferencingShoot { old: new, new, changed: false });
     };
     let old = pair.old?;
     let stays =
         pair.state != ChangeState::Renamed && profile_reference(old) == profile_reference(new);
-    stays.then_some(ReferencingShoot {
-        old,
-        new,
-        changed: pair.state == ChangeState::Changed,
-    })
+    stays.then_some(ReferencingShoot { old, new, changed: pair.state == ChangeState::Changed })
 }
 
 /// Builds the matchers for each comparison.
@@ -528,20 +496,13 @@ struct OldReferences<'a> {
 
 impl<'a> OldReferences<'a> {
     fn new(uses: UsageIndex<'a>, pairs: &[ObjectPair<'a>]) -> Self {
-        let now = pairs
-            .iter()
-            .filter_map(|pair| Some((pair.old?.object_id(), pair.new)))
-            .collect();
+        let now = pairs.iter().filter_map(|pair| Some((pair.old?.object_id(), pair.new))).collect();
         let known = pairs
             .iter()
             .filter(|pair| pair.old.is_some())
             .filter_map(|pair| Some(pair.new?.object_id()))
             .collect();
-        Self {
-            uses,
-            successors: now,
-            existing: known,
-        }
+        Self { uses, successors: now, existing: known }
     }
 
     /// The objects that still reference a removed profile, even if another profile has its name.
@@ -551,17 +512,11 @@ impl<'a> OldReferences<'a> {
         after: &UsageIndex<'a>,
     ) -> DanglingReferences<'a> {
         let (kind, meta) = (old.object.kind, &old.object.meta);
-        let old_uses = self
-            .uses
-            .profiles
-            .iter()
-            .find(|uses| uses.item.object_id() == old.object_id());
+        let old_uses =
+            self.uses.profiles.iter().find(|uses| uses.item.object_id() == old.object_id());
         let users = old_uses.into_iter().flat_map(|uses| {
-            let shoots = uses
-                .shoots
-                .iter()
-                .filter(|shoot| shoot.through.is_none())
-                .map(|shoot| shoot.item);
+            let shoots =
+                uses.shoots.iter().filter(|shoot| shoot.through.is_none()).map(|shoot| shoot.item);
             uses.children.iter().copied().chain(shoots)
         });
         let find_remaining =
@@ -583,9 +538,8 @@ impl<'a> OldReferences<'a> {
             compare_names(a, b).then_with(|| a.object_id().cmp(&b.object_id()))
         });
         referrers.dedup_by_key(|item| item.object_id());
-        let (shoots, children) = referrers
-            .into_iter()
-            .partition(|item| item.object.kind == ObjectKind::Shoot);
+        let (shoots, children) =
+            referrers.into_iter().partition(|item| item.object.kind == ObjectKind::Shoot);
         DanglingReferences { shoots, children }
     }
 }

@@ -53,12 +53,8 @@ pub(super) fn pair_revisions<'a>(
     let create_only = written.new.recreate_shoots(&mut written.old, sources);
     let effects = UnitEffects::new(&written, &unreadable.new, selection, sources);
     let effects = &*storage.effects.insert(effects);
-    let RevisionObjects {
-        old,
-        new,
-        shared,
-        exports,
-    } = &*storage.objects.insert(effects.apply(written));
+    let RevisionObjects { old, new, shared, exports } =
+        &*storage.objects.insert(effects.apply(written));
     let is_fully_readable = unreadable.old.is_empty() && unreadable.new.is_empty();
     let (mut pairs, ambiguous) = pair_objects(old, new, is_fully_readable && are_files, selection);
     // An object is not added or removed if it may be in an unreadable document.
@@ -69,12 +65,8 @@ pub(super) fn pair_revisions<'a>(
         pairing_gaps.notes.extend(unplaced);
     }
     pairing_gaps.notes.extend_from_slice(&effects.notes);
-    let with_context = |files, objects| RevisionFiles {
-        files,
-        objects,
-        context_files: context,
-        context: shared,
-    };
+    let with_context =
+        |files, objects| RevisionFiles { files, objects, context_files: context, context: shared };
     PairedRevisions {
         sources,
         old: with_context(files.old, old),
@@ -115,12 +107,7 @@ fn decode_objects<'a>(
     let compared = files.map(Landscape::new);
     let exports =
         exports.unwrap_or_else(|| separate_context(&mut shared, compared.as_ref(), sources).0);
-    let objects = RevisionObjects {
-        old: compared.old,
-        new: compared.new,
-        shared,
-        exports,
-    };
+    let objects = RevisionObjects { old: compared.old, new: compared.new, shared, exports };
     (files, objects)
 }
 

@@ -32,10 +32,7 @@ const fn group(fields: &'static [&'static str]) -> FieldGroup {
 }
 
 /// The fields that decide how many nodes an edit reaches.
-const POOL_SIZE: &[&str] = &[
-    "spec.provider.workers.maximum",
-    "spec.provider.workers.minimum",
-];
+const POOL_SIZE: &[&str] = &["spec.provider.workers.maximum", "spec.provider.workers.minimum"];
 
 /// An edit to any other field may depend on every placeholder outside these groups.
 const GROUPS: [FieldGroup; 9] = [
@@ -56,10 +53,7 @@ const GROUPS: [FieldGroup; 9] = [
     group(&["spec.provider.workers.annotations"]),
     group(&["spec.provider.workers.labels"]),
     group(&["spec.provider.workers.taints"]),
-    FieldGroup {
-        fields: &["spec.hibernation"],
-        reads: POOL_SIZE,
-    },
+    FieldGroup { fields: &["spec.hibernation"], reads: POOL_SIZE },
     group(&["spec.maintenance.timeWindow"]),
     group(&["spec.monitoring"]),
     FieldGroup {
@@ -166,10 +160,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                     let mut names = value.path.steps().iter().filter_map(|step| step.name());
                     if is_deployed && !names.any(|name| name == "providerConfig") {
                         let severity = Severity::Error;
-                        errors.push(Finding {
-                            severity,
-                            ..finding
-                        });
+                        errors.push(Finding { severity, ..finding });
                     } else {
                         notes.push(finding);
                     }
@@ -189,10 +180,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         let rejected: HashSet<_> = errors.iter().map(Finding::subject_id).collect();
         let mut explained = HashSet::new();
         for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
-            let Some(new) = pair
-                .new
-                .filter(|new| !self.failed.contains(&new.object_id()))
-            else {
+            let Some(new) = pair.new.filter(|new| !self.failed.contains(&new.object_id())) else {
                 continue;
             };
             let profile = self.profiles.get(&new.object_id()).copied();
@@ -214,16 +202,11 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         profile: Option<&'a DecodedObject<'a>>,
     ) -> Option<Finding> {
         let (own, old) = (new.list_placeholders(), self.find_previous(pair));
-        let before = old
-            .map(DecodedObject::list_placeholders)
-            .unwrap_or_default();
+        let before = old.map(DecodedObject::list_placeholders).unwrap_or_default();
         if own.is_empty() && before.is_empty() && profile.is_none() {
             return None;
         }
-        let edits = old
-            .map(|old| list_value_edits(old, new))
-            .into_iter()
-            .flatten();
+        let edits = old.map(|old| list_value_edits(old, new)).into_iter().flatten();
         let edits = edits.map(|edit| remove_subscripts(&edit.path));
         // Labels and annotations are validated one by one.
         let edits = edits.filter(|edit| !is_within_any(edit, &["metadata"]));
@@ -245,11 +228,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             let message = format!(
                 "{}, so the checks that need {} were skipped",
                 describe_values(&relevant, None),
-                if relevant.len() == 1 {
-                    "its value"
-                } else {
-                    "their values"
-                }
+                if relevant.len() == 1 { "its value" } else { "their values" }
             );
             (PLACEHOLDER, message, first.place)
         } else if let Some(profile) = profile.filter(|_| !is_edited_profile) {
@@ -273,10 +252,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             let message = format!("{values}, which the change does not depend on");
             (UNCHANGED_PLACEHOLDER, message, place)
         };
-        Some(Finding {
-            place,
-            ..report_gap(code, new, message, PLACEHOLDER_HELP)
-        })
+        Some(Finding { place, ..report_gap(code, new, message, PLACEHOLDER_HELP) })
     }
 }
 
@@ -286,12 +262,7 @@ fn is_metadata(value: &PlaceholderValue<'_>) -> bool {
 
 /// The API server accepts any text in an annotation.
 fn is_annotation(value: &PlaceholderValue<'_>) -> bool {
-    let mut names = value
-        .path
-        .steps()
-        .iter()
-        .rev()
-        .filter_map(|step| step.name());
+    let mut names = value.path.steps().iter().rev().filter_map(|step| step.name());
     names.nth(1) == Some("annotations")
 }
 
@@ -300,12 +271,7 @@ struct KnownValues<'t>(HashSet<(FieldPath, &'t str)>);
 
 impl<'t> KnownValues<'t> {
     fn new(values: &[PlaceholderValue<'t>]) -> Self {
-        Self(
-            values
-                .iter()
-                .map(|value| (value.path.pattern(), value.text))
-                .collect(),
-        )
+        Self(values.iter().map(|value| (value.path.pattern(), value.text)).collect())
     }
 
     fn lacks(&self, value: &PlaceholderValue<'t>) -> bool {
@@ -334,9 +300,7 @@ fn remove_subscripts(path: &str) -> String {
 
 /// Returns the position of a field's group in [`GROUPS`].
 fn find_group(field: &str) -> Option<usize> {
-    GROUPS
-        .iter()
-        .position(|group| is_within_any(field, group.fields))
+    GROUPS.iter().position(|group| is_within_any(field, group.fields))
 }
 
 /// Whether the validity of an edit to a group of a Shoot may depend on the value of `field`.

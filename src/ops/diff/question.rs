@@ -56,12 +56,7 @@ impl OpenQuestion {
         let ambiguous = AmbiguousPairing::new(group);
         Self {
             subject: ambiguous.subject.clone(),
-            places: [
-                &ambiguous.old[..],
-                &ambiguous.new,
-                ambiguous.beside.as_slice(),
-            ]
-            .concat(),
+            places: [&ambiguous.old[..], &ambiguous.new, ambiguous.beside.as_slice()].concat(),
             users: Vec::new(),
             why: OpenReason::Pairing(ambiguous),
         }
@@ -72,9 +67,7 @@ impl OpenQuestion {
         profile: &DecodedObject<'_>,
         orphans: &[&DecodedObject<'_>],
     ) -> Self {
-        let names = orphans
-            .iter()
-            .filter_map(|shoot| qualified_profile_name(shoot));
+        let names = orphans.iter().filter_map(|shoot| qualified_profile_name(shoot));
         let names: BTreeSet<String> = names.collect();
         Self {
             why: OpenReason::MissingProfiles(names.into_iter().collect()),
@@ -87,9 +80,7 @@ impl OpenQuestion {
     /// Whether all affected objects are in the same file.
     #[must_use]
     pub fn is_in_one_file(&self) -> bool {
-        self.places
-            .windows(2)
-            .all(|pair| pair[0].file == pair[1].file)
+        self.places.windows(2).all(|pair| pair[0].file == pair[1].file)
     }
 }
 

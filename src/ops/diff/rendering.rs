@@ -52,10 +52,8 @@ impl Diff<'_> {
         });
         let mut ignored = Vec::new();
         for gap in &sources.gaps {
-            let place = Place {
-                file: gap.file,
-                span: sources.get(gap.file).line_span(gap.line - 1),
-            };
+            let place =
+                Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
             let finding = Finding {
                 help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
                 ..Finding::without_rule(
@@ -84,12 +82,8 @@ impl Diff<'_> {
         }
         self.notes.extend(summarize_gaps(ignored, sources));
         // An unrendered patch may add the very entry that a Shoot was rejected for.
-        let unreliable: HashSet<&str> = sources
-            .gaps
-            .iter()
-            .flat_map(|gap| &gap.unreliable_paths)
-            .map(String::as_str)
-            .collect();
+        let unreliable: HashSet<&str> =
+            sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
         let doubtful = self.refused.extract_if(.., |finding| {
             finding.origin == Origin::Admission
                 && finding.subject.kind() == "Shoot"

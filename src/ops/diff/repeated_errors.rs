@@ -16,18 +16,13 @@ use crate::ops::diff::{ChangedObject, ObjectDetails};
 const DISABLED_GATE: &str = "lifecycle/disabled-gate";
 const SEVERAL_SUPPORTED: &str = "lifecycle/several-supported";
 /// The rules that reject an image version for lacking a provider image.
-const MISSING_IMAGE_RULES: [&str; 3] = [
-    "provider/missing-artifact",
-    "provider/unmapped-flavor",
-    "provider/unmapped-version",
-];
+const MISSING_IMAGE_RULES: [&str; 3] =
+    ["provider/missing-artifact", "provider/unmapped-flavor", "provider/unmapped-version"];
 
 /// Drops identical findings, and the errors of worker pools that only inherit a rejected version.
 pub(super) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&DecodedObject<'_>]) {
-    let manifests: HashMap<_, _> = manifests
-        .iter()
-        .map(|manifest| (manifest.subject_id(), *manifest))
-        .collect();
+    let manifests: HashMap<_, _> =
+        manifests.iter().map(|manifest| (manifest.subject_id(), *manifest)).collect();
     let relative_field = |finding: &Finding| {
         let manifest = *manifests.get(&finding.subject_id())?;
         let field = FieldPath::of(finding.field.below(&manifest.object.prefix)?);
@@ -57,11 +52,7 @@ fn inherits_version(shoot: &DecodedObject<'_>, field: &FieldPath) -> bool {
     let Some((index, rest)) = element(in_provider, "workers") else {
         return false;
     };
-    let pools = shoot
-        .cursor()
-        .field("spec")
-        .field("provider")
-        .field("workers");
+    let pools = shoot.cursor().field("spec").field("provider").field("workers");
     let versions = pools.list(|pool| pool.field("kubernetes").field("version").is_set());
     FieldPath::of(rest) == "kubernetes.version" && versions.get(index) == Some(&false)
 }
@@ -170,11 +161,7 @@ pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]
     });
     for error in errors {
         let fields = MistakeKey::new(error).and_then(|key| fields.remove(&key));
-        let named = if error.rule == SEVERAL_SUPPORTED {
-            2
-        } else {
-            1
-        };
+        let named = if error.rule == SEVERAL_SUPPORTED { 2 } else { 1 };
         let count = fields.map_or(0, |fields| fields.len().saturating_sub(named));
         if count > 0 {
             let others = pluralize(count, "more field");
@@ -189,28 +176,23 @@ pub(super) fn drop_risks_of_rejected_images(
     details: &mut [ObjectDetails<'_>],
     errors: &[Finding],
 ) {
-    let errors = errors
-        .iter()
-        .filter(|error| MISSING_IMAGE_RULES.contains(&error.rule));
+    let errors = errors.iter().filter(|error| MISSING_IMAGE_RULES.contains(&error.rule));
     let errors: Vec<_> = errors.collect();
     for (object, details) in objects.iter().zip(details) {
         let own = errors.iter().filter(|error| object.item.is_meant_by(error));
-        let rejected: HashSet<_> = own
-            .filter_map(|error| find_image_version(object.item, error))
-            .collect();
+        let rejected: HashSet<_> =
+            own.filter_map(|error| find_image_version(object.item, error)).collect();
         details.risks.retain(|risk| {
             let mut entries = risk.entries.iter();
             risk.kind != RiskKind::NoArtifact
                 || !entries.any(|entry| rejected.contains(&(entry.of, &*entry.name)))
         });
-        details
-            .changes
-            .retain(|change| match (&change.entry, &change.after) {
-                (Some(from), Some(ChangeValue::Target(to))) if change.what.missing().is_some() => {
-                    !rejected.contains(&(from.of, to.as_str()))
-                }
-                _ => true,
-            });
+        details.changes.retain(|change| match (&change.entry, &change.after) {
+            (Some(from), Some(ChangeValue::Target(to))) if change.what.missing().is_some() => {
+                !rejected.contains(&(from.of, to.as_str()))
+            }
+            _ => true,
+        });
     }
 }
 
@@ -227,13 +209,7 @@ fn find_image_version<'a>(
     };
     let (image, steps) = element(steps, "machineImages")?;
     let (version, _) = element(steps, "versions")?;
-    let image = *owner
-        .field("machineImages")
-        .list(|image| image)
-        .get(image)?;
+    let image = *owner.field("machineImages").list(|image| image).get(image)?;
     let version = *image.field("versions").list(|entry| entry).get(version)?;
-    Some((
-        *image.field("name").string(),
-        *version.field("version").string(),
-    ))
+    Some((*image.field("name").string(), *version.field("version").string()))
 }

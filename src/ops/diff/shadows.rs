@@ -45,9 +45,7 @@ pub(super) fn find_newly_shadowed_entries(
         .collect();
     let mut known: HashMap<(ObjectId<'_>, String), usize> = HashMap::new();
     for (child, finding) in old.find_shadowed_entries(sources, &selection, settings) {
-        *known
-            .entry((child.object_id(), finding.message))
-            .or_default() += 1;
+        *known.entry((child.object_id(), finding.message)).or_default() += 1;
     }
     let mut findings = new.find_shadowed_entries(sources, &selection, settings);
     findings.retain(|(child, finding)| {
@@ -90,10 +88,7 @@ impl<'a> ChildSelection<'a> {
         }
         let changed = pairs.iter().filter(|pair| pair.state != ChangeState::Same);
         let changed = changed.flat_map(|pair| pair.old.into_iter().chain(pair.new));
-        Self {
-            parents,
-            changed: changed.map(DecodedObject::object_id).collect(),
-        }
+        Self { parents, changed: changed.map(DecodedObject::object_id).collect() }
     }
 
     fn contains(&self, item: &DecodedObject<'a>) -> bool {
@@ -123,10 +118,8 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
         selection: &ChildSelection<'_>,
         settings: &Settings,
     ) -> Vec<(&DecodedObject<'a>, Finding)> {
-        let children: Vec<&DecodedObject<'a>> = self
-            .items()
-            .filter(|item| selection.contains(item))
-            .collect();
+        let children: Vec<&DecodedObject<'a>> =
+            self.items().filter(|item| selection.contains(item)).collect();
         let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
         // The rule needs only the CloudProfiles as context.
         let parents: HashSet<FileId> = self
@@ -134,26 +127,20 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
             .filter(|item| item.object.kind == ObjectKind::CloudProfile)
             .map(|item| item.file)
             .collect();
-        let input: Vec<&ParsedFile<'_>> = self
-            .all_files()
-            .filter(|parsed| files.contains(&parsed.file))
-            .collect();
+        let input: Vec<&ParsedFile<'_>> =
+            self.all_files().filter(|parsed| files.contains(&parsed.file)).collect();
         let context: Vec<&ParsedFile<'_>> = self
             .all_files()
             .filter(|parsed| parents.contains(&parsed.file) && !files.contains(&parsed.file))
             .collect();
         let selection = SelectionLayer {
-            select: rules::with_role(RuleRole::Shadow)
-                .map(|rule| rule.name.to_owned())
-                .collect(),
+            select: rules::with_role(RuleRole::Shadow).map(|rule| rule.name.to_owned()).collect(),
             ..SelectionLayer::default()
         };
         // Validate as an update, so that expired entries are not dropped.
         let settings = Settings {
             operation: Operation::Update,
-            choice: RuleSelection {
-                layers: vec![selection],
-            },
+            choice: RuleSelection { layers: vec![selection] },
             ..settings.clone()
         };
         let mut by_document: HashMap<(FileId, usize), Vec<&DecodedObject<'a>>> = HashMap::new();
@@ -163,9 +150,7 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
         }
         let with_child = |finding: Finding| {
             let candidates = by_document.get(&(finding.place.file, finding.subject.document))?;
-            let child = candidates
-                .iter()
-                .find(|child| child.is_meant_by(&finding))?;
+            let child = candidates.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
         LintRequest::new(sources, &input, &context, &settings)

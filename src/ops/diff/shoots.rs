@@ -27,10 +27,7 @@ impl<'m> ReferencedProfiles<'m> {
                 (*index, ProfileRevision::new(profile, matcher, now))
             })
             .collect();
-        Self {
-            index: referred,
-            revisions: sides,
-        }
+        Self { index: referred, revisions: sides }
     }
 }
 
@@ -44,9 +41,7 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
     pub(crate) fn new(sides: &'s Revisions<ReferencedProfiles<'m>>, now: Time) -> Self {
         let forecasters = sides.as_ref().map(|side| {
             let profiles = side.revisions.iter();
-            profiles
-                .map(|(index, profile)| (*index, profile.forecaster(now)))
-                .collect()
+            profiles.map(|(index, profile)| (*index, profile.forecaster(now))).collect()
         });
         Self { sides, forecasters }
     }
@@ -66,10 +61,6 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
             }
             _ => Default::default(),
         };
-        ObjectImpact {
-            changes: impact::shoot_changes(old, new, forecasters),
-            risks,
-            updates,
-        }
+        ObjectImpact { changes: impact::shoot_changes(old, new, forecasters), risks, updates }
     }
 }

@@ -75,15 +75,11 @@ pub(super) fn find_missing_shoots(
         let candidates = namesakes.find_candidates(shoot);
         let unmatched = || report_unmatched(shoot, &candidates, sources);
         let rejects_deletion = |export: &&DecodedObject<'_>| {
-            matches!(
-                decide_deletion(shoot, Some(export)),
-                DeletionOutcome::Rejected(_)
-            )
+            matches!(decide_deletion(shoot, Some(export)), DeletionOutcome::Rejected(_))
         };
         match pair.state {
             ChangeState::Changed if candidates.is_empty() => {
-                gaps.notes
-                    .push(report_absent(shoot, namesakes.of(shoot), sources));
+                gaps.notes.push(report_absent(shoot, namesakes.of(shoot), sources));
             }
             ChangeState::Changed => gaps.unknown.push(unmatched()),
             _ if shoot.is_create_only(sources) => {}
@@ -127,9 +123,7 @@ fn report_absent(
     let message = "this existing Shoot is not among the stored objects, so the change was checked \
                    only against its old manifest";
     let exports = &sources.deployment().exports;
-    let mut read = exports
-        .iter()
-        .filter_map(|export| export.namespaces.as_ref());
+    let mut read = exports.iter().filter_map(|export| export.namespaces.as_ref());
     let help = if lacks_name(shoot) {
         advise_key(shoot, sources)
     } else if read.any(|names| !names.iter().any(|name| name == shoot.object.namespace())) {
@@ -153,10 +147,8 @@ pub(super) fn report_outdated_exports(
 ) -> Vec<Finding> {
     let mut notes = Vec::new();
     let changed = pairs.iter().filter(|pair| pair.is_selected_change());
-    let changed: HashMap<_, _> = changed
-        .filter_map(ObjectPair::item)
-        .map(|item| (item.key(), item))
-        .collect();
+    let changed: HashMap<_, _> =
+        changed.filter_map(ObjectPair::item).map(|item| (item.key(), item)).collect();
     if let Some(&first) = outdated.outdated.first().filter(|_| !changed.is_empty()) {
         let positions = outdated.outdated.iter();
         let names = positions.map(|position| describe_object(&exports[*position]));
@@ -167,13 +159,7 @@ pub(super) fn report_outdated_exports(
         );
         let place = exports[first].name_at();
         let (code, origin) = (OUTDATED_EXPORT, Origin::Input);
-        notes.push(Finding::without_rule(
-            code,
-            Severity::Note,
-            origin,
-            place,
-            message,
-        ));
+        notes.push(Finding::without_rule(code, Severity::Note, origin, place, message));
     }
     for (position, fields) in &outdated.unattributed {
         let fields = fields.iter().map(|field| quoted(&field.to_string()));

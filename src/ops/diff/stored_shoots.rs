@@ -48,7 +48,5 @@ fn relies_on_defaults(shoot: &DecodedObject<'_>) -> bool {
 
 pub(super) fn index_shoots<'a>(shoots: &'a SimulatedShoots<Landscape<'a>>) -> StoredShoots<'a> {
     let pairs = shoots.stored.items.iter().zip(&shoots.merged.items);
-    pairs
-        .map(|(stored, merged)| (merged.object_id(), Revisions::new(stored, merged)))
-        .collect()
+    pairs.map(|(stored, merged)| (merged.object_id(), Revisions::new(stored, merged))).collect()
 }

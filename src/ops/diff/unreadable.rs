@@ -68,9 +68,7 @@ fn report_templates_once(
     let mut old: HashMap<_, _> = old.map(|file| (file.source.path(), file)).collect();
     let mut superseded = HashSet::new();
     for file in revisions.new.iter().filter(is_template) {
-        let previous = old
-            .remove(file.source.path())
-            .filter(|old| old.file != file.file);
+        let previous = old.remove(file.source.path()).filter(|old| old.file != file.file);
         superseded.extend(previous.map(|old| old.file));
         if is_edited(file) || previous.is_some_and(is_edited) {
             with_users.retain(|(id, _), _| *id != file.file);
@@ -97,9 +95,7 @@ impl HiddenObjects {
     pub(crate) fn may_contain(&self, kind: ObjectKind, namespace: &str, name: &str) -> bool {
         self.may_be_any_object
             || self.unknown_kind_names.contains(name)
-            || self
-                .named
-                .contains(&(kind, namespace.to_owned(), name.to_owned()))
+            || self.named.contains(&(kind, namespace.to_owned(), name.to_owned()))
     }
 
     /// Whether everything could be read.
@@ -175,8 +171,7 @@ fn remove_unreadable(
             .filter(|document| is_broken(file, document))
             .map(|document| document.index)
             .collect();
-        file.documents
-            .retain(|document| !broken.contains(&document.index));
+        file.documents.retain(|document| !broken.contains(&document.index));
     }
     hidden
 }
@@ -223,10 +218,8 @@ fn possible_user_documents(
             || contents.is_empty()
             || !contents.iter().all(is_profile)
     };
-    let mut documents: BTreeMap<(FileId, usize), bool> = unchanged
-        .iter()
-        .map(|document| (*document, false))
-        .collect();
+    let mut documents: BTreeMap<(FileId, usize), bool> =
+        unchanged.iter().map(|document| (*document, false)).collect();
     let sides = new.iter().map(|file| (file, false));
     for (file, is_context) in sides.chain(context.iter().map(|file| (file, true))) {
         for document in unreadable_documents(file) {
@@ -268,9 +261,7 @@ fn explain_unreadable(sources: &Sources, files: &[&ParsedFile<'_>]) -> Vec<Findi
 fn unreadable_documents<'f, 's>(
     file: &'f ParsedFile<'s>,
 ) -> impl Iterator<Item = &'f YamlDocument<'s>> {
-    file.documents
-        .iter()
-        .filter(|document| is_broken(file, document) || is_partial(file, document))
+    file.documents.iter().filter(|document| is_broken(file, document) || is_partial(file, document))
 }
 
 fn is_broken(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
@@ -282,14 +273,14 @@ fn is_partial(file: &ParsedFile<'_>, document: &YamlDocument<'_>) -> bool {
     file.lost_manifest(document).is_some()
         || !file.strangers.contains(&document.index)
             && file.patch_of.is_none()
-            && object::classify_document(&document.tree, file.text)
-                .iter()
-                .any(|content| match content {
+            && object::classify_document(&document.tree, file.text).iter().any(|content| {
+                match content {
                     DocumentContent::Unknown(unknown)
                         if unknown.may_be_newer_kind(file.source.release()) =>
                     {
                         false
                     }
                     content => content.may_be_ours(),
-                })
+                }
+            })
 }

@@ -33,12 +33,9 @@ pub(super) fn find_unreadable_values<'a>(
     // Objects that the change removes remain users until they are deleted.
     let removed = removed_objects(pairs);
     let profile_of = |item: &DecodedObject<'a>| revisions.referenced_profile(item);
-    let errors = errors
-        .iter()
-        .filter(|error| error.origin != Origin::Admission);
-    let rejected: HashSet<_> = errors
-        .map(|error| (error.subject_id(), error.field.clone()))
-        .collect();
+    let errors = errors.iter().filter(|error| error.origin != Origin::Admission);
+    let rejected: HashSet<_> =
+        errors.map(|error| (error.subject_id(), error.field.clone())).collect();
     let mut questions = Vec::new();
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
         let Some(item) = pair.item() else {
@@ -145,12 +142,8 @@ fn leave_placeholders_to<'a>(
 /// Whether all unreadable values stand for what the controller of a ManagedCloudProfile adds.
 fn has_only_synchronized_values(item: &DecodedObject<'_>) -> bool {
     let is_synchronized = |path: &FieldPath| {
-        let text = item
-            .source
-            .slice(required_fields::field_location(item, path).span);
-        [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS]
-            .iter()
-            .any(|marker| text.contains(marker))
+        let text = item.source.slice(required_fields::field_location(item, path).span);
+        [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS].iter().any(|marker| text.contains(marker))
     };
     item.source.embedding.is_some()
         && !item.unread.is_incomplete()

@@ -70,8 +70,7 @@ pub(super) fn find_unseen_users<'a>(
             if let Some(rollout) = rollout.filter(|_| !is_read && !has_users(item, revisions)) {
                 let message = format!("{rollout}; the input has no Shoots of this profile");
                 let help = "to see which Shoots, use `--stored FILE` or `--live`";
-                gaps.notes
-                    .push(report_gap(PARTIAL_FLEET, item, message, help));
+                gaps.notes.push(report_gap(PARTIAL_FLEET, item, message, help));
             }
             continue;
         };
@@ -183,15 +182,11 @@ fn find_new_targets<'a>(
                 && current != Classification::Preview
                 && current != Classification::Deprecated
         });
-        preferred
-            .filter_map(|entry| Version::parse(*entry.version()))
-            .collect()
+        preferred.filter_map(|entry| Version::parse(*entry.version())).collect()
     };
     let (before, after) = (list_preferred(old), list_preferred(new));
     let running = old.versions.iter();
-    let running: Vec<_> = running
-        .filter_map(|entry| Version::parse(*entry.version()))
-        .collect();
+    let running: Vec<_> = running.filter_map(|entry| Version::parse(*entry.version())).collect();
     let strategy = Strategy::of(*new.update_strategy);
     let is_same_minor = |a: &Version<'_>, b: &Version<'_>| (a.major, a.minor) == (b.major, b.minor);
     let reaches = |from: &Version<'_>, to: &Version<'_>| match strategy {

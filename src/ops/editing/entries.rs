@@ -31,10 +31,7 @@ pub(in crate::ops) fn locate_entry<'t>(
     };
     match entry.what {
         EntryKind::KubernetesVersion => {
-            let names = spec
-                .kubernetes_versions
-                .iter()
-                .map(|listed| *listed.version);
+            let names = spec.kubernetes_versions.iter().map(|listed| *listed.version);
             locate("spec.kubernetes.versions".into(), names.collect())
         }
         EntryKind::MachineType => {
@@ -65,7 +62,5 @@ pub(in crate::ops) fn find_version<'p, 't>(
 /// The date at which a version expires.
 pub(in crate::ops) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
     let mut transitions = version.transitions().into_iter();
-    transitions
-        .find(|(_, to)| *to == Classification::Expired)
-        .map(|(date, _)| date)
+    transitions.find(|(_, to)| *to == Classification::Expired).map(|(date, _)| date)
 }

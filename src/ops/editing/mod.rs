@@ -52,10 +52,7 @@ impl EditedFiles {
 
     /// Parses the edited copies.
     pub(crate) fn parse(&self) -> Vec<ParsedFile<'_>> {
-        parse_files(
-            &self.sources,
-            &self.copies.values().copied().collect::<Vec<_>>(),
-        )
+        parse_files(&self.sources, &self.copies.values().copied().collect::<Vec<_>>())
     }
 
     /// Returns the errors that applying the edit to the deployed `files` causes, in any object.
@@ -97,9 +94,8 @@ impl EditedFiles {
     }
 
     fn parse_revisions(&self, inputs: &[InputFile]) -> ParsedRevisions<'_> {
-        let (old, context): (Vec<InputFile>, Vec<InputFile>) = inputs
-            .iter()
-            .partition(|input| self.copies.contains_key(&input.file));
+        let (old, context): (Vec<InputFile>, Vec<InputFile>) =
+            inputs.iter().partition(|input| self.copies.contains_key(&input.file));
         ParsedRevisions {
             sources: &self.sources,
             old: parse_files(&self.sources, &old),

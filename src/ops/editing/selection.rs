@@ -99,37 +99,21 @@ impl fmt::Display for EditError {
             Self::Unlisted { kind, entry, hint } => {
                 write!(f, "no {kind} in the input lists {entry}{hint}")
             }
-            Self::AlreadyListed {
-                profile,
-                entry,
-                classification,
-                wants_preview,
-            } => {
+            Self::AlreadyListed { profile, entry, classification, wants_preview } => {
                 let advice = match classification {
                     Classification::Preview if *wants_preview => "nothing to do",
                     _ if *wants_preview => "`add` does not demote a version, so edit it by hand",
                     Classification::Preview => "use --classification supported to promote it",
                     _ => "nothing to do",
                 };
-                write!(
-                    f,
-                    "{profile} already lists {entry} as {classification}; {advice}"
-                )
+                write!(f, "{profile} already lists {entry} as {classification}; {advice}")
             }
-            Self::NotPromotable {
-                profile,
-                entry,
-                classification,
-            } => write!(
+            Self::NotPromotable { profile, entry, classification } => write!(
                 f,
                 "{profile} lists {entry} as {classification}; only a preview version can be \
                  promoted"
             ),
-            Self::OptionNeedsNewVersion {
-                profile,
-                entry,
-                option,
-            } => write!(
+            Self::OptionNeedsNewVersion { profile, entry, option } => write!(
                 f,
                 "{profile} already lists {entry}, and {option} only applies to a new version; \
                  omit it"
@@ -191,9 +175,7 @@ impl EditTarget {
         let is_prefix = entry.what == EntryKind::ImageVersion
             || (entry.what == EntryKind::KubernetesVersion && entry.name.contains('.'));
         let prefix = format!("{}.", entry.name);
-        names
-            .filter(|name| is_prefix && name.starts_with(&prefix))
-            .collect()
+        names.filter(|name| is_prefix && name.starts_with(&prefix)).collect()
     }
 }
 
@@ -213,14 +195,10 @@ pub(crate) fn list_edit_targets(
             continue;
         };
         let mut names: Vec<&str> = match entry.what {
-            EntryKind::MachineType => spec
-                .machine_types
-                .iter()
-                .map(|machine| *machine.name)
-                .collect(),
-            _ => sibling_versions(spec, entry)
-                .map(|version| *version.version)
-                .collect(),
+            EntryKind::MachineType => {
+                spec.machine_types.iter().map(|machine| *machine.name).collect()
+            }
+            _ => sibling_versions(spec, entry).map(|version| *version.version).collect(),
         };
         names.stable_sort_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
         targets.push(EditTarget {

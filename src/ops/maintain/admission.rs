@@ -28,11 +28,7 @@ pub(super) fn reject_window(
             None => cause,
         }
     };
-    let limit = if lists_all {
-        rejections.len()
-    } else {
-        MAX_REJECTIONS
-    };
+    let limit = if lists_all { rejections.len() } else { MAX_REJECTIONS };
     let errors = truncate_list(rejections.iter().map(describe), limit, "and ");
     window.fails = true;
     for version in &mut window.versions {

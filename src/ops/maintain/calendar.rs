@@ -93,10 +93,7 @@ pub(crate) fn build_calendar<'v>(
         first: version.classification_at(Time::MIN),
         changes: version.transitions(),
         expiration: paths.first().and_then(|path| path.date),
-        targets: paths
-            .into_iter()
-            .map(|path| convert_upgrade_path(&matcher, &path))
-            .collect(),
+        targets: paths.into_iter().map(|path| convert_upgrade_path(&matcher, &path)).collect(),
         difference: None,
     };
     let mut timelines = Vec::new();
@@ -127,10 +124,8 @@ pub(crate) fn compare_calendars<'v>(
     new.mark_changes(&old, TimelineChange::Added);
     let differ = |timeline: &&VersionTimeline<'v>| timeline.difference.is_some();
     let timelines = old.timelines.iter().chain(&new.timelines);
-    let lists: HashSet<Option<&str>> = timelines
-        .filter(differ)
-        .map(|timeline| timeline.image)
-        .collect();
+    let lists: HashSet<Option<&str>> =
+        timelines.filter(differ).map(|timeline| timeline.image).collect();
     old.retain_versions(|timeline| lists.contains(&timeline.image));
     new.retain_versions(|timeline| lists.contains(&timeline.image));
     (!lists.is_empty()).then_some([old, new])
@@ -145,14 +140,7 @@ impl<'v> VersionCalendar<'v> {
         let mut counts = BTreeMap::new();
         let timelines = self.timelines.iter().map(|timeline| {
             let (image, version) = (timeline.image, timeline.version);
-            (
-                (
-                    image,
-                    version,
-                    count_occurrence(&mut counts, (image, version)),
-                ),
-                timeline,
-            )
+            ((image, version, count_occurrence(&mut counts, (image, version))), timeline)
         });
         timelines.collect()
     }
@@ -160,11 +148,7 @@ impl<'v> VersionCalendar<'v> {
     /// Marks the versions that differ from `other`. Those missing there are marked with `missing`.
     fn mark_changes(&mut self, other: &Self, missing: TimelineChange) {
         let others: HashMap<_, _> = other.keyed_timelines().into_iter().collect();
-        let keys: Vec<_> = self
-            .keyed_timelines()
-            .into_iter()
-            .map(|(key, _)| key)
-            .collect();
+        let keys: Vec<_> = self.keyed_timelines().into_iter().map(|(key, _)| key).collect();
         for (timeline, key) in self.timelines.iter_mut().zip(keys) {
             timeline.difference = match others.get(&key) {
                 None => Some(missing),
@@ -182,9 +166,8 @@ impl<'v> VersionCalendar<'v> {
     pub(crate) fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.timelines.retain(kept);
         let timelines = self.timelines.iter();
-        let known: HashSet<_> = timelines
-            .map(|timeline| (timeline.image, timeline.version))
-            .collect();
+        let known: HashSet<_> =
+            timelines.map(|timeline| (timeline.image, timeline.version)).collect();
         let (transitions, missing_paths) = (&mut self.profile.transitions, &mut self.profile.stuck);
         transitions.retain(|entry| known.contains(&(entry.image, entry.version)));
         missing_paths.retain(|entry| known.contains(&(entry.image, entry.version)));

@@ -16,10 +16,8 @@ use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shoot::Shoot;
 use crate::gardener::shoot::validation::plan_cleanup;
 
-const ADDONS: [(&str, &str); 2] = [
-    ("nginxIngress", "nginx-ingress"),
-    ("kubernetesDashboard", "kubernetes-dashboard"),
-];
+const ADDONS: [(&str, &str); 2] =
+    [("nginxIngress", "nginx-ingress"), ("kubernetesDashboard", "kubernetes-dashboard")];
 
 /// A setting that an update removes or rewrites.
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -39,13 +37,10 @@ pub(crate) struct SettingChange {
 
 impl SettingChange {
     fn new(shoot: Cursor<'_>, path: &FieldPath, value: Option<Json>) -> Self {
-        let old = path
-            .steps()
-            .iter()
-            .try_fold(shoot, |parent, step| match step {
-                PathStep::Name(name) => Some(parent.field(name)),
-                PathStep::Index(index) => parent.list(|item| item).get(*index).copied(),
-            });
+        let old = path.steps().iter().try_fold(shoot, |parent, step| match step {
+            PathStep::Name(name) => Some(parent.field(name)),
+            PathStep::Index(index) => parent.list(|item| item).get(*index).copied(),
+        });
         let name = old
             .filter(|_| path.is_element())
             .and_then(|item| *item.field("name").optional_string());
@@ -58,11 +53,7 @@ impl SettingChange {
             field: path.to_string(),
             name: name.map(str::to_owned),
             value,
-            uninstalls: ADDONS
-                .into_iter()
-                .filter(is_uninstalled)
-                .map(|(_, name)| name)
-                .collect(),
+            uninstalls: ADDONS.into_iter().filter(is_uninstalled).map(|(_, name)| name).collect(),
         }
     }
 }
@@ -110,11 +101,7 @@ pub(crate) fn list_cleanups(
     let mut cleanups: Vec<WindowCleanup> = Vec::new();
     for (index, window) in forecast.windows.iter().enumerate() {
         let mut changes = plan_changes(window, item);
-        changes.retain(|change| {
-            cleanups
-                .iter()
-                .all(|earlier| !earlier.changes.contains(change))
-        });
+        changes.retain(|change| cleanups.iter().all(|earlier| !earlier.changes.contains(change)));
         if !changes.is_empty() {
             cleanups.push(WindowCleanup {
                 window: index,
@@ -135,11 +122,7 @@ fn planned_target<'v>(version: &VersionForecast<'v>) -> Option<&'v str> {
 }
 
 fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<SettingChange> {
-    if window
-        .versions
-        .iter()
-        .all(|version| planned_target(version).is_none())
-    {
+    if window.versions.iter().all(|version| planned_target(version).is_none()) {
         return Vec::new();
     }
     let (manifest, mut drops_profile_name) = (item.cursor(), false);
@@ -153,19 +136,12 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
                 allows_profile_name(version.before.version) && !allows_profile_name(target);
             continue;
         };
-        let workers = updated
-            .workers
-            .value
-            .iter_mut()
-            .filter(|worker| *worker.name == pool);
+        let workers = updated.workers.value.iter_mut().filter(|worker| *worker.name == pool);
         for kubernetes in workers.filter_map(|worker| worker.kubernetes.as_mut()) {
             kubernetes.version.value = Some(target);
         }
     }
-    let deployment = Deployment {
-        release: item.release(),
-        ..Deployment::default()
-    };
+    let deployment = Deployment { release: item.release(), ..Deployment::default() };
     let mut edits = plan_cleanup(manifest, &updated, &deployment);
     // The API server drops this field, and then rejects a manifest that still has it.
     if drops_profile_name && updated.cloud_profile_name.is_some() {

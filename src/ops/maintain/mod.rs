@@ -370,22 +370,14 @@ impl<'a> DocumentLocation<'a> {
         Self {
             file: sources.get(item.file).name(),
             // An export is one List, whatever the position of the object in it.
-            document: if item.source.is_stored() {
-                0
-            } else {
-                item.document.index
-            },
+            document: if item.source.is_stored() { 0 } else { item.document.index },
         }
     }
 }
 
 impl Default for MaintainReport<'_> {
     fn default() -> Self {
-        Self {
-            schema_version: SCHEMA_VERSION,
-            shoots: Vec::new(),
-            profiles: Vec::new(),
-        }
+        Self { schema_version: SCHEMA_VERSION, shoots: Vec::new(), profiles: Vec::new() }
     }
 }
 
@@ -394,11 +386,7 @@ impl ShootForecast<'_> {
     #[must_use]
     pub fn fails(&self) -> bool {
         self.windows.iter().any(|window| {
-            window.fails
-                || window
-                    .versions
-                    .iter()
-                    .any(|version| version.moves_to_nothing)
+            window.fails || window.versions.iter().any(|version| version.moves_to_nothing)
         })
     }
 
@@ -412,10 +400,7 @@ impl ShootForecast<'_> {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
         match self.fails() {
             true => UpdateOutcome::Fails,
-            false => versions
-                .map(|version| version.outcome)
-                .max()
-                .unwrap_or(UpdateOutcome::Stays),
+            false => versions.map(|version| version.outcome).max().unwrap_or(UpdateOutcome::Stays),
         }
     }
 }

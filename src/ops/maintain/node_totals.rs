@@ -89,12 +89,7 @@ impl<'v> MaintenanceForecast<'v> {
                 NodeAction::InPlace => totals.updated_in_place += update.nodes,
                 _ => totals.replaced += update.nodes,
             }
-            let id = (
-                date.map(Time::unix),
-                shoot.place.file,
-                shoot.namespace,
-                shoot.name,
-            );
+            let id = (date.map(Time::unix), shoot.place.file, shoot.namespace, shoot.name);
             totals.shoots += usize::from(counted.insert((id, None)));
             totals.worker_pools += usize::from(counted.insert((id, Some(update.pool))));
         }

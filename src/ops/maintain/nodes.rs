@@ -31,13 +31,10 @@ pub(super) fn list_node_actions(
         .filter(|other| version.pool.is_none() && other.what == VersionComponent::Kubernetes)
         .filter_map(|other| other.pool)
         .collect();
-    let reached = pools
-        .iter()
-        .enumerate()
-        .filter(|(_, pool)| match version.pool {
-            Some(name) => name == pool.name,
-            None => !pinned.contains(pool.name),
-        });
+    let reached = pools.iter().enumerate().filter(|(_, pool)| match version.pool {
+        Some(name) => name == pool.name,
+        None => !pinned.contains(pool.name),
+    });
     let action = |pool: &PoolState<'_>| match version.what {
         VersionComponent::Image => NodeAction::for_image_update(pool.is_in_place()),
         VersionComponent::Kubernetes => NodeAction::for_kubernetes_update(
@@ -72,11 +69,7 @@ pub(super) fn explain_node_effects(
 }
 
 fn describe_action(action: NodeAction, pools: &[&PoolState<'_>], names_pools: bool) -> String {
-    let nodes = pools
-        .iter()
-        .map(|pool| pool.size)
-        .sum::<NodeRange>()
-        .describe();
+    let nodes = pools.iter().map(|pool| pool.size).sum::<NodeRange>().describe();
     let mut text = match action {
         NodeAction::Roll => format!("; replaces {nodes}"),
         NodeAction::InPlace => format!("; updates {nodes} in place"),

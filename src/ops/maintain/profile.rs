@@ -21,10 +21,7 @@ pub(super) fn forecast_profile<'v>(
     sources: &'v Sources,
 ) -> ProfileForecast<'v> {
     let profile = maintenance.matcher().profile();
-    let image_entries = profile
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter());
+    let image_entries = profile.machine_images.iter().flat_map(|image| image.versions.iter());
     let expired = Classification::Expired;
     let expires = |version: &ExpirableVersion<'_>| {
         let ends = |(date, to): (Time, CurrentClassification<'_>)| date <= range.1 && to == expired;
@@ -68,13 +65,7 @@ fn report_missing_path<'v>(
             let version = listed.map_or("", |listed| *listed.version);
             (None, version, Vec::new(), Vec::new(), false)
         }
-        StuckOn::Image {
-            version,
-            machines,
-            kubernetes,
-            in_place,
-            ..
-        } => {
+        StuckOn::Image { version, machines, kubernetes, in_place, .. } => {
             let listed = matcher.versions().get(version);
             let image = listed.map(|listed| *listed.image.name);
             let version = listed.map_or("", |listed| *listed.version.version());
@@ -97,15 +88,11 @@ fn report_missing_path<'v>(
 
 /// Returns the names for indices into `Matcher::machines`.
 pub(super) fn list_machine_types<'v>(matcher: &Matcher<'_, 'v>, indices: &[usize]) -> Vec<&'v str> {
-    let machines = indices
-        .iter()
-        .filter_map(|index| matcher.machines().get(*index));
+    let machines = indices.iter().filter_map(|index| matcher.machines().get(*index));
     machines.map(|machine| *machine.machine_type.name).collect()
 }
 
 pub(super) fn count_usable_machine_types(matcher: &Matcher<'_, '_>) -> usize {
     let machines = matcher.machines().iter();
-    machines
-        .filter(|machine| machine.machine_type.usable.value != Some(false))
-        .count()
+    machines.filter(|machine| machine.machine_type.usable.value != Some(false)).count()
 }

@@ -46,12 +46,7 @@ pub(super) fn report_shoot<'v>(
     sources: &'v Sources,
 ) -> ShootForecast<'v> {
     let (maintenance, cluster) = (&profile.maintenance, Cluster::new(shoot));
-    let reporter = WindowReporter {
-        maintenance,
-        profile,
-        shoot,
-        explain: options.explain,
-    };
+    let reporter = WindowReporter { maintenance, profile, shoot, explain: options.explain };
     let report_window = |window: &ForecastWindow<'v>| {
         let mut simulated = window.simulated.clone();
         for (pool, named) in simulated.cluster.pools.iter_mut().zip(&cluster.pools) {
@@ -77,9 +72,7 @@ pub(super) fn report_shoot<'v>(
         windows: windows.iter().map(report_window).collect(),
         profile_place: DocumentLocation::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
-        later: windows
-            .last()
-            .and_then(|last| last.find_next_event(maintenance)),
+        later: windows.last().and_then(|last| last.find_next_event(maintenance)),
     }
 }
 
@@ -138,9 +131,7 @@ impl<'v> WindowReporter<'_, 'v> {
         let cause = row.outcome.ok().and_then(|outcome| outcome.cause());
         let to = row.outcome.ok().and_then(|outcome| outcome.moves());
         let missing_artifact = to.and_then(|to| {
-            self.find_artifact(row, to.index)?
-                .err()
-                .filter(lookup::MissingArtifact::is_certain)
+            self.find_artifact(row, to.index)?.err().filter(lookup::MissingArtifact::is_certain)
         });
         VersionForecast {
             what: match row.component {
@@ -188,9 +179,8 @@ impl<'v> WindowReporter<'_, 'v> {
             Some(Ok(name)) => (Some(name), None),
             Some(Err(missing)) => (None, Some(artifacts::describe_lookup_failure(&missing.why))),
         };
-        let (flavor, tied) = self
-            .select_flavor(row, index)
-            .map_or((None, &[][..]), SelectionOutcome::parts);
+        let (flavor, tied) =
+            self.select_flavor(row, index).map_or((None, &[][..]), SelectionOutcome::parts);
         let classification = listed.map(|listed| listed.classification_at(row.window.at).as_str());
         VersionDetails {
             version,
@@ -211,10 +201,9 @@ impl<'v> WindowReporter<'_, 'v> {
         let matcher = self.maintenance.matcher();
         match component {
             ShootComponent::Kubernetes => matcher.profile().kubernetes_versions.get(index),
-            ShootComponent::Image(..) => matcher
-                .versions()
-                .get(index)
-                .map(|version| &version.version.expirable),
+            ShootComponent::Image(..) => {
+                matcher.versions().get(index).map(|version| &version.version.expirable)
+            }
         }
     }
 
@@ -226,9 +215,7 @@ impl<'v> WindowReporter<'_, 'v> {
     ) -> Option<&SelectionOutcome> {
         let matcher = self.maintenance.matcher();
         let version = matcher.versions().get(index?)?;
-        let (_, pool) = row
-            .pool
-            .filter(|_| row.component != ShootComponent::Kubernetes)?;
+        let (_, pool) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
         let machine = self.maintenance.machine(pool.machine_type)?;
         select_pool_flavor(matcher, machine, version, pool.demand)
     }
@@ -239,9 +226,7 @@ impl<'v> WindowReporter<'_, 'v> {
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<Result<String, lookup::MissingArtifact>> {
-        let (pool, _) = row
-            .pool
-            .filter(|_| row.component != ShootComponent::Kubernetes)?;
+        let (pool, _) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
         let worker = self.shoot.workers.get(pool)?;
         find_pool_reference(self.profile, self.shoot, worker, index?)
     }
@@ -303,17 +288,10 @@ impl<'v> WindowReporter<'_, 'v> {
             Outcome::Stays(NoUpdateReason::Nothing) => String::new(),
             Outcome::Stays(NoUpdateReason::NotAsked) => "automatic updates are off".to_owned(),
             Outcome::Stays(NoUpdateReason::UpToDate) => {
-                format!(
-                    "no eligible update {}",
-                    describe_update_range(row.component)
-                )
+                format!("no eligible update {}", describe_update_range(row.component))
             }
             Outcome::Moves(to) if to.cause.forces() => {
-                format!(
-                    "{}; {}",
-                    self.explain_cause(row, &to.cause),
-                    self.explain_target(row, to)
-                )
+                format!("{}; {}", self.explain_cause(row, &to.cause), self.explain_target(row, to))
             }
             Outcome::Moves(to) => self.explain_target(row, to),
             Outcome::Fails { cause, fault } => format!(
@@ -408,14 +386,7 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
     let (cluster, plan) = (&window.cluster, &window.plan);
     let kubernetes = |pool, version, step: &'w KubernetesStep<'v>| {
         let (what, index, outcome) = (ShootComponent::Kubernetes, step.current, Ok(&step.outcome));
-        VersionRow {
-            window,
-            pool,
-            component: what,
-            version,
-            index,
-            outcome,
-        }
+        VersionRow { window, pool, component: what, version, index, outcome }
     };
     let mut rows = vec![kubernetes(None, cluster.kubernetes, &plan.kubernetes)];
     for (position, pool) in cluster.pools.iter().enumerate() {
@@ -442,15 +413,11 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
 fn report_missing_version<'v>(absence: &Absence<'v>) -> MissingVersionReport<'v> {
     let filter = match absence {
         Absence::Unlisted | Absence::OtherCase(_) => None,
-        Absence::Filtered(filter) => Some(FilterReport {
-            name: filter.code(),
-            values: filter_values(filter),
-        }),
+        Absence::Filtered(filter) => {
+            Some(FilterReport { name: filter.code(), values: filter_values(filter) })
+        }
     };
-    MissingVersionReport {
-        why: absence.code(),
-        filter,
-    }
+    MissingVersionReport { why: absence.code(), filter }
 }
 
 fn filter_values<'v>(filter: &ImageFilter<'v>) -> Vec<&'v str> {

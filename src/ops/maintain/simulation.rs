@@ -105,14 +105,8 @@ pub fn forecast_shoots<T>(
         }
     }
     consume(&MaintenanceForecast {
-        report: MaintainReport {
-            shoots: shoot_entries,
-            ..MaintainReport::default()
-        },
-        profiles: referred
-            .profiles()
-            .map(|(_, effective)| effective)
-            .collect(),
+        report: MaintainReport { shoots: shoot_entries, ..MaintainReport::default() },
+        profiles: referred.profiles().map(|(_, effective)| effective).collect(),
         shoots,
         unanswered,
     })
@@ -131,10 +125,8 @@ pub fn forecast_profiles<T>(
     let snapshot = Snapshot::new(landscape, context, sources, rules);
     let (parents, ties) = (snapshot.parents(), snapshot.ties());
     let (mut effective, mut unanswered) = (Vec::new(), Vec::new());
-    for resolved in landscape
-        .items
-        .iter()
-        .filter_map(|item| EffectiveProfile::new(item, parents, sources))
+    for resolved in
+        landscape.items.iter().filter_map(|item| EffectiveProfile::new(item, parents, sources))
     {
         match resolved {
             Ok(profile) => {
@@ -149,18 +141,13 @@ pub fn forecast_profiles<T>(
             Err(orphan) => unanswered.push(UnresolvedShoot::NoParent(orphan)),
         }
     }
-    let matchers: Vec<Matcher<'_, '_>> = effective
-        .iter()
-        .map(|effective| Matcher::new(&effective.profile))
-        .collect();
+    let matchers: Vec<Matcher<'_, '_>> =
+        effective.iter().map(|effective| Matcher::new(&effective.profile)).collect();
     let forecasts = effective.iter().zip(&matchers).map(|(effective, matcher)| {
         profile::forecast_profile(effective, &Maintenance::new(matcher), now, range, sources)
     });
     consume(&MaintenanceForecast {
-        report: MaintainReport {
-            profiles: forecasts.collect(),
-            ..MaintainReport::default()
-        },
+        report: MaintainReport { profiles: forecasts.collect(), ..MaintainReport::default() },
         profiles: effective.iter().collect(),
         shoots: Vec::new(),
         unanswered,

@@ -30,11 +30,7 @@ pub(crate) struct FleetSimulator<'v> {
 
 impl<'v> FleetSimulator<'v> {
     pub(crate) fn new(options: ForecastOptions, sources: &'v Sources) -> Self {
-        Self {
-            options,
-            sources,
-            profiles: BTreeMap::new(),
-        }
+        Self { options, sources, profiles: BTreeMap::new() }
     }
 
     /// `shoot` is the Shoot of `item` after defaulting.
@@ -55,10 +51,8 @@ impl<'v> FleetSimulator<'v> {
             ),
             windows: Memo::new(),
         };
-        let forecasts = self
-            .profiles
-            .entry(profile.usable.item.object_id())
-            .or_insert_with(prepare);
+        let forecasts =
+            self.profiles.entry(profile.usable.item.object_id()).or_insert_with(prepare);
         let subject = ForecastSubject { item, shoot };
         let windows = forecasts.windows.get_or_compute(equivalence_key(item), || {
             select_windows(&forecasts.forecaster, subject, options)

@@ -104,10 +104,9 @@ impl fmt::Display for OptionError {
                 "`{ARCHITECTURE}` is reserved: its values are derived from the machine types \
                  and image versions"
             ),
-            Self::AssignsArchitecture => write!(
-                f,
-                "`{ARCHITECTURE}` cannot be set: it is taken from each machine type"
-            ),
+            Self::AssignsArchitecture => {
+                write!(f, "`{ARCHITECTURE}` cannot be set: it is taken from each machine type")
+            }
             Self::ReservedPrefix(name) => write!(
                 f,
                 "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
@@ -141,10 +140,7 @@ fn parse_capability(text: &str) -> Result<CapabilitySpec, OptionError> {
     if let Some(fault) = unprefixed_fault(name) {
         return Err(OptionError::InvalidName(name.to_owned(), fault));
     }
-    Ok(CapabilitySpec {
-        name: name.to_owned(),
-        values: parse_values(values)?,
-    })
+    Ok(CapabilitySpec { name: name.to_owned(), values: parse_values(values)? })
 }
 
 fn parse_assignment(text: &str) -> Result<CapabilityAssignment, OptionError> {
@@ -191,9 +187,7 @@ pub(super) struct CapabilityOptions {
 impl CapabilityOptions {
     /// Whether a capability is assigned to any machine type.
     pub(crate) fn assigns(&self, name: &str) -> bool {
-        self.assignments
-            .iter()
-            .any(|assignment| assignment.axis == name)
+        self.assignments.iter().any(|assignment| assignment.axis == name)
     }
 
     /// Checks that the names are unique, and that assignments refer to `known` capabilities and
@@ -232,10 +226,8 @@ impl CapabilityOptions {
                 .into());
             }
             let definitions = known.iter().filter(|known| known.name == assignment.axis);
-            let mut defined: Vec<&str> = definitions
-                .flat_map(|known| &known.values)
-                .map(String::as_str)
-                .collect();
+            let mut defined: Vec<&str> =
+                definitions.flat_map(|known| &known.values).map(String::as_str).collect();
             let mut seen = HashSet::new();
             defined.retain(|value| seen.insert(*value));
             let mut values = assignment.values.iter();
@@ -325,11 +317,6 @@ impl CapabilityOptions {
         let assigned = self.find_assignment(&capability.name, machine_type);
         let is_assigned =
             |value: &&String| assigned.is_none_or(|assigned| assigned.values.contains(value));
-        capability
-            .values
-            .iter()
-            .filter(is_assigned)
-            .cloned()
-            .collect()
+        capability.values.iter().filter(is_assigned).cloned().collect()
     }
 }

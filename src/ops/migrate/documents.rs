@@ -63,10 +63,7 @@ impl SplitDocuments {
                     }
                 }
                 units.units.insert((input.file, document), unit);
-                units.origins.push(DocumentOrigin {
-                    input: index,
-                    document,
-                });
+                units.origins.push(DocumentOrigin { input: index, document });
             }
         }
         units
@@ -107,26 +104,15 @@ fn document_source(source: &Source, text: &str, document: usize) -> Source {
 fn split_documents<'s>(text: &'s str, documents: &[YamlDocument<'_>]) -> Option<Vec<&'s str>> {
     let whole = |document: &YamlDocument<'_>| {
         let is_sound = !document.incomplete && !document.json && document.problems.is_empty();
-        Some(
-            document
-                .tree
-                .to_json(document.tree.root().filter(|_| is_sound)?),
-        )
+        Some(document.tree.to_json(document.tree.root().filter(|_| is_sound)?))
     };
     if documents.len() < 2 {
         return None;
     }
-    let starts = documents
-        .iter()
-        .skip(1)
-        .map(|document| document.span.start as usize);
+    let starts = documents.iter().skip(1).map(|document| document.span.start as usize);
     let ends = starts.clone().chain([text.len()]);
-    let parts: Option<Vec<&str>> = [0]
-        .into_iter()
-        .chain(starts)
-        .zip(ends)
-        .map(|(start, end)| text.get(start..end))
-        .collect();
+    let parts: Option<Vec<&str>> =
+        [0].into_iter().chain(starts).zip(ends).map(|(start, end)| text.get(start..end)).collect();
     let parts = parts?;
     let are_equivalent = parts.iter().zip(documents).all(|(part, document)| {
         let alone = yaml::read(part);

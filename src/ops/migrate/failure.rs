@@ -17,9 +17,7 @@ pub struct MigrationFailure {
 impl fmt::Display for MigrationFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.why)?;
-        self.details
-            .iter()
-            .try_for_each(|detail| write!(f, "\n  {detail}"))
+        self.details.iter().try_for_each(|detail| write!(f, "\n  {detail}"))
     }
 }
 
@@ -27,9 +25,6 @@ impl std::error::Error for MigrationFailure {}
 
 impl From<MigrationErrorMessage> for MigrationFailure {
     fn from(why: MigrationErrorMessage) -> Self {
-        Self {
-            why,
-            details: Vec::new(),
-        }
+        Self { why, details: Vec::new() }
     }
 }

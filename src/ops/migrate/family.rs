@@ -75,22 +75,14 @@ pub(super) fn used_architectures(profile: &CloudProfile<'_>) -> Vec<String> {
         .iter()
         .flat_map(|image| image.versions.iter())
         .flat_map(|version| version.architectures.iter());
-    let machine_architectures = profile
-        .machine_types
-        .iter()
-        .filter_map(|machine| machine.architecture.value);
-    let used: Vec<&str> = image_architectures
-        .map(|value| value.value)
-        .chain(machine_architectures)
-        .collect();
+    let machine_architectures =
+        profile.machine_types.iter().filter_map(|machine| machine.architecture.value);
+    let used: Vec<&str> =
+        image_architectures.map(|value| value.value).chain(machine_architectures).collect();
     let architectures: Vec<String> = ARCHITECTURES
         .iter()
         .filter(|name| used.contains(name))
         .map(|name| (*name).to_owned())
         .collect();
-    if architectures.is_empty() {
-        vec![DEFAULT_ARCHITECTURE.to_owned()]
-    } else {
-        architectures
-    }
+    if architectures.is_empty() { vec![DEFAULT_ARCHITECTURE.to_owned()] } else { architectures }
 }

@@ -72,15 +72,8 @@ pub(super) fn migrate_image<'t, 'w>(
                 builder.add_entry(version, *node);
             }
         }
-        let FlavorBuilder {
-            flavors,
-            declared,
-            left_out,
-            ..
-        } = builder;
-        let legacy_format = group
-            .iter()
-            .any(|index| versions[*index].flavors.is_empty());
+        let FlavorBuilder { flavors, declared, left_out, .. } = builder;
+        let legacy_format = group.iter().any(|index| versions[*index].flavors.is_empty());
         if !flavors.is_empty() {
             migrated.declared.insert(name, declared);
         }
@@ -88,13 +81,9 @@ pub(super) fn migrate_image<'t, 'w>(
             continue;
         }
         let left_out = left_out.into_iter();
-        migrated
-            .left_out
-            .extend(left_out.map(|architecture| (name, architecture)));
+        migrated.left_out.extend(left_out.map(|architecture| (name, architecture)));
         // Merge into the entry that already has flavors, or else into the first.
-        let with_flavors = group
-            .iter()
-            .find(|index| !versions[**index].flavors.is_empty());
+        let with_flavors = group.iter().find(|index| !versions[**index].flavors.is_empty());
         let target = *with_flavors.unwrap_or(&group[0]);
         for index in group {
             migrated.entries[index] = LegacyEntryAction::Remove;
@@ -104,10 +93,7 @@ pub(super) fn migrate_image<'t, 'w>(
         });
         // Keep flow style unless the entry gains further flavors.
         let is_flow = layout.is_flow(list) || (layout.is_flow(items[target]) && flavors.len() == 1);
-        entries.push(FragmentEntry::New(
-            "capabilityFlavors",
-            Fragment::List(flavors),
-        ));
+        entries.push(FragmentEntry::New("capabilityFlavors", Fragment::List(flavors)));
         migrated.entries[target] =
             LegacyEntryAction::Replace(Fragment::Map(entries).flow_if(is_flow));
     }
@@ -178,8 +164,7 @@ impl FlavorBuilder<'_, '_, '_> {
                 ((*capability.name).to_owned(), values.collect())
             };
             for (flavor, item) in version.flavors.iter().zip(items) {
-                self.declared
-                    .push(flavor.capabilities.iter().map(declare).collect());
+                self.declared.push(flavor.capabilities.iter().map(declare).collect());
                 self.flavors.push(FragmentItem {
                     comment_source: Some(*item),
                     value: Fragment::Node(*item),
@@ -215,9 +200,7 @@ impl FlavorBuilder<'_, '_, '_> {
     /// Groups regional references into one flavor per architecture.
     fn add_regional_flavors(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
         let (tree, layout) = (self.layout.tree, self.layout);
-        let regions = tree
-            .entries(node)
-            .find(|entry| tree.key(entry.key) == "regions");
+        let regions = tree.entries(node).find(|entry| tree.key(entry.key) == "regions");
         let items = regions.map_or(&[][..], |regions| tree.items(regions.value));
         let mappings: Vec<(&str, NodeId)> = version
             .regions
@@ -225,10 +208,8 @@ impl FlavorBuilder<'_, '_, '_> {
             .map(RegionMapping::architecture)
             .zip(items.iter().copied())
             .collect();
-        let mut mapped: Vec<&str> = mappings
-            .iter()
-            .map(|(architecture, _)| *architecture)
-            .collect();
+        let mut mapped: Vec<&str> =
+            mappings.iter().map(|(architecture, _)| *architecture).collect();
         if mappings.is_empty() && version.has_reference() {
             mapped.push(DEFAULT_ARCHITECTURE);
         }
@@ -245,16 +226,12 @@ impl FlavorBuilder<'_, '_, '_> {
                 true => Fragment::Map(entries).flow_if(layout.is_flow(node)),
                 false => Fragment::Node(node),
             };
-            FragmentItem {
-                comment_source: Some(node),
-                value,
-            }
+            FragmentItem { comment_source: Some(node), value }
         };
         let available = requirements.architectures.iter();
         for (index, architecture) in available.filter(|name| mapped.contains(name)).enumerate() {
-            let mut entries = keep_entries(tree, node, |name| {
-                is_reference_field(name) && name != "regions"
-            });
+            let mut entries =
+                keep_entries(tree, node, |name| is_reference_field(name) && name != "regions");
             let own = mappings.iter().filter(|(name, _)| name == architecture);
             let own: Vec<NodeId> = own.map(|(_, node)| *node).collect();
             match regions {
@@ -291,22 +268,12 @@ impl FlavorBuilder<'_, '_, '_> {
         moved.insert(0, FragmentEntry::New("capabilities", capabilities));
         let lead = lead.filter(|_| !self.flavors.is_empty());
         self.declared.push(declared);
-        self.flavors.push(FragmentItem {
-            comment_source: lead,
-            value: Fragment::Map(moved),
-        });
+        self.flavors.push(FragmentItem { comment_source: lead, value: Fragment::Map(moved) });
     }
 }
 
 /// Returns the networking capability of an Azure machine type.
 pub(super) fn declare_networking(accelerated: bool) -> (String, Vec<String>) {
-    let values: &[&str] = if accelerated {
-        &[ACCELERATED, BASIC]
-    } else {
-        &[BASIC]
-    };
-    (
-        NETWORKING.to_owned(),
-        values.iter().map(|value| (*value).to_owned()).collect(),
-    )
+    let values: &[&str] = if accelerated { &[ACCELERATED, BASIC] } else { &[BASIC] };
+    (NETWORKING.to_owned(), values.iter().map(|value| (*value).to_owned()).collect())
 }

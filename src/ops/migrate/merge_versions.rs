@@ -25,10 +25,7 @@ pub(super) fn merge_variant_versions(
     original: FileRevision<'_>,
     (position, current): (usize, &str),
 ) -> Result<MigrationChanges, MigrationFailure> {
-    for suggestion in selected
-        .applied()
-        .filter(|suggestion| !suggestion.united.is_empty())
-    {
+    for suggestion in selected.applied().filter(|suggestion| !suggestion.united.is_empty()) {
         let mut sources = Sources::default();
         let text = changes.text.as_deref().unwrap_or(current);
         let input = original.with_text(text).add_to(&mut sources);
@@ -131,9 +128,7 @@ fn merge_in_section(
         let positions = || variants.iter().map(|(j, _)| *j);
         let is_supported =
             |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
-        let base = positions()
-            .find(is_base)
-            .or_else(|| positions().find(is_supported));
+        let base = positions().find(is_base).or_else(|| positions().find(is_supported));
         let Some(base) = base.or_else(|| positions().next()) else {
             continue;
         };
@@ -152,10 +147,7 @@ fn merge_in_section(
                 let json = editor.layout.evaluate_fragment(&value);
                 if !flavor_values.contains(&json) {
                     flavor_values.push(json);
-                    flavors.push(FragmentItem {
-                        comment_source: Some(*flavor),
-                        value,
-                    });
+                    flavors.push(FragmentItem { comment_source: Some(*flavor), value });
                 }
             }
             match tree.get(items[*j], "architectures") {
@@ -236,10 +228,7 @@ fn with_value(
             return Fragment::Node(map);
         }
         let mut entries = keep_entries(tree, map, |_| true);
-        entries.push(FragmentEntry::Named(
-            capability.to_owned(),
-            Fragment::Flow(json!([value])),
-        ));
+        entries.push(FragmentEntry::Named(capability.to_owned(), Fragment::Flow(json!([value]))));
         Fragment::Map(entries).flow_if(layout.is_flow(map))
     };
     if section == ImageSection::Core {

@@ -56,13 +56,8 @@ pub enum MigrationStep {
 
 impl MigrationStep {
     /// All steps in order.
-    pub const ALL: [Self; 5] = [
-        Self::Vocabulary,
-        Self::MachineTypes,
-        Self::Images,
-        Self::Provider,
-        Self::Finish,
-    ];
+    pub const ALL: [Self; 5] =
+        [Self::Vocabulary, Self::MachineTypes, Self::Images, Self::Provider, Self::Finish];
 
     /// Its name on the command line and in JSON.
     #[must_use]
@@ -152,9 +147,7 @@ fn migrate_profile(
         return Err(messages::describe_undecodable(&config).into());
     }
     if !definitions.is_empty()
-        && !definitions
-            .iter()
-            .any(|definition| *definition.name == ARCHITECTURE)
+        && !definitions.iter().any(|definition| *definition.name == ARCHITECTURE)
     {
         let owner = parent.map_or(title, |parent| messages::describe_object(parent.item));
         return Err(format!(

@@ -93,9 +93,7 @@ pub fn plan_migration(
             refused: Vec::new(),
         },
     };
-    let known = run
-        .resolve_parents(texts)
-        .map_err(|failure| failure.to_string())?;
+    let known = run.resolve_parents(texts).map_err(|failure| failure.to_string())?;
     for input in 0..units.inputs.len() {
         run.migrate_document(input, None);
     }
@@ -125,9 +123,7 @@ fn require_applicable(
     selected: &SelectedCapabilities,
     item: &DecodedObject<'_>,
 ) -> Result<(), MigrationFailure> {
-    let obstacles = selected
-        .applied()
-        .flat_map(|suggestion| &suggestion.hurdles);
+    let obstacles = selected.applied().flat_map(|suggestion| &suggestion.hurdles);
     let obstacles: Vec<String> = obstacles.cloned().collect();
     if !obstacles.is_empty() {
         return Err(MigrationFailure {
@@ -178,11 +174,7 @@ struct MigrationRun<'s> {
 
 impl MigrationRun<'_> {
     fn verify(&self, verification: &VerificationRequest<'_>) -> Option<MigrationVerification> {
-        verify_migration(
-            verification,
-            self.documents.sources.profile_apply_mode(),
-            self.settings,
-        )
+        verify_migration(verification, self.documents.sources.profile_apply_mode(), self.settings)
     }
 
     /// Returns the original and the current revision of a document.
@@ -216,9 +208,7 @@ impl MigrationRun<'_> {
             };
             // Removing a version that the child overrides is already reported as a rejection.
             let is_merged = |difference: &ArtifactDifference| {
-                merges
-                    .iter()
-                    .any(|merge| merge.contains(&difference.image, &difference.version))
+                merges.iter().any(|merge| merge.contains(&difference.image, &difference.version))
             };
             let changes = self.verify(&verification).is_some_and(|proof| {
                 let mut items = proof.differences.iter();
@@ -253,13 +243,10 @@ impl MigrationRun<'_> {
                 }
             }
             let is_reverted = |unit: usize| rejected.contains(&self.units.input(unit));
-            self.plan
-                .profiles
-                .retain(|profile| !is_reverted(profile.input));
+            self.plan.profiles.retain(|profile| !is_reverted(profile.input));
             let orphans = self.plan.profiles.iter().filter_map(|profile| {
-                let parent = self
-                    .documents
-                    .source(profile.parent_input.filter(|unit| is_reverted(*unit))?);
+                let parent =
+                    self.documents.source(profile.parent_input.filter(|unit| is_reverted(*unit))?);
                 let parent = parent.name();
                 let reason = format!(
                     "skipped {}, because its parent in {parent} was not migrated",
@@ -280,11 +267,7 @@ impl MigrationRun<'_> {
         &mut self,
         whole: MigrationInputs<'_>,
     ) -> Result<ParentIndex, MigrationFailure> {
-        let MigrationInputs {
-            sources,
-            inputs,
-            context,
-        } = whole;
+        let MigrationInputs { sources, inputs, context } = whole;
         let (primary, around) = (parse_files(sources, inputs), parse_files(sources, context));
         let manifests = Manifests::new(&primary, &around);
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
@@ -300,9 +283,7 @@ impl MigrationRun<'_> {
                 continue;
             };
             let is_migrated = |object: &DecodedObject<'_>| {
-                self.units
-                    .find(object.file, object.document.index)
-                    .is_some()
+                self.units.find(object.file, object.document.index).is_some()
             };
             if let Some(tie) = snapshot.ties().for_user(item)
                 && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
@@ -340,20 +321,9 @@ impl MigrationRun<'_> {
         }
         let landscapes = [primary, around];
         let (request, settings) = (self.request, self.settings);
-        self.selected = select_capabilities(
-            request,
-            landscapes,
-            self.units,
-            &mut self.requirements,
-            settings,
-        )?;
-        record_users(
-            &mut self.selected,
-            landscapes,
-            self.units,
-            sources,
-            settings,
-        );
+        self.selected =
+            select_capabilities(request, landscapes, self.units, &mut self.requirements, settings)?;
+        record_users(&mut self.selected, landscapes, self.units, sources, settings);
         Ok(known)
     }
 
@@ -457,7 +427,7 @@ impl MigrationRun<'_> {
         let child = messages::describe_object(item);
         let (Some(parent), Some(origin)) = (parent, origin) else {
             return Err(
-                format!("the parent of {child} is not in the input; pass it with --with").into(),
+                format!("the parent of {child} is not in the input; pass it with --with").into()
             );
         };
         if !parent.vocabulary.is_empty() {

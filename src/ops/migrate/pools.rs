@@ -69,12 +69,7 @@ impl PoolImageResult {
             Some(resolved.artifact.as_ref()?.as_ref().ok())
         }
         (&self.image, &self.version, self.is_refused, artifact(self))
-            == (
-                &other.image,
-                &other.version,
-                other.is_refused,
-                artifact(other),
-            )
+            == (&other.image, &other.version, other.is_refused, artifact(other))
     }
 }
 
@@ -87,10 +82,7 @@ impl PoolChange {
             return !after.is_refused && matches!(after.artifact, Some(Ok(_)));
         }
         // The image is unchanged, and is now also valid for new Shoots.
-        let if_accepted = PoolImageResult {
-            is_refused: false,
-            ..before.clone()
-        };
+        let if_accepted = PoolImageResult { is_refused: false, ..before.clone() };
         before.is_refused && if_accepted.is_same(after)
     }
 }
@@ -105,12 +97,7 @@ pub(super) fn verify_pools(
     settings: &Settings,
 ) -> Option<PoolVerification> {
     let own = |input: &InputFile| texts.sources.get(input.file).text();
-    if texts
-        .inputs
-        .iter()
-        .zip(after)
-        .all(|(input, text)| own(input) == text)
-    {
+    if texts.inputs.iter().zip(after).all(|(input, text)| own(input) == text) {
         return None;
     }
     let context = parse_files(texts.sources, texts.context);
@@ -134,52 +121,34 @@ pub(super) fn verify_pools(
         .collect();
     let new = parse_files(&sources, &inputs);
     let mut migrated = HashMap::new();
-    resolve_shoots(
-        new.iter().chain(&context),
-        &sources,
-        settings,
-        |item, position, pools| {
-            let original = files.get(&item.file).unwrap_or(&item.file);
-            migrated.insert((*original, position), pools);
-        },
-    );
-    let mut pools = PoolVerification {
-        shoots: 0,
-        pools: 0,
-        changes: Vec::new(),
-        unjudged: Vec::new(),
-    };
-    resolve_shoots(
-        old_files(),
-        texts.sources,
-        settings,
-        |item, position, old_pools| {
-            let Some(new_pools) = migrated.get(&(item.file, position)) else {
-                return;
-            };
-            let (Some(old_pools), Some(new_pools)) = (old_pools, new_pools) else {
-                return pools.unjudged.push(messages::describe_object(item));
-            };
-            pools.shoots += 1;
-            pools.pools += old_pools.len();
-            let meta = &item.object.meta;
-            let changed = old_pools
-                .iter()
-                .zip(new_pools)
-                .filter(|((_, old), (_, new))| !old.is_same(new));
-            pools
-                .changes
-                .extend(changed.map(|((pool, before), (_, after))| PoolChange {
-                    file: texts.sources.get(item.file).name().to_owned(),
-                    document: item.document.index,
-                    namespace: (*meta.namespace).to_owned(),
-                    shoot: (*meta.name).to_owned(),
-                    pool: pool.clone(),
-                    before: before.clone(),
-                    after: after.clone(),
-                }));
-        },
-    );
+    resolve_shoots(new.iter().chain(&context), &sources, settings, |item, position, pools| {
+        let original = files.get(&item.file).unwrap_or(&item.file);
+        migrated.insert((*original, position), pools);
+    });
+    let mut pools =
+        PoolVerification { shoots: 0, pools: 0, changes: Vec::new(), unjudged: Vec::new() };
+    resolve_shoots(old_files(), texts.sources, settings, |item, position, old_pools| {
+        let Some(new_pools) = migrated.get(&(item.file, position)) else {
+            return;
+        };
+        let (Some(old_pools), Some(new_pools)) = (old_pools, new_pools) else {
+            return pools.unjudged.push(messages::describe_object(item));
+        };
+        pools.shoots += 1;
+        pools.pools += old_pools.len();
+        let meta = &item.object.meta;
+        let changed =
+            old_pools.iter().zip(new_pools).filter(|((_, old), (_, new))| !old.is_same(new));
+        pools.changes.extend(changed.map(|((pool, before), (_, after))| PoolChange {
+            file: texts.sources.get(item.file).name().to_owned(),
+            document: item.document.index,
+            namespace: (*meta.namespace).to_owned(),
+            shoot: (*meta.name).to_owned(),
+            pool: pool.clone(),
+            before: before.clone(),
+            after: after.clone(),
+        }));
+    });
     (pools.shoots + pools.unjudged.len() > 0).then_some(pools)
 }
 
@@ -244,9 +213,10 @@ fn resolve_pool<'v>(
     profile: &PreparedProfile<'v>,
     is_rejected: bool,
 ) -> PoolImageResult {
-    let (image, version) = worker.image.as_ref().map_or(("", ""), |image| {
-        (*image.name, image.version.unwrap_or_default())
-    });
+    let (image, version) = worker
+        .image
+        .as_ref()
+        .map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
     let lookup = find_pool_artifact(profile, shoot, worker, (image, version));
     let effective = profile.usable;
     let accelerates = |artifact: &_| {
@@ -261,10 +231,9 @@ fn resolve_pool<'v>(
         image: image.to_owned(),
         version: version.to_owned(),
         artifact: lookup.map(|lookup| match lookup {
-            Ok(artifact) if accelerates(&artifact) => Ok(format!(
-                "{}, accelerated networking",
-                artifacts::format_reference(&artifact)
-            )),
+            Ok(artifact) if accelerates(&artifact) => {
+                Ok(format!("{}, accelerated networking", artifacts::format_reference(&artifact)))
+            }
             Ok(artifact) => Ok(artifacts::format_reference(&artifact)),
             Err(missing) => Err(artifacts::describe_lookup_failure(&missing.why)),
         }),

@@ -32,24 +32,17 @@ pub(super) struct SelectedCapabilities {
 impl SelectedCapabilities {
     /// Only the capabilities from the command line.
     pub(crate) fn from_request(request: MigrationRequest<'_>) -> Self {
-        Self {
-            options: request.capability_options(),
-            suggestions: Vec::new(),
-        }
+        Self { options: request.capability_options(), suggestions: Vec::new() }
     }
 
     /// The suggestions to apply.
     pub(crate) fn applied(&self) -> impl Iterator<Item = &CapabilitySuggestion> {
-        self.suggestions
-            .iter()
-            .filter(|suggestion| suggestion.is_taken)
+        self.suggestions.iter().filter(|suggestion| suggestion.is_taken)
     }
 
     /// The versions to merge.
     pub(crate) fn version_merges(&self) -> Vec<VersionMerge> {
-        self.applied()
-            .flat_map(|suggestion| suggestion.united.iter().cloned())
-            .collect()
+        self.applied().flat_map(|suggestion| suggestion.united.iter().cloned()).collect()
     }
 
     fn add(&mut self, suggestions: Vec<CapabilitySuggestion>) {
@@ -92,13 +85,11 @@ pub(super) fn select_capabilities(
         let mut selected = SelectedCapabilities::from_request(request);
         let rules = &settings.provider_rules;
         let extension = ProfileExtension::new(item, *profile_spec.provider_type, rules);
-        let by_flavor = extension
-            .as_ref()
-            .is_some_and(|extension| extension.provider.lookup.is_by_flavor());
+        let by_flavor =
+            extension.as_ref().is_some_and(|extension| extension.provider.lookup.is_by_flavor());
         if by_flavor && item.document.readable() && item.shape.is_empty() {
-            let needed = requirements
-                .get(&key)
-                .is_some_and(|requirements| requirements.accelerates);
+            let needed =
+                requirements.get(&key).is_some_and(|requirements| requirements.accelerates);
             let mut suggestions = suggest_capabilities(&SuggestionContext {
                 item,
                 spec: profile_spec,
@@ -125,9 +116,8 @@ pub(super) fn select_capabilities(
         by_profile.insert(key, selected);
     }
     if let SuggestionSelection::Named(names) = request.suggested {
-        let unknown = names
-            .iter()
-            .find(|name| !available.contains(*name) && !defined.contains(*name));
+        let unknown =
+            names.iter().find(|name| !available.contains(*name) && !defined.contains(*name));
         if let Some(name) = unknown {
             let hint = match available.is_empty() {
                 true => "there are none".to_owned(),
@@ -165,9 +155,7 @@ fn validate_options(
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
-    request
-        .capability_options()
-        .validate(&known, &machine_types)
+    request.capability_options().validate(&known, &machine_types)
 }
 
 /// Records the objects that use versions that would be merged away.
@@ -178,9 +166,7 @@ pub(super) fn record_users<'a>(
     sources: &'a Sources,
     settings: &Settings,
 ) {
-    let mut suggestions = by_profile
-        .values()
-        .flat_map(|selected| &selected.suggestions);
+    let mut suggestions = by_profile.values().flat_map(|selected| &selected.suggestions);
     if suggestions.all(|suggestion| suggestion.united.is_empty()) {
         return;
     }
@@ -192,11 +178,7 @@ pub(super) fn record_users<'a>(
         let Some(selected) = key.and_then(|key| by_profile.get_mut(&key)) else {
             continue;
         };
-        for merge in selected
-            .suggestions
-            .iter_mut()
-            .flat_map(|suggestion| &mut suggestion.united)
-        {
+        for merge in selected.suggestions.iter_mut().flat_map(|suggestion| &mut suggestion.united) {
             let is_merged =
                 |image: &str, name: &str| name != merge.version && merge.contains(image, name);
             let entries = profile.entries.iter().filter(|entry| {
@@ -207,9 +189,9 @@ pub(super) fn record_users<'a>(
             for user in entries.flat_map(|entry| &entry.users) {
                 let object = messages::describe_object(user.item);
                 let name = match user.how {
-                    UsageKind::Shoot {
-                        pool: Some(pool), ..
-                    } => format!("worker pool {} of {object}", messages::quoted(pool)),
+                    UsageKind::Shoot { pool: Some(pool), .. } => {
+                        format!("worker pool {} of {object}", messages::quoted(pool))
+                    }
                     UsageKind::Shoot { pool: None, .. } | UsageKind::Child(_) => object,
                 };
                 if !users.contains(&name) {

@@ -21,10 +21,7 @@ pub(super) fn plan_stages(
     let text = |migrated: &MigrationChanges| migrated.text.as_deref().unwrap_or(current).to_owned();
     let mut steps = MigrationSteps::new();
     let (mut migrated, mut stored) = (migrate(&steps)?, current.to_owned());
-    for step in MigrationStep::ALL
-        .into_iter()
-        .take_while(|step| *step <= last)
-    {
+    for step in MigrationStep::ALL.into_iter().take_while(|step| *step <= last) {
         stored = text(&migrated);
         steps.insert(step);
         migrated = migrate(&steps)?;

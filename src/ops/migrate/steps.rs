@@ -84,9 +84,7 @@ impl<'a> ProfileMigrator<'a> {
             None => {
                 let mut used = used_architectures(&defaulted);
                 used.extend(
-                    requirements
-                        .iter()
-                        .flat_map(|children| children.architectures.clone()),
+                    requirements.iter().flat_map(|children| children.architectures.clone()),
                 );
                 let names = ARCHITECTURES.iter().map(|name| (*name).to_owned());
                 names.filter(|name| used.contains(name)).collect()
@@ -122,10 +120,7 @@ impl<'a> ProfileMigrator<'a> {
             steps,
             options,
             capability_specs,
-            defined: definitions
-                .iter()
-                .map(|definition| (*definition.name).to_owned())
-                .collect(),
+            defined: definitions.iter().map(|definition| (*definition.name).to_owned()).collect(),
             is_legacy,
             architectures,
             networking,
@@ -189,9 +184,7 @@ impl<'a> ProfileMigrator<'a> {
             );
             editor.finish()
         })?;
-        migrated
-            .lost
-            .extend(describe_lost_comments(self.item.text, &text));
+        migrated.lost.extend(describe_lost_comments(self.item.text, &text));
         migrated.text = Some(text);
         migrated.optional = self.describe_optional_fields(&migrated);
         Some(migrated)
@@ -235,9 +228,7 @@ impl<'a> ProfileMigrator<'a> {
             return Some(());
         }
         if self.is_legacy {
-            migrated
-                .vocabulary
-                .push((ARCHITECTURE.to_owned(), self.architectures.clone()));
+            migrated.vocabulary.push((ARCHITECTURE.to_owned(), self.architectures.clone()));
             if self.networking {
                 migrated.vocabulary.push(images::declare_networking(true));
             }
@@ -254,10 +245,9 @@ impl<'a> ProfileMigrator<'a> {
         let tree = editor.layout.tree;
         let known = tree.get(spec, "machineCapabilities");
         let known = known.map_or(&[][..], |list| tree.items(list.value));
-        let kept = known.iter().map(|node| FragmentItem {
-            comment_source: Some(*node),
-            value: Fragment::Node(*node),
-        });
+        let kept = known
+            .iter()
+            .map(|node| FragmentItem { comment_source: Some(*node), value: Fragment::Node(*node) });
         let definition = |(name, values): &(String, Vec<String>)| FragmentItem {
             comment_source: None,
             value: Fragment::Map(vec![
@@ -265,10 +255,8 @@ impl<'a> ProfileMigrator<'a> {
                 FragmentEntry::New("values", Fragment::Flow(json!(values))),
             ]),
         };
-        let value = Fragment::List(
-            kept.chain(migrated.vocabulary.iter().map(definition))
-                .collect(),
-        );
+        let value =
+            Fragment::List(kept.chain(migrated.vocabulary.iter().map(definition)).collect());
         editor.set_before(
             &"spec".into(),
             spec,
@@ -296,11 +284,7 @@ impl<'a> ProfileMigrator<'a> {
             };
             let items = tree.items(versions);
             let requirements = |version: &str| self.flavor_requirements(*image.name, version);
-            let MigratedImage {
-                entries,
-                declared,
-                left_out,
-            } = images::migrate_image(
+            let MigratedImage { entries, declared, left_out } = images::migrate_image(
                 editor.layout,
                 &image.versions,
                 (versions, items),
@@ -343,10 +327,9 @@ impl<'a> ProfileMigrator<'a> {
         let has_no_architecture_field =
             self.provider.fields.architecture == ArchitectureAt::Nowhere;
         let available = |name: &&str| match self.find_version(&self.defaulted, image, version) {
-            Some(listed) if self.is_legacy || self.is_bare(image, version) => listed
-                .architectures
-                .iter()
-                .any(|value| value.value == *name),
+            Some(listed) if self.is_legacy || self.is_bare(image, version) => {
+                listed.architectures.iter().any(|value| value.value == *name)
+            }
             // In the capability format, an entry without an architecture means amd64.
             Some(_) if has_no_architecture_field => {
                 match self
@@ -409,10 +392,8 @@ impl<'a> ProfileMigrator<'a> {
                 if self.overrides(*image.name, *version.version()) {
                     continue;
                 }
-                let path = FieldPath::from("spec.machineImages")
-                    .index(i)
-                    .field("versions")
-                    .index(j);
+                let path =
+                    FieldPath::from("spec.machineImages").index(i).field("versions").index(j);
                 if profile_spec.versions.get(j)?.capability_flavors.is_empty() {
                     let mut flavors: Vec<DeclaredCapabilities> = Vec::new();
                     let configured =
@@ -455,9 +436,8 @@ impl<'a> ProfileMigrator<'a> {
             return Some(());
         };
         let accelerated = |name: &str| {
-            let parent_extension = self
-                .parent
-                .and_then(|migrated_parent| migrated_parent.parent.provided.as_ref());
+            let parent_extension =
+                self.parent.and_then(|migrated_parent| migrated_parent.parent.provided.as_ref());
             let mut configured = [self.extension, parent_extension]
                 .into_iter()
                 .flatten()
@@ -468,9 +448,7 @@ impl<'a> ProfileMigrator<'a> {
             })
         };
         let machine_types = self.profile_spec.machine_types.iter();
-        let shared = machine_types
-            .clone()
-            .all(|machine| accelerated(*machine.name));
+        let shared = machine_types.clone().all(|machine| accelerated(*machine.name));
         let is_narrow = |capability_spec: &&CapabilitySpec| {
             machine_types.clone().any(|machine| {
                 self.options.values(capability_spec, *machine.name).len()
@@ -520,12 +498,8 @@ impl<'a> ProfileMigrator<'a> {
                 editor.set(&path, *node, "capabilities", value, (ARCHITECTURE, false))?;
                 migrated.machine_types += 1;
             }
-            let declares_architecture = || {
-                machine
-                    .capabilities
-                    .iter()
-                    .any(|capability| *capability.name == ARCHITECTURE)
-            };
+            let declares_architecture =
+                || machine.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
             if finishes && (self.architectures.len() == 1 || declares_architecture()) {
                 editor.remove(&path, *node, ARCHITECTURE)?;
             }
@@ -537,10 +511,7 @@ impl<'a> ProfileMigrator<'a> {
 /// Describes the comments that an edit dropped.
 pub(super) fn describe_lost_comments(old: &str, new: &str) -> Vec<String> {
     let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
-    find_dropped_comments(old, new)
-        .into_iter()
-        .map(sentence)
-        .collect()
+    find_dropped_comments(old, new).into_iter().map(sentence).collect()
 }
 
 /// Builds a capability map in the style of `node`.
@@ -550,9 +521,7 @@ fn build_capability_map(
     declared: &DeclaredCapabilities,
 ) -> Fragment {
     if layout.is_flow(node) {
-        let entries = declared
-            .iter()
-            .map(|(name, values)| (name.clone(), json!(values)));
+        let entries = declared.iter().map(|(name, values)| (name.clone(), json!(values)));
         Fragment::Flow(Json::Object(entries.collect()))
     } else {
         Fragment::Map(images::capability_entries(declared))
@@ -563,9 +532,7 @@ fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {
     let mut index = VersionIndex::new();
     for (i, image) in profile.machine_images.iter().enumerate() {
         for (j, version) in image.versions.iter().enumerate() {
-            index
-                .entry((*image.name, *version.version()))
-                .or_insert((i, j));
+            index.entry((*image.name, *version.version())).or_insert((i, j));
         }
     }
     index

@@ -114,10 +114,7 @@ pub struct FileRevision<'a> {
 
 impl<'a> FileRevision<'a> {
     pub(super) fn original(source: &'a Source) -> Self {
-        Self {
-            like: source,
-            text: source.text(),
-        }
+        Self { like: source, text: source.text() }
     }
 
     pub(super) fn with_text(self, text: &'a str) -> Self {
@@ -168,39 +165,17 @@ impl VerificationSources {
             .around
             .map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
         let users = verification.users.iter().map(|text| add(*text)).collect();
-        Self {
-            sources,
-            before,
-            stored,
-            after,
-            around,
-            users,
-        }
+        Self { sources, before, stored, after, around, users }
     }
 
     /// Validates the result as an update or as a new object.
     fn validate(&self, operation: Operation, settings: &Settings) -> LintOutcome {
-        let settings = Settings {
-            operation,
-            silences: false,
-            ..settings.clone()
-        };
+        let settings = Settings { operation, silences: false, ..settings.clone() };
         let slice = std::slice::from_ref;
-        let old = if operation == Operation::Update {
-            slice(&self.stored)
-        } else {
-            &[]
-        };
+        let old = if operation == Operation::Update { slice(&self.stored) } else { &[] };
         let [_, around] = &self.around;
         let context = [&around[..], &self.users].concat();
-        lint_applied(
-            &self.sources,
-            slice(&self.after),
-            &context,
-            old,
-            &settings,
-            &mut |_, _| {},
-        )
+        lint_applied(&self.sources, slice(&self.after), &context, old, &settings, &mut |_, _| {})
     }
 }
 
@@ -213,10 +188,7 @@ fn exceeds_apply_limit(finding: &Finding) -> bool {
 fn collect_advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
     let findings = outcome.findings.iter().filter(|finding| {
         let is_about_design = matches!(finding.origin, Origin::Design | Origin::Selection)
-            && finding
-                .field
-                .below(&"spec.machineCapabilities".into())
-                .is_some();
+            && finding.field.below(&"spec.machineCapabilities".into()).is_some();
         finding.subject.document == document && (is_about_design || exceeds_apply_limit(finding))
     });
     findings
@@ -247,20 +219,12 @@ pub(super) fn verify_migration(
     let sources = &revisions.sources;
     let files = [&revisions.before, &revisions.after]
         .map(|input| parse_files(sources, std::slice::from_ref(input)));
-    let around = revisions
-        .around
-        .each_ref()
-        .map(|inputs| parse_files(sources, inputs));
+    let around = revisions.around.each_ref().map(|inputs| parse_files(sources, inputs));
     let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
-    let snapshots = manifests
-        .each_ref()
-        .map(|side| side.snapshot(sources, &settings.provider_rules));
+    let snapshots =
+        manifests.each_ref().map(|side| side.snapshot(sources, &settings.provider_rules));
     let [old_side, new_side] = [0, 1].map(|side| {
-        let item = snapshots[side]
-            .input
-            .all()
-            .get(verification.position)
-            .copied()?;
+        let item = snapshots[side].input.all().get(verification.position).copied()?;
         Some((item, snapshots[side].profile_for(item).ok()?))
     });
     let ((old_item, old_profile), (new_item, new_profile)) = (old_side?, new_side?);
@@ -349,12 +313,8 @@ fn follow_merges<'u>(
 }
 
 fn region_names<'t>(effective: &EffectiveProfile<'t>) -> Vec<&'t str> {
-    let names: BTreeSet<&str> = effective
-        .profile
-        .regions
-        .iter()
-        .map(|region| *region.name)
-        .collect();
+    let names: BTreeSet<&str> =
+        effective.profile.regions.iter().map(|region| *region.name).collect();
     names.into_iter().collect()
 }
 
@@ -377,19 +337,12 @@ fn compare_artifacts(
 ) -> Option<()> {
     let [old, new] = [before, after].map(|effective| Matcher::new(&effective.profile));
     let catalogs = [before, after].map(|effective| {
-        effective
-            .artifacts
-            .as_ref()
-            .map(|artifacts| artifacts.catalog(&effective.profile))
+        effective.artifacts.as_ref().map(|artifacts| artifacts.catalog(&effective.profile))
     });
     let [Some(old_catalog), Some(new_catalog)] = &catalogs else {
         return None;
     };
-    let regions = if old_catalog.is_regional() {
-        region_names(before)
-    } else {
-        vec![""]
-    };
+    let regions = if old_catalog.is_regional() { region_names(before) } else { vec![""] };
     if old.machines().len() != new.machines().len() {
         return None;
     }
@@ -428,13 +381,7 @@ fn compare_artifacts(
                 new_catalog.machine_row(new_machine.machine_type, architectures[1]),
             );
             let accelerated = accelerated.contains(*old_machine.machine_type.name);
-            let key = (
-                old_machine.class,
-                new_machine.class,
-                architectures,
-                rows,
-                accelerated,
-            );
+            let key = (old_machine.class, new_machine.class, architectures, rows, accelerated);
             let ([old_images, new_images], same_compatibility) =
                 results.entry(key).or_insert_with(|| {
                     let compatible = (
@@ -452,9 +399,8 @@ fn compare_artifacts(
                 });
             result.compared += regions.len();
             result.with_artifact += old_images.len();
-            for region in regions
-                .iter()
-                .filter(|region| old_images.get(**region) != new_images.get(**region))
+            for region in
+                regions.iter().filter(|region| old_images.get(**region) != new_images.get(**region))
             {
                 // After a merge, the new image must come from one of the merged versions.
                 let is_merged = was_merged

@@ -37,10 +37,7 @@ impl FlavorFallback {
         };
         // `providerConfig` may list its flavors in a different order, so compare capabilities.
         let row = matcher.layout().row(&artifact.capabilities);
-        let used = matcher.versions()[version]
-            .flavors
-            .iter()
-            .position(|flavor| *flavor == row)?;
+        let used = matcher.versions()[version].flavors.iter().position(|flavor| *flavor == row)?;
         (used != preferred).then(|| Self {
             preferred,
             used,
@@ -67,11 +64,7 @@ impl FlavorFallback {
 
 impl fmt::Display for FlavorFallback {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            preferred,
-            used,
-            capabilities,
-        } = self;
+        let Self { preferred, used, capabilities } = self;
         write!(
             out,
             "flavor {used} ({capabilities}) is used because the preferred flavor {preferred} has no \

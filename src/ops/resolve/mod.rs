@@ -84,12 +84,9 @@ struct AppliedDefaults(BTreeMap<(Option<usize>, String), DefaultSource>);
 
 impl AppliedDefaults {
     fn new(filled: &[DefaultedField<'_>]) -> Self {
-        let rules = filled.iter().map(|default| {
-            (
-                (default.worker, format_relative_path(default)),
-                default.rule,
-            )
-        });
+        let rules = filled
+            .iter()
+            .map(|default| ((default.worker, format_relative_path(default)), default.rule));
         Self(rules.collect())
     }
 
@@ -161,17 +158,14 @@ pub enum UnknownAdmission {
 impl AdmissionResult {
     /// The result for one pool, ignoring errors elsewhere in the Shoot.
     fn for_pool(index: usize, admitted: &AdmittedShoot<'_>, rejections: &[ShootRejection]) -> Self {
-        if rejections
-            .iter()
-            .any(|rejection| rejection.pool == Some(index))
-        {
+        if rejections.iter().any(|rejection| rejection.pool == Some(index)) {
             Self::No
         } else if admitted.faults().any(|fault| fault.worker == Some(index)) {
             Self::Unknown(UnknownAdmission::Unsaid)
         } else {
-            admitted.unjudged.map_or(Self::Yes, |reason| {
-                Self::Unknown(UnknownAdmission::Unjudged(reason))
-            })
+            admitted
+                .unjudged
+                .map_or(Self::Yes, |reason| Self::Unknown(UnknownAdmission::Unjudged(reason)))
         }
     }
 
@@ -211,19 +205,14 @@ impl ShootRejection {
     /// Converts a finding. `prefix` is the object's path within a `List`.
     fn new(finding: &Finding, prefix: &FieldPath) -> Self {
         let own = FieldPath::of(finding.field.below(prefix).unwrap_or_default());
-        let pool = own
-            .after(["spec", "provider", "workers"])
-            .and_then(|below| below.first()?.position());
+        let pool =
+            own.after(["spec", "provider", "workers"]).and_then(|below| below.first()?.position());
         Self {
             pool,
             rule: finding.rule,
             field: finding.field.clone(),
             error_type: finding.error_type,
-            message: finding
-                .display_message()
-                .split_whitespace()
-                .collect::<Vec<_>>()
-                .join(" "),
+            message: finding.display_message().split_whitespace().collect::<Vec<_>>().join(" "),
         }
     }
 }
@@ -239,9 +228,9 @@ impl<'v> ResolvedPool<'v> {
     ) -> Vec<Self> {
         let (catalog, knows_region) = (&profile.offer, admitted.knows_region());
         let pool = |(position, worker): (usize, &Worker<'v>)| {
-            let (image, version) = worker.image.map_or(("", ""), |image| {
-                (*image.name, image.version.unwrap_or_default())
-            });
+            let (image, version) = worker
+                .image
+                .map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
             let own = worker.kubernetes_version();
             let index = catalog.version(image, version);
             let machine = catalog.machine(*worker.machine_type);
@@ -294,11 +283,7 @@ impl<'v> ResolvedShoot<'v> {
 
     /// The errors of one pool or, for `None`, those outside any pool.
     pub(crate) fn rejections(&self, pool: Option<usize>) -> impl Iterator<Item = &ShootRejection> {
-        self.by_pool
-            .get(&pool)
-            .into_iter()
-            .flatten()
-            .filter_map(|index| self.refusals.get(*index))
+        self.by_pool.get(&pool).into_iter().flatten().filter_map(|index| self.refusals.get(*index))
     }
 }
 
@@ -309,13 +294,7 @@ fn format_relative_path(filled: &DefaultedField<'_>) -> String {
         AnnotationStep::Key(name) => name.clone(),
         AnnotationStep::Item(index) => index.to_string(),
     };
-    filled
-        .path
-        .iter()
-        .skip(skipped)
-        .map(name)
-        .collect::<Vec<_>>()
-        .join(".")
+    filled.path.iter().skip(skipped).map(name).collect::<Vec<_>>().join(".")
 }
 
 // Names from earlier releases.

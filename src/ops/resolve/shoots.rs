@@ -75,11 +75,7 @@ pub fn resolve<T>(
     consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
 ) -> T {
     let manifests = Manifests::with_preview(files[0], files[1], settings.preview);
-    resolve_snapshot(
-        &manifests.snapshot(sources, &settings.provider_rules),
-        settings,
-        consume,
-    )
+    resolve_snapshot(&manifests.snapshot(sources, &settings.provider_rules), settings, consume)
 }
 
 /// Like [`resolve`], for objects that are already decoded.
@@ -100,10 +96,8 @@ pub fn resolve_snapshot<T>(
         .map(|applied| (group_rejections(&applied.outcome.findings), applied.shoots))
         .unwrap_or_default();
     let updates = updates.landscape();
-    let updates: HashMap<_, _> = updates
-        .shoots()
-        .map(|(item, shoot)| (owned_id(item), shoot))
-        .collect();
+    let updates: HashMap<_, _> =
+        updates.shoots().map(|(item, shoot)| (owned_id(item), shoot)).collect();
     let unclear: Vec<source::Place> = [landscape, snapshot.context]
         .into_iter()
         .flat_map(Landscape::unclear)
@@ -115,11 +109,8 @@ pub fn resolve_snapshot<T>(
         match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
             Ok(profile) => {
                 let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
-                let request = ResolveRequest {
-                    item,
-                    shoot: &shoot,
-                    update: updates.get(&owned_id(item)),
-                };
+                let request =
+                    ResolveRequest { item, shoot: &shoot, update: updates.get(&owned_id(item)) };
                 let mut resolved = resolve_shoot(request, profile, errors, sources, settings);
                 let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
                 let mut objects = profiles.chain([item]);
@@ -136,10 +127,7 @@ pub fn resolve_snapshot<T>(
         }
     }
     consume(&ResolvedShoots {
-        profiles: referred
-            .profiles()
-            .map(|(_, effective)| effective)
-            .collect(),
+        profiles: referred.profiles().map(|(_, effective)| effective).collect(),
         shoots,
         unanswered,
     })
@@ -167,14 +155,8 @@ pub(crate) fn resolve_single_shoot<'v, T>(
         by_object.remove(&owned_id(item))
     });
     let errors = errors.unwrap_or_default();
-    let request = ResolveRequest {
-        item,
-        shoot: &shoot,
-        update: None,
-    };
-    Some(consume(&resolve_shoot(
-        request, &profile, errors, sources, settings,
-    )))
+    let request = ResolveRequest { item, shoot: &shoot, update: None };
+    Some(consume(&resolve_shoot(request, &profile, errors, sources, settings)))
 }
 
 #[derive(Clone, Copy)]
@@ -193,11 +175,7 @@ fn resolve_shoot<'v>(
     sources: &'v Sources,
     settings: &Settings,
 ) -> ResolvedShoot<'v> {
-    let ResolveRequest {
-        item,
-        shoot,
-        update,
-    } = request;
+    let ResolveRequest { item, shoot, update } = request;
     // A running Shoot keeps the entries that a new one could not use. An update has been validated.
     let is_unchanged = item.object.meta.is_deleted() || item.source.is_stored() || update.is_some();
     let is_create = settings.operation == Operation::Create;

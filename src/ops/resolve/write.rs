@@ -41,10 +41,7 @@ impl ResolvedShoot<'_> {
         if !item.object.prefix.is_root() {
             return Err(WriteDefaultsError::InList);
         }
-        let text = item
-            .text
-            .get(item.document.span.range())
-            .unwrap_or_default();
+        let text = item.text.get(item.document.span.range()).unwrap_or_default();
         let value = |filled: &DefaultedField<'_>| -> (Vec<AnnotationStep>, Value) {
             let value = match filled.value {
                 DefaultedValue::Text(text) => json!(text),

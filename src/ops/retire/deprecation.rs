@@ -71,11 +71,7 @@ pub(crate) fn deprecate_version(
     }
     if let Some(date) = date {
         let after = classification.map_or("version", |_| "classification");
-        set(
-            "expirationDate",
-            Fragment::Flow(json!(date.to_string())),
-            after,
-        )?;
+        set("expirationDate", Fragment::Flow(json!(date.to_string())), after)?;
     }
     Some(())
 }
@@ -104,10 +100,7 @@ fn retirement_stages(version: &ExpirableVersion<'_>, date: Option<Time>, now: Ti
             has_begun(*start) && classification_rank(classification) < Classification::Expired
         })
         .collect();
-    if !stages
-        .iter()
-        .any(|(classification, _)| *classification == "deprecated")
-    {
+    if !stages.iter().any(|(classification, _)| *classification == "deprecated") {
         stages.push(("deprecated", Some(now)));
     }
     stages.extend(date.map(|date| ("expired", Some(date))));

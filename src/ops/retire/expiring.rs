@@ -39,8 +39,5 @@ pub fn with_expiration_date(
     }
     let text = deprecation::deprecate_entry(item, spec, entry, date, now)?;
     let edited = EditedFiles::new(sources, [(item.file, text.as_str())]);
-    edited
-        .new_errors(files, settings)
-        .is_empty()
-        .then_some(text)
+    edited.new_errors(files, settings).is_empty().then_some(text)
 }

@@ -29,9 +29,7 @@ impl<'f> ShootOutlook<'f> {
                 && version.image.unwrap_or_default() == entry.image
                 && (version.what == VersionComponent::Kubernetes)
                     == (entry.what == EntryKind::KubernetesVersion)
-                && version
-                    .pool
-                    .is_none_or(|pool| pools.is_empty() || pools.contains(&pool))
+                && version.pool.is_none_or(|pool| pools.is_empty() || pools.contains(&pool))
         };
         for (index, window) in shoot.windows.iter().enumerate() {
             let mut versions = window.versions.iter().filter(|version| is_retired(version));

@@ -132,18 +132,12 @@ pub struct Retirement<'a> {
 impl Retirement<'_> {
     /// The files that the next edit changes, with their new text.
     pub(crate) fn edited_texts(&self) -> impl Iterator<Item = (FileId, &str)> {
-        next_edit::list_texts(
-            self.profile.file,
-            self.text.as_deref(),
-            self.removal.as_ref(),
-        )
+        next_edit::list_texts(self.profile.file, self.text.as_deref(), self.removal.as_ref())
     }
 
     /// The errors that the next edit introduces.
     pub(crate) fn new_errors(&self) -> &[String] {
-        self.removal
-            .as_ref()
-            .map_or(&self.refused, |removal| &removal.refused)
+        self.removal.as_ref().map_or(&self.refused, |removal| &removal.refused)
     }
 
     /// The number of Shoots that certainly use the entry.
@@ -153,16 +147,12 @@ impl Retirement<'_> {
 
     /// Whether the notice period has not ended, or not even begun.
     pub(crate) fn is_before_expiration(&self) -> bool {
-        matches!(
-            self.state,
-            RetirementState::Announce | RetirementState::Wait(_)
-        )
+        matches!(self.state, RetirementState::Announce | RetirementState::Wait(_))
     }
 
     /// The end of the notice period, unless it has passed.
     pub(crate) fn notice_end(&self) -> Option<Time> {
-        self.until
-            .or(self.date.filter(|_| self.is_before_expiration()))
+        self.until.or(self.date.filter(|_| self.is_before_expiration()))
     }
 }
 
@@ -247,13 +237,9 @@ pub fn retire<T>(
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
-    plan_retirement(
-        inputs,
-        request,
-        (!request.replaces, None),
-        settings,
-        |retirement, _, _| report(retirement),
-    )
+    plan_retirement(inputs, request, (!request.replaces, None), settings, |retirement, _, _| {
+        report(retirement)
+    })
     .map_err(|error| error.to_string())
 }
 

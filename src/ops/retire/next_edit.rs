@@ -131,9 +131,8 @@ impl NextEdit {
         let is_relevant = |file: FileId| file == profile.file || is_edited(file);
         let old: Vec<_> = files.iter().filter(|file| is_relevant(file.file)).collect();
         let before = lint_as_update(sources, files, &old, is_relevant, settings);
-        self.existing_errors = before
-            .errors_in_document(profile.file, profile.document.index)
-            .len();
+        self.existing_errors =
+            before.errors_in_document(profile.file, profile.document.index).len();
         if edited.copies.is_empty() {
             return edited;
         }
@@ -173,10 +172,7 @@ pub(super) fn list_texts<'t>(
     deprecated: Option<&'t str>,
     removal: Option<&'t EntryRemoval>,
 ) -> impl Iterator<Item = (FileId, &'t str)> {
-    let removed = removal
-        .and_then(|removal| removal.texts.as_ref())
-        .into_iter()
-        .flatten();
+    let removed = removal.and_then(|removal| removal.texts.as_ref()).into_iter().flatten();
     let deprecated = deprecated.map(|text| (profile, text)).into_iter();
     deprecated.chain(removed.map(|(file, text)| (*file, text.as_str())))
 }

@@ -90,10 +90,8 @@ pub(crate) fn plan_retirement<T>(
     let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
     let old_forms = old_items.iter().chain(snapshot.other_forms());
     let new_forms = new_items.iter().chain(new_snapshot.other_forms());
-    let counterparts: HashMap<_, _> = old_forms
-        .map(DecodedObject::object_id)
-        .zip(new_forms)
-        .collect();
+    let counterparts: HashMap<_, _> =
+        old_forms.map(DecodedObject::object_id).zip(new_forms).collect();
     let (shoots, skipped) = split_affected_shoots(&usage, |old| {
         let new = counterparts.get(&old.object_id())?;
         find_readable_profile(old, &old_referred, &old_profiles).zip(find_readable_profile(
@@ -138,9 +136,8 @@ pub(crate) fn plan_retirement<T>(
             && is_highest_version(entry.name, &others),
         are_elsewhere: uses.shoots > 0 && nearby_shoot.is_none(),
         others,
-        stuck: effective.map_or_else(Vec::new, |effective| {
-            missing_upgrade_paths(effective, entry, now)
-        }),
+        stuck: effective
+            .map_or_else(Vec::new, |effective| missing_upgrade_paths(effective, entry, now)),
         diff: None,
     };
     if edited.copies.is_empty() {

@@ -10,9 +10,7 @@ impl<'a> Retirement<'a> {
     /// The maintenance failures that the next edit causes for other versions.
     pub fn fails(&self) -> impl Iterator<Item = &'a Impact<'a>> {
         let objects = self.diff.into_iter().flat_map(|diff| &diff.objects);
-        objects
-            .flat_map(|object| &object.impacts)
-            .filter(|impact| self.is_new_failure(impact))
+        objects.flat_map(|object| &object.impacts).filter(|impact| self.is_new_failure(impact))
     }
 
     /// Whether an impact is about the retired entry.
@@ -36,9 +34,8 @@ impl RetirementDetails {
     /// Rebuilds the details from the plan that a caller of the library passes in.
     pub(crate) fn from_released(plan: &Retirement<'_>) -> Self {
         let pools = plan.fails().flat_map(|failure| &failure.pools);
-        let shoots: BTreeSet<String> = pools
-            .map(|pool| qualified_name(pool.namespace, pool.shoot))
-            .collect();
+        let shoots: BTreeSet<String> =
+            pools.map(|pool| qualified_name(pool.namespace, pool.shoot)).collect();
         Self {
             breaks_maintenance: plan.fails().next().is_some(),
             needs_force: !shoots.is_empty(),

@@ -33,10 +33,7 @@ pub(super) fn remove_entry(
         let editor = prepare_removal(item, entry, provider)?;
         editors.entry(item.file).or_default().push(editor);
     }
-    editors
-        .into_iter()
-        .map(|(file, editors)| Some((file, finish_all(&editors)?)))
-        .collect()
+    editors.into_iter().map(|(file, editors)| Some((file, finish_all(&editors)?))).collect()
 }
 
 /// Prepares the removal from one object.
@@ -49,9 +46,8 @@ fn prepare_removal<'i>(
     let mut editor = ObjectEditor::new(item)?;
     remove_items(&mut editor, item, &list, &[index])?;
     let in_part = provider.filter(|_| entry.what == EntryKind::ImageVersion);
-    let lists = in_part.map_or_else(Vec::new, |provider| {
-        find_version_lists(item, &provider.fields, entry.image)
-    });
+    let lists = in_part
+        .map_or_else(Vec::new, |provider| find_version_lists(item, &provider.fields, entry.image));
     for list in lists {
         let versions = list.versions.iter().enumerate();
         let indices: Vec<usize> = versions

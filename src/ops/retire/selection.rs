@@ -50,9 +50,8 @@ pub(super) fn select_profile<'u, 'a>(
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
     let (kind, title) = ("CloudProfile", entry_title(entry));
-    let listing: Vec<&ProfileUses<'_>> = candidates()
-        .filter(|profile| profile.listed(entry).is_some())
-        .collect();
+    let listing: Vec<&ProfileUses<'_>> =
+        candidates().filter(|profile| profile.listed(entry).is_some()).collect();
     match listing[..] {
         [only] => Ok(only),
         [] if candidates().next().is_none() => {
@@ -90,11 +89,7 @@ pub(super) fn select_profile<'u, 'a>(
                     if number == 1 { "lists" } else { "list" }
                 ),
             };
-            Err(EditError::Unlisted {
-                kind,
-                entry: title,
-                hint,
-            })
+            Err(EditError::Unlisted { kind, entry: title, hint })
         }
         _ => {
             let items: Vec<&DecodedObject<'_>> =

@@ -28,16 +28,11 @@ pub(super) fn build_machine_type_table<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.select_machines(matcher)?;
     let types = machines.iter().map(|machine| {
-        (
-            machine.machine_type.name.value,
-            is_usable(machine.machine_type.usable.value),
-        )
+        (machine.machine_type.name.value, is_usable(machine.machine_type.usable.value))
     });
     let mut table = build_availability_table(matcher, types.collect(), options)?;
     let regions: Vec<_> = matcher.profile().regions.iter().collect();
-    let details = machines
-        .iter()
-        .map(|machine| MachineTypeDetails::new(machine, &regions));
+    let details = machines.iter().map(|machine| MachineTypeDetails::new(machine, &regions));
     table.machine_types = details.collect();
     Ok(table)
 }
@@ -49,19 +44,15 @@ pub(super) fn build_volume_type_table<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let volumes = matcher.profile().volume_types.iter();
     let types = volumes.map(|volume| (volume.name.value, is_usable(volume.usable.value)));
-    let selected: Vec<(&str, bool)> = types
-        .filter(|(_, usable)| *usable || !filters.usable)
-        .collect();
+    let selected: Vec<(&str, bool)> =
+        types.filter(|(_, usable)| *usable || !filters.usable).collect();
     if selected.is_empty() {
         let flags = if matcher.profile().volume_types.is_empty() {
             Vec::new()
         } else {
             vec!["--usable".to_owned()]
         };
-        return Err(EmptyTable {
-            what: "volume type",
-            flags,
-        });
+        return Err(EmptyTable { what: "volume type", flags });
     }
     build_availability_table(matcher, selected, options)
 }
@@ -78,27 +69,19 @@ fn build_availability_table<'t>(
     // Types with the same availability share a key, and so a row.
     let (mut patterns, mut counts) = (Interner::new(), BTreeMap::new());
     let rows = types.into_iter().map(|(name, usable)| {
-        let pattern = zones
-            .iter()
-            .map(|location| !location.unavailable.contains(name));
+        let pattern = zones.iter().map(|location| !location.unavailable.contains(name));
         let key = patterns.intern(pattern.collect::<Vec<bool>>());
-        TableRow {
-            usable,
-            ..TableRow::new(name, count_occurrence(&mut counts, name), key)
-        }
+        TableRow { usable, ..TableRow::new(name, count_occurrence(&mut counts, name), key) }
     });
     let rows = merge_rows(rows, options.expand);
     let by_key = patterns.into_values();
     let columns = build_columns(&zones, &by_key, options.expand);
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = zones.len();
-    let cells = by_key
-        .iter()
-        .flatten()
-        .map(|is_available| match is_available {
-            true => CellValue::Available,
-            false => CellValue::Unavailable,
-        });
+    let cells = by_key.iter().flatten().map(|is_available| match is_available {
+        true => CellValue::Available,
+        false => CellValue::Unavailable,
+    });
     table.cells = cells.collect();
     Ok(table)
 }

@@ -17,11 +17,8 @@ pub(super) fn build_version_table<'t>(
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
-    let columns = version_columns(
-        matcher,
-        &filters.select_versions(matcher, options.now)?,
-        options,
-    );
+    let columns =
+        version_columns(matcher, &filters.select_versions(matcher, options.now)?, options);
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = matcher.version_classes();
     let classes = (0..matcher.machine_classes())
@@ -39,12 +36,8 @@ pub(super) fn build_flavor_table<'t>(
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let machines = filters.select_machines(matcher)?;
     let positions = filters.select_versions(matcher, options.now)?;
-    let mut table = empty_table(
-        matcher,
-        options,
-        machine_rows(&machines, options.expand),
-        Vec::new(),
-    );
+    let mut table =
+        empty_table(matcher, options, machine_rows(&machines, options.expand), Vec::new());
     // Each version class has one column key per flavor, or a single key if it has no flavors.
     let mut first_keys = vec![0; matcher.version_classes()];
     let mut examples: Vec<Option<usize>> = vec![None; matcher.version_classes()];
@@ -71,10 +64,7 @@ pub(super) fn build_flavor_table<'t>(
             });
         }
         if version.flavors.is_empty() {
-            table.columns.push(TableColumn {
-                key: first_keys[class],
-                ..column
-            });
+            table.columns.push(TableColumn { key: first_keys[class], ..column });
         }
     }
     table.flavors = known.into_values();
@@ -94,9 +84,8 @@ fn build_flavor_cells<'t>(
         machines[machine.class].get_or_insert(machine);
     }
     for machine in machines.into_iter().flatten() {
-        for version in examples
-            .iter()
-            .filter_map(|index| index.map(|index| &matcher.versions()[index]))
+        for version in
+            examples.iter().filter_map(|index| index.map(|index| &matcher.versions()[index]))
         {
             let compatibility = matcher.answer(machine, version);
             let flavor = |(index, row)| match &compatibility.selected {
@@ -127,10 +116,7 @@ pub(super) fn convert_to_cell<'t>(compatibility: &PairCompatibility) -> CellValu
                 SelectionOutcome::One(other) => vec![*other],
                 SelectionOutcome::Ambiguous(others) => others.clone(),
             };
-            CellValue::Flavor {
-                taken: *taken,
-                documented,
-            }
+            CellValue::Flavor { taken: *taken, documented }
         }
     }
 }
@@ -173,10 +159,7 @@ fn version_columns<'t>(
     let ranks = rank_versions(matcher);
     columns
         .into_iter()
-        .map(|(column, members)| TableColumn {
-            range: find_range(&members, &ranks),
-            ..column
-        })
+        .map(|(column, members)| TableColumn { range: find_range(&members, &ranks), ..column })
         .collect()
 }
 
@@ -184,9 +167,7 @@ fn version_columns<'t>(
 /// version.
 pub(super) fn rank_versions(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
     let mut ranks = Vec::new();
-    let images = matcher
-        .versions()
-        .chunk_by(|left, right| left.image_index == right.image_index);
+    let images = matcher.versions().chunk_by(|left, right| left.image_index == right.image_index);
     for versions in images {
         let start = ranks.len();
         ranks.resize(start + versions.len(), None);

@@ -20,22 +20,12 @@ impl<'t> Distinctions<'t> {
         let machines: HashMap<_, _> = matcher
             .machines()
             .iter()
-            .map(|machine| {
-                (
-                    (*machine.machine_type.name, machine.nth),
-                    machine.machine_type,
-                )
-            })
+            .map(|machine| ((*machine.machine_type.name, machine.nth), machine.machine_type))
             .collect();
         let versions: HashMap<_, _> = matcher
             .versions()
             .iter()
-            .map(|entry| {
-                (
-                    (*entry.image.name, *entry.version.version(), entry.nth),
-                    entry.version,
-                )
-            })
+            .map(|entry| ((*entry.image.name, *entry.version.version(), entry.nth), entry.version))
             .collect();
         let rows = table.rows.iter().map(|row| {
             let first = row.names.first().zip(row.nth.first());
@@ -49,16 +39,11 @@ impl<'t> Distinctions<'t> {
         let flavors = table.columns.iter().map(|column| {
             let first = column.names.first().zip(column.nth.first());
             let version = first.and_then(|(name, nth)| versions.get(&(column.group, *name, *nth)));
-            let flavors = version
-                .into_iter()
-                .flat_map(|version| version.capability_flavors.iter());
+            let flavors = version.into_iter().flat_map(|version| version.capability_flavors.iter());
             let flavors = flavors.map(|flavor| list_capabilities(&flavor.capabilities));
             keep_differences(flavors.collect())
         });
-        Self {
-            rows,
-            flavors: flavors.collect(),
-        }
+        Self { rows, flavors: flavors.collect() }
     }
 }
 

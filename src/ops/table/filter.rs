@@ -45,10 +45,7 @@ pub struct EmptyTable {
 impl EmptyTable {
     /// The profile has no entries of this kind.
     pub(super) fn new(what: &'static str) -> Self {
-        Self {
-            what,
-            flags: Vec::new(),
-        }
+        Self { what, flags: Vec::new() }
     }
 }
 
@@ -76,19 +73,12 @@ impl TableFilters {
                 "availability does not depend on images",
             ),
             TableKind::VolumeTypes => (
-                &[
-                    "--machine-type",
-                    "--architecture",
-                    "--image",
-                    "--version",
-                    "--classification",
-                ],
+                &["--machine-type", "--architecture", "--image", "--version", "--classification"],
                 "the table shows volume types",
             ),
-            TableKind::Regions => (
-                &["--machine-type", "--usable"],
-                "the table shows image versions",
-            ),
+            TableKind::Regions => {
+                (&["--machine-type", "--usable"], "the table shows image versions")
+            }
         };
         let set = [
             ("--machine-type", !self.machine_types.is_empty()),
@@ -98,9 +88,8 @@ impl TableFilters {
             ("--classification", !self.classifications.is_empty()),
             ("--usable", self.usable),
         ];
-        let (flag, _) = set
-            .into_iter()
-            .find(|(flag, is_set)| *is_set && unsupported.contains(flag))?;
+        let (flag, _) =
+            set.into_iter().find(|(flag, is_set)| *is_set && unsupported.contains(flag))?;
         Some((flag, reason))
     }
 
@@ -128,10 +117,7 @@ impl TableFilters {
             flags.extend(self.architecture_flag());
             flags.extend(self.usable.then(|| "--usable".to_owned()));
         }
-        Err(EmptyTable {
-            what: "machine type",
-            flags,
-        })
+        Err(EmptyTable { what: "machine type", flags })
     }
 
     /// Returns the indexes of the matching versions.
@@ -151,9 +137,8 @@ impl TableFilters {
                     .is_none_or(|name| version.architectures.contains(&name))
                 && self.has_classification(version.version.expirable.classification_at(now))
         };
-        let selected: Vec<usize> = (0..listed.len())
-            .filter(|index| passes(*index, &listed[*index]))
-            .collect();
+        let selected: Vec<usize> =
+            (0..listed.len()).filter(|index| passes(*index, &listed[*index])).collect();
         if !selected.is_empty() {
             return Ok(selected);
         }
@@ -164,18 +149,12 @@ impl TableFilters {
             flags.extend(versions.map(|pattern| format!("--version '{}'", pattern.text())));
             flags.extend(self.architecture_flag());
             if !self.classifications.is_empty() {
-                let words: Vec<&str> = self
-                    .classifications
-                    .iter()
-                    .map(|word| word.as_str())
-                    .collect();
+                let words: Vec<&str> =
+                    self.classifications.iter().map(|word| word.as_str()).collect();
                 flags.push(format!("--classification {}", words.join(",")));
             }
         }
-        Err(EmptyTable {
-            what: "image version",
-            flags,
-        })
+        Err(EmptyTable { what: "image version", flags })
     }
 
     /// Applies `--version` to each image separately. Returns `None` if the flag is absent.
@@ -186,10 +165,8 @@ impl TableFilters {
         let mut named = BTreeSet::new();
         let mut start = 0;
         for versions in all.chunk_by(|left, right| left.image_index == right.image_index) {
-            let names: Vec<&str> = versions
-                .iter()
-                .map(|listed| *listed.version.version())
-                .collect();
+            let names: Vec<&str> =
+                versions.iter().map(|listed| *listed.version.version()).collect();
             for pattern in &self.versions {
                 if pattern.applies_to(*versions[0].image.name) {
                     named.extend(pattern.among(&names).into_iter().map(|index| start + index));
@@ -235,9 +212,8 @@ fn has_architecture(
     match machine.architecture {
         Some(architecture) => architecture == name,
         None => {
-            let values = matcher
-                .vocabulary()
-                .defaulted(&machine.machine_type.capabilities, ARCHITECTURE);
+            let values =
+                matcher.vocabulary().defaulted(&machine.machine_type.capabilities, ARCHITECTURE);
             values.is_some_and(|values| values.iter().any(|value| value.value == name))
         }
     }
@@ -247,11 +223,7 @@ fn has_architecture(
 /// profile.
 #[must_use]
 pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
-    let images = || {
-        profiles
-            .iter()
-            .flat_map(|profile| profile.machine_images.iter())
-    };
+    let images = || profiles.iter().flat_map(|profile| profile.machine_images.iter());
     let machine_types: Vec<&str> = profiles
         .iter()
         .flat_map(|profile| profile.machine_types.iter().map(|machine| *machine.name))
@@ -263,9 +235,8 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
         ("machine type", &filters.machine_types, &machine_types),
         ("image", &filters.images, &image_names),
     ] {
-        let unknown = patterns
-            .iter()
-            .filter(|pattern| !names.iter().any(|name| pattern.matches(name)));
+        let unknown =
+            patterns.iter().filter(|pattern| !names.iter().any(|name| pattern.matches(name)));
         messages.extend(unknown.map(|pattern| describe_unmatched(noun, pattern.text(), names)));
     }
     for pattern in &filters.versions {
@@ -295,25 +266,13 @@ fn describe_unmatched(noun: &str, pattern: &str, names: &[&str]) -> Option<Strin
 
 /// Suggests the closest name, or lists some available ones.
 fn suggest_name(pattern: &str, noun: &str, names: &[&str]) -> String {
-    let candidates = || {
-        names
-            .iter()
-            .copied()
-            .take(MAX_CANDIDATES)
-            .filter(|name| !name.is_empty())
-    };
-    let plain: String = pattern
-        .chars()
-        .filter(|c| !matches!(c, '*' | '?' | '[' | ']'))
-        .collect();
+    let candidates = || names.iter().copied().take(MAX_CANDIDATES).filter(|name| !name.is_empty());
+    let plain: String = pattern.chars().filter(|c| !matches!(c, '*' | '?' | '[' | ']')).collect();
     let whole = near(&plain, candidates()).or_else(|| candidates().find(|name| *name == plain));
     let beginning = pattern.split(['*', '?', '[']).next().unwrap_or_default();
     let length = beginning.chars().count();
-    let start = |name: &'_ str| {
-        name.char_indices()
-            .nth(length)
-            .map_or(name.len(), |(index, _)| index)
-    };
+    let start =
+        |name: &'_ str| name.char_indices().nth(length).map_or(name.len(), |(index, _)| index);
     let begins =
         || near(beginning, candidates().map(|name| &name[..start(name)])).filter(|_| length > 1);
     if let Some(name) =

@@ -23,18 +23,14 @@ pub(super) fn build_image_table<'t>(
     let mut known = BTreeMap::new();
     let images = matcher.profile().machine_images.iter().enumerate();
     let images = images.map(|(key, image)| (key, image, count_occurrence(&mut known, *image.name)));
-    let columns = images
-        .filter(|(_, image, _)| matches_any(&filters.images, *image.name))
-        .map(|(key, image, group_nth)| TableColumn {
+    let columns = images.filter(|(_, image, _)| matches_any(&filters.images, *image.name)).map(
+        |(key, image, group_nth)| TableColumn {
             group_nth,
             ..TableColumn::new(*image.name, None, key)
-        });
-    let mut table = empty_table(
-        matcher,
-        options,
-        machine_rows(&machines, options.expand),
-        columns.collect(),
+        },
     );
+    let mut table =
+        empty_table(matcher, options, machine_rows(&machines, options.expand), columns.collect());
     table.column_keys = matcher.profile().machine_images.len();
     table.cells = vec![CellValue::Unfit; table.column_keys * matcher.machine_classes()];
     let mut known = vec![false; matcher.machine_classes()];
@@ -57,11 +53,8 @@ fn build_cell<'t>(
     options: TableOptions,
 ) -> CellValue<'t> {
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    let request = ImageRequest {
-        image: Some(column.group),
-        architecture,
-        ..ImageRequest::default()
-    };
+    let request =
+        ImageRequest { image: Some(column.group), architecture, ..ImageRequest::default() };
     match default_image(matcher, Some(machine), request, options.now) {
         Ok(matching::DefaultImageVersion::Chosen { version, .. }) => CellValue::Default {
             version: version.version.version().value,
@@ -70,19 +63,13 @@ fn build_cell<'t>(
         },
         Ok(matching::DefaultImageVersion::Kept) => CellValue::NoDefault,
         Err(_) => {
-            let mut image_versions = matcher
-                .versions()
-                .iter()
-                .filter(|version| version.image_index == column.key);
+            let mut image_versions =
+                matcher.versions().iter().filter(|version| version.image_index == column.key);
             let compatible = image_versions.any(|version| {
                 version.architectures.contains(&architecture)
                     && matcher.answer(machine, version).compatible
             });
-            if compatible {
-                CellValue::NoDefault
-            } else {
-                CellValue::Unfit
-            }
+            if compatible { CellValue::NoDefault } else { CellValue::Unfit }
         }
     }
 }

@@ -202,11 +202,7 @@ impl<'t> ProfileTable<'t> {
                 used[key * self.column_keys + column.key] = true;
             }
         }
-        self.cells
-            .iter()
-            .zip(used)
-            .filter(|(_, used)| *used)
-            .map(|(cell, _)| cell)
+        self.cells.iter().zip(used).filter(|(_, used)| *used).map(|(cell, _)| cell)
     }
 }
 
@@ -234,10 +230,7 @@ pub fn build_core_table<'t>(
         // This table needs `providerConfig`, so `regions` builds it.
         TableKind::Regions => return Err(EmptyTable::new("provider image")),
     };
-    if matches!(
-        options.kind,
-        TableKind::Versions | TableKind::Flavors | TableKind::Images
-    ) {
+    if matches!(options.kind, TableKind::Versions | TableKind::Flavors | TableKind::Images) {
         table.distinctions = Distinctions::new(&matcher, &table);
     }
     table.subject = subject;
@@ -279,14 +272,8 @@ pub(crate) fn build_regional_table<'t>(
     if let Some(reason) = artifacts::describe_unavailable_lookup(profile) {
         return Err(TableError::UnknownArtifacts(reason));
     }
-    let references = profile
-        .artifacts
-        .as_ref()
-        .filter(|references| references.is_there);
-    let catalog = profile
-        .catalog()
-        .and(references)
-        .map(|references| references.catalog(&core));
+    let references = profile.artifacts.as_ref().filter(|references| references.is_there);
+    let catalog = profile.catalog().and(references).map(|references| references.catalog(&core));
     let catalog = catalog.ok_or(TableError::NoProviderConfig)?;
     regions(&catalog, subject, filters, options).map_err(TableError::Empty)
 }
@@ -299,11 +286,7 @@ fn empty_table<'t>(
     columns: Vec<TableColumn<'t>>,
 ) -> ProfileTable<'t> {
     ProfileTable {
-        subject: TableSubject {
-            file: "",
-            document: 0,
-            name: ProfileName::default(),
-        },
+        subject: TableSubject { file: "", document: 0, name: ProfileName::default() },
         kind: options.kind,
         now: options.now,
         legacy: matcher.vocabulary().is_empty(),

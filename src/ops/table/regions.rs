@@ -144,9 +144,7 @@ fn fill_cells<'t>(
     table.cells = by_key
         .iter()
         .flat_map(|pattern| {
-            first_of
-                .iter()
-                .map(|region| CellValue::Listed(availability_in(pattern, *region)))
+            first_of.iter().map(|region| CellValue::Listed(availability_in(pattern, *region)))
         })
         .collect();
 }
@@ -239,13 +237,7 @@ fn build_columns<'t>(
             by_region[*region].push((key, *availability));
         }
     }
-    let columns = regions
-        .iter()
-        .enumerate()
-        .map(|(key, name)| TableColumn::new("", Some((*name, 1)), key));
-    merge_equal(
-        by_region.into_iter().zip(columns),
-        expand,
-        TableColumn::append,
-    )
+    let columns =
+        regions.iter().enumerate().map(|(key, name)| TableColumn::new("", Some((*name, 1)), key));
+    merge_equal(by_region.into_iter().zip(columns), expand, TableColumn::append)
 }

@@ -41,9 +41,7 @@ impl Checkout {
 
     /// Strips the root from an absolute path.
     fn strip_root<'n>(&self, name: &'n str) -> Option<&'n str> {
-        name.strip_prefix(self.root.as_str())?
-            .strip_prefix('/')
-            .filter(|_| is_absolute(name))
+        name.strip_prefix(self.root.as_str())?.strip_prefix('/').filter(|_| is_absolute(name))
     }
 }
 
@@ -84,10 +82,7 @@ mod tests {
         assert_eq!(at_root.name("a/b.yaml"), "a/b.yaml");
         assert_eq!(at_root.name("a//./b/../c.yaml"), "a/c.yaml");
         assert_eq!(at_root.name("/srv/repo/a.yaml"), "a.yaml");
-        assert_eq!(
-            at_root.name("/srv/repository/a.yaml"),
-            "/srv/repository/a.yaml"
-        );
+        assert_eq!(at_root.name("/srv/repository/a.yaml"), "/srv/repository/a.yaml");
         assert_eq!(at_root.name("../other/a.yaml"), "/srv/other/a.yaml");
         let below = Checkout::new("/srv/repo", "sub/dir");
         assert_eq!(below.name("b.yaml"), "sub/dir/b.yaml");
@@ -98,9 +93,6 @@ mod tests {
             "above the file system root"
         );
         assert_eq!(below.name("<stdin>"), "<stdin>");
-        assert_eq!(
-            Checkout::new("C:/repo", "sub").name("C:/repo/x/b.yaml"),
-            "x/b.yaml"
-        );
+        assert_eq!(Checkout::new("C:/repo", "sub").name("C:/repo/x/b.yaml"), "x/b.yaml");
     }
 }

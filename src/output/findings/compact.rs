@@ -16,10 +16,7 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     // Never wrap, so that each finding stays on one line.
-    let options = FindingDisplayOptions {
-        width: usize::MAX,
-        ..options
-    };
+    let options = FindingDisplayOptions { width: usize::MAX, ..options };
     if options.folded {
         for group in group_across_shoots(&outcome.findings) {
             if group.count > 1 {
@@ -30,10 +27,7 @@ pub(super) fn write(
         }
         return Ok(());
     }
-    outcome
-        .findings
-        .iter()
-        .try_for_each(|finding| write_finding(finding, sources, options, out))
+    outcome.findings.iter().try_for_each(|finding| write_finding(finding, sources, options, out))
 }
 
 fn write_finding(

@@ -15,10 +15,7 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    for by_file in outcome
-        .findings
-        .chunk_by(|a, b| a.place.file == b.place.file)
-    {
+    for by_file in outcome.findings.chunk_by(|a, b| a.place.file == b.place.file) {
         let name = options.relative_path(sources.get(by_file[0].place.file).name());
         let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
         writeln!(out, "::group::{}", escape_message(&title))?;
@@ -46,11 +43,7 @@ fn write_annotation(
     let end = source.position(finding.place.span.end);
     let file = escape_property(&options.relative_path(source.name()));
     let title = escape_property(&format!("cpcap ({})", finding.rule));
-    write!(
-        out,
-        "::{command} title={title},file={file},line={},col={}",
-        start.line, start.column
-    )?;
+    write!(out, "::{command} title={title},file={file},line={},col={}", start.line, start.column)?;
     // GitHub rejects columns in multi-line annotations, so those mark only their start.
     if end.line == start.line {
         write!(out, ",endLine={},endColumn={}", end.line, end.column)?;

@@ -30,17 +30,11 @@ pub(super) fn write(
         return write_summary(outcome, options, out);
     }
     let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
-    let groups = options
-        .folded
-        .then(|| group_across_shoots(&outcome.findings));
+    let groups = options.folded.then(|| group_across_shoots(&outcome.findings));
     let findings: Vec<&Finding> = match &groups {
         Some(groups) => groups.iter().map(|group| group.first).collect(),
         // The API server reports some errors twice on update. Show them once.
-        None => outcome
-            .findings
-            .chunk_by(|a, b| a == b)
-            .map(|same| &same[0])
-            .collect(),
+        None => outcome.findings.chunk_by(|a, b| a == b).map(|same| &same[0]).collect(),
     };
     let folded = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
@@ -94,9 +88,7 @@ fn build_notes<'f>(
         notes.paragraph(2, StyledText::prose(&line));
     }
     let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
-    let consequences = own
-        .iter()
-        .map(|finding| describe_consequence(finding, sources));
+    let consequences = own.iter().map(|finding| describe_consequence(finding, sources));
     for line in consequences.chain(describe_inheritance(&inherited)) {
         notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
     }
@@ -113,14 +105,8 @@ fn write_summary(
         return Ok(());
     }
     let line = summary(&outcome.summary);
-    let worst = outcome
-        .findings
-        .iter()
-        .map(|finding| finding.severity)
-        .max();
-    let style = worst
-        .map_or(TextStyle::new(Color::Green), TextStyle::for_severity)
-        .bold();
+    let worst = outcome.findings.iter().map(|finding| finding.severity).max();
+    let style = worst.map_or(TextStyle::new(Color::Green), TextStyle::for_severity).bold();
     options.print(&Document::from_line([StyledText::new(line, style)]), out)
 }
 
@@ -138,20 +124,9 @@ pub fn write_fatal_error(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let title = Some(ExcerptTitle {
-        prefix: "",
-        prefix_width: 0,
-        path,
-    });
+    let title = Some(ExcerptTitle { prefix: "", prefix_width: 0, path });
     let mut text = String::new();
-    let excerpt = Excerpt {
-        message,
-        title,
-        severity: Severity::Error,
-        help,
-        place,
-        labels: &[],
-    };
+    let excerpt = Excerpt { message, title, severity: Severity::Error, help, place, labels: &[] };
     ExcerptRenderer::new(sources, options.terminal_options()).draw(&excerpt, &mut text)?;
     writeln!(out, "{text}")
 }
@@ -207,10 +182,7 @@ fn describe_inheritance(findings: &[&Finding]) -> Option<String> {
     let children: BTreeSet<(FileId, &Subject)> = findings
         .iter()
         .map(|finding| {
-            let place = finding
-                .related
-                .last()
-                .map_or(finding.place, |label| label.place);
+            let place = finding.related.last().map_or(finding.place, |label| label.place);
             (place.file, &*finding.subject)
         })
         .collect();
@@ -297,18 +269,13 @@ pub(crate) fn partition_labels<'f>(
             && is_near(source, finding.place.span, label.place.span)
     };
     let (near, far): (Vec<&Label>, Vec<&Label>) = finding.related.iter().partition(near);
-    let labels = near
-        .into_iter()
-        .map(|label| (label.place.span, label.text.as_str()));
+    let labels = near.into_iter().map(|label| (label.place.span, label.text.as_str()));
     (labels.collect(), far)
 }
 
 /// Returns whether two spans can share an excerpt.
 fn is_near(source: &Source, a: Span, b: Span) -> bool {
-    match source
-        .line_index(a.start)
-        .abs_diff(source.line_index(b.start))
-    {
+    match source.line_index(a.start).abs_diff(source.line_index(b.start)) {
         0 => a.start.abs_diff(b.start) <= NEAR_COLUMNS,
         // The lines in between are printed in full, so they must be short.
         lines => lines <= NEAR_LINES && (a.start.abs_diff(b.start) as usize) < LONG_LINE,

@@ -199,14 +199,8 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let findings = outcome
-        .findings
-        .iter()
-        .map(|finding| json_finding(finding, sources));
-    let skipped = outcome
-        .skipped
-        .iter()
-        .map(|skipped| json_skipped(skipped, sources));
+    let findings = outcome.findings.iter().map(|finding| json_finding(finding, sources));
+    let skipped = outcome.skipped.iter().map(|skipped| json_skipped(skipped, sources));
     let report = Report {
         schema_version: SCHEMA_VERSION,
         summary: outcome.summary,
@@ -228,9 +222,8 @@ fn json_skipped<'a>(skipped: &'a SkippedDocument, sources: &'a Sources) -> JsonS
 }
 
 fn json_folded(outcome: &LintOutcome) -> Vec<JsonFolded<'_>> {
-    let about_shoots = group_across_shoots(&outcome.findings)
-        .into_iter()
-        .filter(|group| group.shoots() > 0);
+    let about_shoots =
+        group_across_shoots(&outcome.findings).into_iter().filter(|group| group.shoots() > 0);
     let folded = about_shoots.map(|group| JsonFolded {
         rule: group.first.rule,
         severity: group.first.severity,
@@ -264,10 +257,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
         follows: finding.cause.as_ref().map(|cause| JsonFollows {
             rule: cause.rule,
             field: (!cause.field.is_root()).then_some(&cause.field),
-            file: cause
-                .subject
-                .as_ref()
-                .map(|_| sources.get(cause.place.file).name()),
+            file: cause.subject.as_ref().map(|_| sources.get(cause.place.file).name()),
             subject: cause.subject.as_deref(),
         }),
         value: finding.value.as_deref(),
@@ -295,14 +285,7 @@ fn json_fix(fix: &Fix) -> JsonFix<'_> {
 fn json_span(source: &Source, span: Span) -> JsonSpan {
     let position = |byte| {
         let location = source.position(byte);
-        Position {
-            line: location.line,
-            column: location.column,
-            byte: source.file_offset(byte),
-        }
+        Position { line: location.line, column: location.column, byte: source.file_offset(byte) }
     };
-    JsonSpan {
-        start: position(span.start),
-        end: position(span.end),
-    }
+    JsonSpan { start: position(span.start), end: position(span.end) }
 }

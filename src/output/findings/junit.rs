@@ -22,10 +22,7 @@ pub(super) fn write(
         by_file.entry(name(*file)).or_default();
     }
     for finding in &outcome.findings {
-        by_file
-            .entry(name(finding.place.file))
-            .or_default()
-            .push(finding);
+        by_file.entry(name(finding.place.file)).or_default().push(finding);
     }
     let fails = |finding: &&&Finding| finding.severity >= options.failing;
     let failures = by_file.values().flatten().filter(fails).count();
@@ -44,10 +41,7 @@ pub(super) fn write(
              skipped=\"0\">"
         )?;
         if findings.is_empty() {
-            writeln!(
-                out,
-                "    <testcase name=\"no findings\" classname=\"{name}\"/>"
-            )?;
+            writeln!(out, "    <testcase name=\"no findings\" classname=\"{name}\"/>")?;
         }
         let mut titles = HashMap::new();
         for finding in findings {
@@ -61,20 +55,12 @@ pub(super) fn write(
 
 /// Returns an escaped test name. Repeated names are numbered, because GitLab drops duplicates.
 fn unique_title(finding: &Finding, sources: &Sources, seen: &mut HashMap<String, usize>) -> String {
-    let position = sources
-        .get(finding.place.file)
-        .position(finding.place.span.start);
-    let title = escape_attribute(&format!(
-        "{} at {}:{}",
-        finding.rule, position.line, position.column
-    ));
+    let position = sources.get(finding.place.file).position(finding.place.span.start);
+    let title =
+        escape_attribute(&format!("{} at {}:{}", finding.rule, position.line, position.column));
     let count = seen.entry(title.clone()).or_default();
     *count += 1;
-    if *count == 1 {
-        title
-    } else {
-        format!("{title} ({count})")
-    }
+    if *count == 1 { title } else { format!("{title} ({count})") }
 }
 
 /// Writes one test. `title` and `file` must already be escaped.
@@ -111,21 +97,13 @@ fn write_test_case(
 /// Escapes element content, including `>` because of `]]>`. Characters that XML forbids become
 /// visible escapes.
 fn escape_content(text: &str) -> String {
-    let shown = escape_text(text)
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;");
-    shown
-        .replace('\u{fffe}', "\\u{fffe}")
-        .replace('\u{ffff}', "\\u{ffff}")
+    let shown = escape_text(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    shown.replace('\u{fffe}', "\\u{fffe}").replace('\u{ffff}', "\\u{ffff}")
 }
 
 /// Escapes an attribute value, including the newlines and tabs that parsers would turn into spaces.
 fn escape_attribute(value: &str) -> String {
-    escape_content(value)
-        .replace('"', "&quot;")
-        .replace('\n', "&#10;")
-        .replace('\t', "&#9;")
+    escape_content(value).replace('"', "&quot;").replace('\n', "&#10;").replace('\t', "&#9;")
 }
 
 #[cfg(test)]

@@ -14,10 +14,7 @@ pub(super) struct LineHashes(Vec<(u64, usize)>);
 
 impl LineHashes {
     pub(crate) fn new(text: &str) -> Self {
-        let text = text
-            .replace("\r\n", "\n")
-            .replace('\r', "\n")
-            .replace([' ', '\t'], "");
+        let text = text.replace("\r\n", "\n").replace('\r', "\n").replace([' ', '\t'], "");
         let mut units: Vec<u16> = text.encode_utf16().chain([END_OF_FILE]).collect();
         units.resize(units.len() + WINDOW, 0);
         let starts =
@@ -25,9 +22,8 @@ impl LineHashes {
         let mut occurrences: HashMap<u64, usize> = HashMap::new();
         let hashes = starts.map(|start| {
             let window = units[start..start + WINDOW].iter();
-            let hash = window.fold(0_u64, |hash, unit| {
-                hash.wrapping_mul(BASE).wrapping_add(u64::from(*unit))
-            });
+            let hash = window
+                .fold(0_u64, |hash, unit| hash.wrapping_mul(BASE).wrapping_add(u64::from(*unit)));
             let count = occurrences.entry(hash).or_default();
             *count += 1;
             (hash, *count)
@@ -37,8 +33,6 @@ impl LineHashes {
 
     /// Returns the fingerprint for a zero-based line index.
     pub(crate) fn fingerprint(&self, line: usize) -> Option<String> {
-        self.0
-            .get(line)
-            .map(|(hash, count)| format!("{hash:x}:{count}"))
+        self.0.get(line).map(|(hash, count)| format!("{hash:x}:{count}"))
     }
 }

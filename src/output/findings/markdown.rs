@@ -20,11 +20,7 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let worst = outcome
-        .findings
-        .iter()
-        .map(|finding| finding.severity)
-        .max();
+    let worst = outcome.findings.iter().map(|finding| finding.severity).max();
     let icon = match worst {
         Some(worst) if worst >= options.failing => "❌",
         Some(Severity::Error | Severity::Warning) => "⚠️",
@@ -41,11 +37,8 @@ pub(super) fn write(
     let mut available = COMMENT_LIMIT - RESERVE;
     let mut omitted = Vec::new();
     for severity in Severity::ALL {
-        let findings: Vec<&Finding> = outcome
-            .findings
-            .iter()
-            .filter(|finding| finding.severity == severity)
-            .collect();
+        let findings: Vec<&Finding> =
+            outcome.findings.iter().filter(|finding| finding.severity == severity).collect();
         let mut entries = Vec::new();
         for finding in &findings {
             let entry = format_entry(finding, sources, options);
@@ -66,10 +59,7 @@ pub(super) fn write(
         if severity == Severity::Error {
             write!(out, "\n**{title}**\n\n{entries}")?;
         } else {
-            write!(
-                out,
-                "\n<details><summary>{title}</summary>\n\n{entries}\n</details>\n"
-            )?;
+            write!(out, "\n<details><summary>{title}</summary>\n\n{entries}\n</details>\n")?;
         }
     }
     let omitted = format_counts(&omitted);
@@ -93,12 +83,7 @@ fn format_entry(
     let place = |place: Place| {
         let source = sources.get(place.file);
         let position = source.position(place.span.start);
-        format!(
-            "{}:{}:{}",
-            options.relative_path(source.name()),
-            position.line,
-            position.column
-        )
+        format!("{}:{}:{}", options.relative_path(source.name()), position.line, position.column)
     };
     let rule = finding.rule;
     let rule = crate::docs_url(rule)

@@ -100,10 +100,7 @@ impl Default for FindingDisplayOptions<'_> {
 
 impl FindingDisplayOptions<'_> {
     fn terminal_options(&self) -> TerminalOptions {
-        TerminalOptions {
-            width: self.width,
-            color: self.color,
-        }
+        TerminalOptions { width: self.width, color: self.color }
     }
 
     fn print(&self, document: &Document, out: &mut dyn Write) -> io::Result<()> {
@@ -112,8 +109,7 @@ impl FindingDisplayOptions<'_> {
 
     /// Returns a file's path relative to the checkout root.
     fn relative_path<'n>(&self, name: &'n str) -> Cow<'n, str> {
-        self.checkout
-            .map_or(Cow::Borrowed(name), |checkout| checkout.name(name))
+        self.checkout.map_or(Cow::Borrowed(name), |checkout| checkout.name(name))
     }
 }
 
@@ -182,22 +178,11 @@ pub fn summary(summary: &Summary) -> String {
     } else if let Some(fixable) = self::describe_fixable(fixable) {
         line += &format!("; {fixable}");
     }
-    let level = if not_shown.notes > 0 {
-        Severity::Note
-    } else {
-        Severity::Warning
-    };
+    let level = if not_shown.notes > 0 { Severity::Note } else { Severity::Warning };
     let hidden = format_counts(&[(not_shown.warnings, "warning"), (not_shown.notes, "note")]);
     if !hidden.is_empty() {
-        let them = if not_shown.warnings + not_shown.notes == 1 {
-            "it"
-        } else {
-            "them"
-        };
-        line += &format!(
-            "; {} not shown (--level {level} shows {them})",
-            hidden.join(", ")
-        );
+        let them = if not_shown.warnings + not_shown.notes == 1 { "it" } else { "them" };
+        line += &format!("; {} not shown (--level {level} shows {them})", hidden.join(", "));
     }
     line
 }
@@ -208,9 +193,9 @@ fn describe_fixable(Fixable { safe, doubtful }: Fixable) -> Option<String> {
         (0, 0) => None,
         (0, doubtful) => Some(format!("{doubtful} fixable with --fix --unsafe-fixes")),
         (safe, 0) => Some(format!("{safe} fixable with --fix")),
-        (safe, doubtful) => Some(format!(
-            "{safe} fixable with --fix ({doubtful} more with --unsafe-fixes)"
-        )),
+        (safe, doubtful) => {
+            Some(format!("{safe} fixable with --fix ({doubtful} more with --unsafe-fixes)"))
+        }
     }
 }
 
@@ -234,11 +219,7 @@ pub fn would_fix(summary: &Summary) -> String {
 fn describe_fixes(fixes: FixCounts) -> String {
     let mut text = match fixes.fixed {
         0 => "nothing".to_owned(),
-        fixed => format!(
-            "{} in {}",
-            pluralize(fixed, "finding"),
-            pluralize(fixes.files, "file")
-        ),
+        fixed => format!("{} in {}", pluralize(fixed, "finding"), pluralize(fixes.files, "file")),
     };
     if fixes.more > 0 {
         text += &format!(" ({} more with --unsafe-fixes)", fixes.more);
@@ -293,10 +274,7 @@ fn select_most_severe(severities: impl Iterator<Item = Severity>, limit: usize) 
 /// Combines the field, message and help, for formats with a single message field.
 fn full_message(finding: &Finding, sources: &Sources) -> String {
     let field = finding.named_prefix(sources);
-    let help = finding
-        .help
-        .as_ref()
-        .map_or_else(String::new, |help| format!("\nhelp: {help}"));
+    let help = finding.help.as_ref().map_or_else(String::new, |help| format!("\nhelp: {help}"));
     format!("{field}{}{help}", finding.display_message())
 }
 

@@ -73,38 +73,23 @@ fn provenance_comments(
     let root: Vec<AnnotationStep> = shape.path().iter().map(key).collect();
     let mut out = Vec::new();
     let below = |path: &[AnnotationStep], names: &[&str]| {
-        path.iter()
-            .cloned()
-            .chain(names.iter().map(key))
-            .collect::<Vec<_>>()
+        path.iter().cloned().chain(names.iter().map(key)).collect::<Vec<_>>()
     };
     let merged = &rendered.together.merged;
     let sources = &merged.sources;
     let has_date = |version: &ExpirableVersion<'_>| version.expiration_date.is_set();
-    let dates: Vec<bool> = merged
-        .profile
-        .kubernetes_versions
-        .iter()
-        .map(has_date)
-        .collect();
+    let dates: Vec<bool> = merged.profile.kubernetes_versions.iter().map(has_date).collect();
     let path = below(&root, &["kubernetes", "versions"]);
     annotate_list(&path, &sources.kubernetes, &dates, "", &mut out);
     let path = below(&root, &["machineTypes"]);
     annotate_list(&path, &sources.machine_types, &[], "architecture", &mut out);
     let path = below(&root, &["volumeTypes"]);
     annotate_list(&path, &sources.volume_types, &[], "", &mut out);
-    let images = merged
-        .profile
-        .machine_images
-        .iter()
-        .zip(&sources.machine_images);
+    let images = merged.profile.machine_images.iter().zip(&sources.machine_images);
     for (index, (image, entry)) in images.enumerate() {
         let mut image_path = below(&root, &["machineImages"]);
         image_path.push(AnnotationStep::Item(index));
-        let dates = image
-            .versions
-            .iter()
-            .map(|version| has_date(&version.expirable));
+        let dates = image.versions.iter().map(|version| has_date(&version.expirable));
         let dates: Vec<bool> = dates.collect();
         let path = below(&image_path, &["versions"]);
         annotate_list(&path, &entry.versions, &dates, "architectures", &mut out);
@@ -119,12 +104,7 @@ fn provenance_comments(
         };
         annotate(&["caBundle"], text);
     }
-    if rendered
-        .together
-        .uniform
-        .max_nodes_total
-        .is_some_and(|limit| limit > 0)
-    {
+    if rendered.together.uniform.max_nodes_total.is_some_and(|limit| limit > 0) {
         annotate(&["limits", "maxNodesTotal"], "child");
     }
     if let ProviderConfigMerge::Merged { .. } = rendered.provider_part {

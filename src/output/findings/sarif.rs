@@ -106,12 +106,7 @@ impl From<String> for SarifMessage {
 
 /// Escapes placeholders and embedded links (SARIF 2.1.0, sections 3.11.5 and 3.11.6).
 fn serialize_message<S: serde::Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(
-        &text
-            .replace('{', "{{")
-            .replace('}', "}}")
-            .replace("](", "] ("),
-    )
+    serializer.serialize_str(&text.replace('{', "{{").replace('}', "}}").replace("](", "] ("))
 }
 
 #[derive(Serialize)]
@@ -244,16 +239,12 @@ pub(super) fn write(
     let mut line_hashes = HashMap::new();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
-    let findings = outcome
-        .findings
-        .iter()
-        .zip(compute_fingerprints(outcome, sources, options));
+    let findings = outcome.findings.iter().zip(compute_fingerprints(outcome, sources, options));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
-        let hashes = line_hashes
-            .entry(finding.place.file)
-            .or_insert_with(|| LineHashes::new(source.text()));
+        let hashes =
+            line_hashes.entry(finding.place.file).or_insert_with(|| LineHashes::new(source.text()));
         let line_hash = hashes.fingerprint(source.line_index(finding.place.span.start));
         let mut converted = build_result(finding, fingerprint, &index, sources, options);
         converted
@@ -261,11 +252,7 @@ pub(super) fn write(
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
         results.push(converted);
     }
-    let driver = Driver {
-        name: "cpcap",
-        semantic_version: env!("CARGO_PKG_VERSION"),
-        rules,
-    };
+    let driver = Driver { name: "cpcap", semantic_version: env!("CARGO_PKG_VERSION"), rules };
     let root = UriBase {
         description: SarifMessage {
             text: "The root of the checkout, or the working directory outside of one.".to_owned(),
@@ -280,20 +267,11 @@ pub(super) fn write(
         invocations: truncation_warning(outcome).map(|text| {
             [Invocation {
                 execution_successful: true,
-                tool_execution_notifications: [Notification {
-                    message: SarifMessage { text },
-                }],
+                tool_execution_notifications: [Notification { message: SarifMessage { text } }],
             }]
         }),
     };
-    json::write(
-        &SarifLog {
-            schema: SCHEMA,
-            version: "2.1.0",
-            runs: [run],
-        },
-        out,
-    )
+    json::write(&SarifLog { schema: SCHEMA, version: "2.1.0", runs: [run] }, out)
 }
 
 /// Returns a warning if the SARIF output omits findings.
@@ -328,10 +306,7 @@ fn describe_rules(outcome: &LintOutcome) -> Vec<RuleDescriptor> {
             },
             help_uri: None,
             default_configuration: RuleConfiguration { level },
-            properties: Tags {
-                tags: code.split('/').take(1).collect(),
-                since: None,
-            },
+            properties: Tags { tags: code.split('/').take(1).collect(), since: None },
         }
     }));
     descriptors
@@ -340,22 +315,14 @@ fn describe_rules(outcome: &LintOutcome) -> Vec<RuleDescriptor> {
 /// Describes a rule. Its documentation is included only if it has findings, because all pages
 /// together exceed a megabyte.
 fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
-    let text = format!(
-        "{} Run `cpcap explain {}` for details.",
-        rule.summary, rule.name
-    );
+    let text = format!("{} Run `cpcap explain {}` for details.", rule.summary, rule.name);
     RuleDescriptor {
         id: rule.name,
         short_description: rule.summary.to_owned().into(),
         full_description: rule.summary.to_owned().into(),
-        help: RuleHelp {
-            text,
-            markdown: has_findings.then_some(rule.docs),
-        },
+        help: RuleHelp { text, markdown: has_findings.then_some(rule.docs) },
         help_uri: crate::docs_url(rule.name),
-        default_configuration: RuleConfiguration {
-            level: rule.severity,
-        },
+        default_configuration: RuleConfiguration { level: rule.severity },
         properties: Tags {
             tags: BTreeSet::from([rule.group(), rule.origin.as_str()]),
             since: Some(rule.since),
@@ -370,10 +337,7 @@ fn build_result<'a>(
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
 ) -> SarifResult<'a> {
-    let member = LogicalLocation {
-        fully_qualified_name: &finding.field,
-        kind: "member",
-    };
+    let member = LogicalLocation { fully_qualified_name: &finding.field, kind: "member" };
     let locate = |place: Place| {
         let source = sources.get(place.file);
         PhysicalLocation {
@@ -381,16 +345,12 @@ fn build_result<'a>(
             region: convert_span(source, place.span),
         }
     };
-    let related = finding
-        .related
-        .iter()
-        .enumerate()
-        .map(|(id, label)| SarifLocation {
-            id: Some(id),
-            physical_location: locate(label.place),
-            logical_locations: Vec::new(),
-            message: Some(label.text.clone().into()),
-        });
+    let related = finding.related.iter().enumerate().map(|(id, label)| SarifLocation {
+        id: Some(id),
+        physical_location: locate(label.place),
+        logical_locations: Vec::new(),
+        message: Some(label.text.clone().into()),
+    });
     SarifResult {
         rule_id: finding.rule,
         rule_index: index.get(finding.rule).copied(),
@@ -478,10 +438,7 @@ mod tests {
 
     #[test]
     fn files_are_uris() {
-        assert_eq!(
-            locate_artifact("a b/ü%:.yaml").uri,
-            "a%20b/%C3%BC%25%3A.yaml"
-        );
+        assert_eq!(locate_artifact("a b/ü%:.yaml").uri, "a%20b/%C3%BC%25%3A.yaml");
         assert_eq!(locate_artifact("/srv/a.yaml").uri, "file:///srv/a.yaml");
         assert_eq!(locate_artifact("C:/a.yaml").uri, "file:///C%3A/a.yaml");
         assert_eq!(locate_artifact("<stdin>").uri, "%3Cstdin%3E");

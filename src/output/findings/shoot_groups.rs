@@ -40,10 +40,7 @@ impl ShootFindingGroup<'_> {
         let names = self.shoots.iter().map(|(namespace, name)| {
             qualified_name(namespace.unwrap_or_default(), name.unwrap_or_default())
         });
-        format!(
-            "{counts}: {}",
-            messages::join_truncated(names.collect::<Vec<_>>(), 3, 4)
-        )
+        format!("{counts}: {}", messages::join_truncated(names.collect::<Vec<_>>(), 3, 4))
     }
 }
 
@@ -82,10 +79,8 @@ fn mask_names(message: &str) -> Cow<'_, str> {
     const BEFORE: [&str; 2] = ["pool `", "Shoot `"];
     let mut out = String::new();
     let mut rest = message;
-    while let Some((offset, before)) = BEFORE
-        .iter()
-        .filter_map(|before| Some((rest.find(before)?, before)))
-        .min()
+    while let Some((offset, before)) =
+        BEFORE.iter().filter_map(|before| Some((rest.find(before)?, before))).min()
     {
         let name = offset + before.len();
         let Some(length) = rest[name..].find('`') else {
@@ -95,11 +90,7 @@ fn mask_names(message: &str) -> Cow<'_, str> {
         out.push('…');
         rest = &rest[name + length..];
     }
-    if out.is_empty() {
-        Cow::Borrowed(message)
-    } else {
-        Cow::Owned(out + rest)
-    }
+    if out.is_empty() { Cow::Borrowed(message) } else { Cow::Owned(out + rest) }
 }
 
 #[cfg(test)]
@@ -112,10 +103,7 @@ mod tests {
             mask_names("pool `a` cannot use `b`, pool `c d` can"),
             "pool `…` cannot use `b`, pool `…` can"
         );
-        assert_eq!(
-            mask_names("Shoot `garden-x/a` and `x`"),
-            "Shoot `…` and `x`"
-        );
+        assert_eq!(mask_names("Shoot `garden-x/a` and `x`"), "Shoot `…` and `x`");
         assert_eq!(mask_names("no names, pool `"), "no names, pool `");
     }
 }

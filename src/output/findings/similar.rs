@@ -34,11 +34,8 @@ pub(crate) fn group_similar<'a>(
     findings: &[&'a Finding],
     is_separate: impl Fn(usize) -> bool,
 ) -> Vec<SimilarFindings<'a>> {
-    let single = |index: usize| SimilarFindings {
-        first: findings[index],
-        index,
-        others: Vec::new(),
-    };
+    let single =
+        |index: usize| SimilarFindings { first: findings[index], index, others: Vec::new() };
     let mut groups = Vec::new();
     let mut by_key: BTreeMap<SimilarityKey<'_>, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -70,11 +67,7 @@ impl SimilarFindings<'_> {
     /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
     /// because the first finding's help may not apply to the others.
     pub(crate) fn summary_lines(&self, sources: &Sources) -> Vec<String> {
-        let helps = group_by_key(
-            self.others
-                .iter()
-                .map(|&other| (other.help.as_deref(), other)),
-        );
+        let helps = group_by_key(self.others.iter().map(|&other| (other.help.as_deref(), other)));
         let first_help = self.first.help.as_deref();
         let has_few_helps =
             helps.iter().filter(|(help, _)| *help != first_help).count() <= MAX_HELP_TEXTS;
@@ -107,9 +100,7 @@ impl SimilarFindings<'_> {
         if !remaining.is_empty() {
             let places = self.describe_locations(&remaining, sources);
             let number = remaining.len();
-            lines.push(format!(
-                "{number} more like this, with different help{places}"
-            ));
+            lines.push(format!("{number} more like this, with different help{places}"));
         }
         if let Some(last) = lines.last_mut() {
             last.push_str(" (--max-findings 0 shows all)");
@@ -125,10 +116,7 @@ impl SimilarFindings<'_> {
                 .map(|finding| escape_text(&finding.subject.qualified()).to_string())
                 .collect();
             names.dedup();
-            return format!(
-                ", in {}",
-                join_truncated(&names, MAX_LOCATIONS, MAX_LOCATIONS)
-            );
+            return format!(", in {}", join_truncated(&names, MAX_LOCATIONS, MAX_LOCATIONS));
         }
         let mut text = String::new();
         let mut last = self.first.place.file;
@@ -198,10 +186,7 @@ mod tests {
 
     #[test]
     fn names_and_numbers_tell_no_kinds_apart() {
-        assert_eq!(
-            without_numbers("spec.machineTypes[12].memory"),
-            "spec.machineTypes[…].memory"
-        );
+        assert_eq!(without_numbers("spec.machineTypes[12].memory"), "spec.machineTypes[…].memory");
         assert_eq!(
             without_names("version `1.2` has 8192 bytes, x86 has 1.33.1 of `a b`"),
             "version … has … bytes, x86 has … of …"

@@ -32,10 +32,7 @@ pub(super) struct RuleCount<'a> {
 pub(super) fn count_by_rule(findings: &[Finding]) -> Vec<RuleCount<'_>> {
     let mut rules: BTreeMap<(&str, Reverse<Severity>), Vec<&Finding>> = BTreeMap::new();
     for finding in findings {
-        rules
-            .entry((finding.rule, Reverse(finding.severity)))
-            .or_default()
-            .push(finding);
+        rules.entry((finding.rule, Reverse(finding.severity))).or_default().push(finding);
     }
     let mut counts: Vec<RuleCount<'_>> = rules
         .into_iter()
@@ -61,19 +58,13 @@ pub(super) fn write(
     }
     let mut table = DocumentTable {
         padding: (0, 2),
-        ..DocumentTable::new(
-            ["Rule", "Findings", "Severity", "Fix"],
-            ColumnWidths::Natural,
-        )
+        ..DocumentTable::new(["Rule", "Findings", "Severity", "Fix"], ColumnWidths::Natural)
     };
     for total in &counts {
         table.row([
             TableCell::from(total.rule),
             TableCell::from(total.count.to_string()),
-            TableCell::new(
-                total.severity.as_str(),
-                TextStyle::for_severity(total.severity),
-            ),
+            TableCell::new(total.severity.as_str(), TextStyle::for_severity(total.severity)),
             TableCell::from(describe_fixable(total.fixable).unwrap_or_default()),
         ]);
     }

@@ -111,10 +111,7 @@ fn render_legend(
         .map(stage_class)
         .collect();
     let known = Classification::ALL.map(Classification::as_str);
-    let shown = known
-        .into_iter()
-        .chain(["other"])
-        .filter(|word| used.contains(word));
+    let shown = known.into_iter().chain(["other"]).filter(|word| used.contains(word));
     html! {
         ul.cal-legend {
             @for word in shown {
@@ -179,25 +176,18 @@ fn build_rows<'c, 'v>(parts: &[CalendarPart<'c, 'v>]) -> Vec<TimelineRow<'c, 'v>
     for (part, (heading, calendar)) in parts.iter().enumerate() {
         let mut missing_paths = HashMap::new();
         for case in &calendar.profile.stuck {
-            missing_paths
-                .entry((case.image, case.version))
-                .or_insert(case);
+            missing_paths.entry((case.image, case.version)).or_insert(case);
         }
         let row = |timeline: &'c VersionTimeline<'v>| VersionRow {
             timeline,
             part,
             now: calendar.profile.now,
-            missing_path: missing_paths
-                .get(&(timeline.image, timeline.version))
-                .copied(),
+            missing_path: missing_paths.get(&(timeline.image, timeline.version)).copied(),
         };
         rows.extend(heading.map(|text| TimelineRow::Part(text, calendar.timelines.is_empty())));
         for list in calendar.timelines.chunk_by(|a, b| a.image == b.image) {
             rows.push(TimelineRow::Heading(list[0].image.unwrap_or("Kubernetes")));
-            rows.extend(
-                list.iter()
-                    .map(|timeline| TimelineRow::Version(row(timeline))),
-            );
+            rows.extend(list.iter().map(|timeline| TimelineRow::Version(row(timeline))));
         }
     }
     rows
@@ -214,11 +204,7 @@ fn change_symbol(change: TimelineChange) -> Markup {
 }
 
 fn render_row_name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) -> Markup {
-    let VersionRow {
-        timeline,
-        missing_path: stuck,
-        ..
-    } = match row {
+    let VersionRow { timeline, missing_path: stuck, .. } = match row {
         TimelineRow::Part(text, is_empty) => {
             return html! {
                 div.cal-group.cal-part { (text) @if *is_empty { ": no versions" } }
@@ -235,10 +221,7 @@ fn render_row_name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) ->
         image: timeline.image.unwrap_or_default(),
         name: timeline.version,
     };
-    let used = uses
-        .and_then(|uses| uses.listed(key))
-        .map(describe_users)
-        .unwrap_or_default();
+    let used = uses.and_then(|uses| uses.listed(key)).map(describe_users).unwrap_or_default();
     html! {
         div.cal-name title=(escape_name(timeline.version)) {
             @if let Some(change) = timeline.difference { (change_symbol(change)) " " }
@@ -254,20 +237,11 @@ fn render_row_name(row: &TimelineRow<'_, '_>, uses: Option<&ProfileUses<'_>>) ->
 
 /// Counts the Shoots and the NamespacedCloudProfiles that use an entry.
 fn describe_users(entry: &EntryUsage<'_>) -> String {
-    let children = entry
-        .users
-        .iter()
-        .filter(|user| user.item.body.profile().is_some());
+    let children = entry.users.iter().filter(|user| user.item.body.profile().is_some());
     let children: HashSet<_> = children.map(|user| user.item.object_id()).collect();
-    let counts = [
-        (entry.objects() - children.len(), "Shoot"),
-        (children.len(), "override"),
-    ];
+    let counts = [(entry.objects() - children.len(), "Shoot"), (children.len(), "override")];
     let counts = counts.into_iter().filter(|(count, _)| *count > 0);
-    counts
-        .map(|(count, noun)| pluralize(count, noun))
-        .collect::<Vec<_>>()
-        .join(", ")
+    counts.map(|(count, noun)| pluralize(count, noun)).collect::<Vec<_>>().join(", ")
 }
 
 /// The time range of the horizontal axis.
@@ -289,9 +263,7 @@ impl TimeScale {
         let first = dates.iter().min().map_or(now, |date| *date);
         let last = dates.iter().max().map_or(now, |date| *date);
         Self {
-            from: first
-                .saturating_sub(MIN_MARGIN / 2)
-                .min(now.saturating_sub(MIN_MARGIN)),
+            from: first.saturating_sub(MIN_MARGIN / 2).min(now.saturating_sub(MIN_MARGIN)),
             until: last
                 .saturating_add(MIN_MARGIN / 2)
                 .max(now.saturating_add(MIN_MARGIN))
@@ -336,11 +308,7 @@ impl TimeScale {
                     return months;
                 }
                 if start.unix() >= self.from {
-                    months.push(Month {
-                        year,
-                        number,
-                        start,
-                    });
+                    months.push(Month { year, number, start });
                 }
             }
             year += 1;
@@ -355,9 +323,8 @@ struct Month {
 }
 
 impl Month {
-    const NAMES: [&str; 12] = [
-        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
-    ];
+    const NAMES: [&str; 12] =
+        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
     fn class(&self) -> &'static str {
         match self.number {
@@ -428,11 +395,7 @@ fn draw_stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Marku
     let timeline = row.timeline;
     let starts =
         std::iter::once((Time::MIN, timeline.first)).chain(timeline.changes.iter().copied());
-    let ends = timeline
-        .changes
-        .iter()
-        .map(|(date, _)| *date)
-        .chain([Time::MAX]);
+    let ends = timeline.changes.iter().map(|(date, _)| *date).chain([Time::MAX]);
     let y = top + (ROW - BAR) / 2;
     html! {
         @for ((start, stage), end) in starts.zip(ends) {
@@ -461,10 +424,7 @@ fn draw_stages(row: &VersionRow<'_, '_>, top: usize, scale: &TimeScale) -> Marku
 
 /// Labels the right edge if the version changes again after the drawn range.
 fn later_label(timeline: &VersionTimeline<'_>, top: usize, scale: &TimeScale) -> Markup {
-    let is_later = timeline
-        .changes
-        .iter()
-        .any(|(date, _)| date.unix() > scale.until);
+    let is_later = timeline.changes.iter().any(|(date, _)| date.unix() > scale.until);
     html! {
         @if is_later {
             text.cal-later x="100%" y=(top + ROW / 2 + 4) dx="-6" text-anchor="end" { "later" }
@@ -479,11 +439,7 @@ fn stage_tooltip(
     start: Time,
     end: Time,
 ) -> String {
-    let mut text = format!(
-        "{} {}",
-        escape_name(timeline.version),
-        escape_name(stage.as_str())
-    );
+    let mut text = format!("{} {}", escape_name(timeline.version), escape_name(stage.as_str()));
     if start > Time::MIN {
         text += &format!(" from {start}");
     }
@@ -519,12 +475,10 @@ fn draw_arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
     let mut drawn: Vec<(Arrow, usize)> = Vec::new();
     let middle = |index: usize| index * ROW + ROW / 2;
     let timelines = || {
-        rows.iter()
-            .enumerate()
-            .filter_map(|(index, row)| match row {
-                TimelineRow::Version(row) => Some((index, row)),
-                _ => None,
-            })
+        rows.iter().enumerate().filter_map(|(index, row)| match row {
+            TimelineRow::Version(row) => Some((index, row)),
+            _ => None,
+        })
     };
     let mut places = HashMap::new();
     for (index, row) in timelines() {
@@ -542,18 +496,12 @@ fn draw_arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
         let x = scale.x_position(date);
         for target in &timeline.targets {
             if let Some(to) = places.get(&(row.part, timeline.image, target.version)) {
-                let tooltip = format!(
-                    "{} → {}",
-                    escape_name(timeline.version),
-                    escape_name(target.version)
-                );
+                let tooltip =
+                    format!("{} → {}", escape_name(timeline.version), escape_name(target.version));
                 let (from, to) = (middle(index), middle(*to));
                 let ends = ends.entry(x.clone()).or_default();
                 let before = ends.len() - ends.partition_point(|end| *end < from.min(to));
-                ends.insert(
-                    ends.partition_point(|end| *end < from.max(to)),
-                    from.max(to),
-                );
+                ends.insert(ends.partition_point(|end| *end < from.max(to)), from.max(to));
                 drawn.push(((x.clone(), from, to, tooltip), before));
             }
         }

@@ -104,9 +104,7 @@ impl AxisLabels {
             names: column_names(column),
             image,
             region,
-            classification: column
-                .classification
-                .map(|state| display_name(state.as_str(), 1)),
+            classification: column.classification.map(|state| display_name(state.as_str(), 1)),
             ..Self::default()
         }
     }
@@ -225,11 +223,7 @@ impl CellExplanations {
             pairs: documents,
             unexplained,
             shared: InternedDocuments::default(),
-            regions: view
-                .regions
-                .iter()
-                .map(|name| display_name(name, 1))
-                .collect(),
+            regions: view.regions.iter().map(|name| display_name(name, 1)).collect(),
             region_sets: Vec::new(),
             region_names: Vec::new(),
             headings: ["Region", "Provider image"],
@@ -258,10 +252,7 @@ impl CellExplanations {
             .iter()
             .enumerate()
             .map(|(index, version)| {
-                (
-                    (*version.image.name, *version.version.version(), version.nth),
-                    index,
-                )
+                ((*version.image.name, *version.version.version(), version.nth), index)
             })
             .collect();
         for row in &table.rows {
@@ -287,12 +278,8 @@ impl CellExplanations {
         if view.decoded_artifacts().is_none() {
             return;
         }
-        let places: HashMap<&str, usize> = view
-            .regions
-            .iter()
-            .enumerate()
-            .map(|(index, region)| (*region, index))
-            .collect();
+        let places: HashMap<&str, usize> =
+            view.regions.iter().enumerate().map(|(index, region)| (*region, index)).collect();
         let mut sets = ValueInterner::<Vec<usize>>::default();
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {

@@ -47,10 +47,7 @@ impl ComparisonInfo {
                 if paths.is_empty() {
                     revisions
                 } else {
-                    format!(
-                        "{revisions} (only {})",
-                        quoted_list(paths.iter().map(String::as_str))
-                    )
+                    format!("{revisions} (only {})", quoted_list(paths.iter().map(String::as_str)))
                 }
             }
             ComparedInputs::Paths(paths) => {
@@ -58,11 +55,7 @@ impl ComparisonInfo {
                 paths.join(" with ")
             }
         };
-        let origin = if self.is_time_explicit {
-            "--now"
-        } else {
-            "current time"
-        };
+        let origin = if self.is_time_explicit { "--now" } else { "current time" };
         format!("Compares {inputs} as of {} ({origin}).", self.now)
     }
 }

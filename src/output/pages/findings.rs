@@ -36,10 +36,7 @@ pub(super) fn render_findings(
     let omitted = findings.len() - shown.len();
     // The API server reports some errors twice on update. Show them once.
     shown.dedup();
-    let options = TerminalOptions {
-        width: WIDTH,
-        color: false,
-    };
+    let options = TerminalOptions { width: WIDTH, color: false };
     let mut renderer = ExcerptRenderer::new(sources, options);
     let groups = group_similar(&shown, |_| false);
     html! {
@@ -114,29 +111,20 @@ fn severity_classes(severity: Severity) -> &'static str {
 
 /// Describes the findings that are not listed, such as `3 findings suppressed`.
 pub(super) fn describe_hidden(hidden: FilteredCounts) -> Vec<String> {
-    [
-        (hidden.silenced, "suppressed"),
-        (hidden.not_shown, "below the displayed level"),
-    ]
-    .into_iter()
-    .filter(|(count, _)| *count > 0)
-    .map(|(count, reason)| format!("{} {reason}", pluralize(count, "finding")))
-    .collect()
+    [(hidden.silenced, "suppressed"), (hidden.not_shown, "below the displayed level")]
+        .into_iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, reason)| format!("{} {reason}", pluralize(count, "finding")))
+        .collect()
 }
 
 /// Returns a summary such as `2 errors, 1 warning`.
 pub(super) fn summarize_counts(findings: &[&Finding], hidden: FilteredCounts) -> String {
     let counts = Severity::ALL.map(|severity| {
-        let matching = findings
-            .iter()
-            .filter(|finding| finding.severity == severity);
+        let matching = findings.iter().filter(|finding| finding.severity == severity);
         (matching.count(), severity.as_str())
     });
     let mut parts = format_counts(&counts);
     parts.extend(describe_hidden(hidden));
-    if parts.is_empty() {
-        "no findings".to_owned()
-    } else {
-        parts.join(", ")
-    }
+    if parts.is_empty() { "no findings".to_owned() } else { parts.join(", ") }
 }

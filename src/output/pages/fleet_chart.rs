@@ -35,20 +35,12 @@ struct Period {
 pub(super) fn draw_chart(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> Markup {
     let (periods, weeks) = count_by_period(shoots, start);
     let total = |period: &Period| period.counts.iter().sum::<usize>();
-    let Some(highest) = periods
-        .iter()
-        .map(total)
-        .max()
-        .filter(|highest| *highest > 0)
-    else {
+    let Some(highest) = periods.iter().map(total).max().filter(|highest| *highest > 0) else {
         return html! {};
     };
     let (width, height) = (periods.len() * SLOT, TOP + PLOT + LABELS);
-    let descriptions: Vec<String> = periods
-        .iter()
-        .filter(|period| total(period) > 0)
-        .map(Period::describe)
-        .collect();
+    let descriptions: Vec<String> =
+        periods.iter().filter(|period| total(period) > 0).map(Period::describe).collect();
     html! {
         h3 { "Updates over time" }
         p.chart-legend {
@@ -74,20 +66,12 @@ pub(super) fn draw_chart(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> Markup
 /// Returns the next window, followed by periods of equal length, and that length in weeks.
 fn count_by_period(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> (Vec<Period>, usize) {
     let elapsed = |date: Time| (date.unix() - start.unix()).max(0);
-    let last = shoots
-        .iter()
-        .flatten()
-        .filter_map(|update| update.date)
-        .map(elapsed)
-        .max();
+    let last = shoots.iter().flatten().filter_map(|update| update.date).map(elapsed).max();
     let weeks = last.unwrap_or(0) / (MAX_PERIODS * WEEK) + 1;
     let length = weeks * WEEK;
     let dated = last.into_iter().flat_map(|last| 0..=last / length);
-    let mut periods: BTreeMap<Option<i64>, [usize; 3]> = dated
-        .map(Some)
-        .chain([None])
-        .map(|index| (index, [0; 3]))
-        .collect();
+    let mut periods: BTreeMap<Option<i64>, [usize; 3]> =
+        dated.map(Some).chain([None]).map(|index| (index, [0; 3])).collect();
     for updates in shoots {
         let mut worst = BTreeMap::new();
         for update in updates {
@@ -114,14 +98,9 @@ fn count_by_period(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> (Vec<Period>
 
 impl Period {
     fn describe(&self) -> String {
-        let counts = self
-            .counts
-            .iter()
-            .zip(SERIES)
-            .filter(|(count, _)| **count > 0);
-        let counts: Vec<String> = counts
-            .map(|(count, (.., label))| format!("{count} {label}"))
-            .collect();
+        let counts = self.counts.iter().zip(SERIES).filter(|(count, _)| **count > 0);
+        let counts: Vec<String> =
+            counts.map(|(count, (.., label))| format!("{count} {label}")).collect();
         format!("{}: {}", self.label, counts.join(", "))
     }
 

@@ -86,10 +86,7 @@ impl ProfileStatus {
             Self::Rejected
         } else if !entry.unknown.is_empty() {
             Self::Unknown
-        } else if verdict.doubtful
-            || shown
-                .iter()
-                .any(|finding| finding.severity > Severity::Note)
+        } else if verdict.doubtful || shown.iter().any(|finding| finding.severity > Severity::Note)
         {
             Self::Risky
         } else {
@@ -129,12 +126,7 @@ pub(crate) fn render_site(
     sources: &Sources,
     options: ProfilePageOptions<'_>,
 ) -> BTreeMap<String, String> {
-    let SiteContents {
-        entries,
-        outcome,
-        uses,
-        unread,
-    } = contents;
+    let SiteContents { entries, outcome, uses, unread } = contents;
     let mut others: Vec<Option<&Finding>> = outcome.findings.iter().map(Some).collect();
     let names = file_names(&entries, sources);
     let mut rows = Vec::new();
@@ -143,25 +135,15 @@ pub(crate) fn render_site(
         let Some(verdict) = outcome.answers.of(entry.item) else {
             continue;
         };
-        let shown: Vec<&Finding> = verdict
-            .findings
-            .iter()
-            .map(|position| &outcome.findings[*position])
-            .collect();
+        let shown: Vec<&Finding> =
+            verdict.findings.iter().map(|position| &outcome.findings[*position]).collect();
         for position in &verdict.findings {
             others[*position] = None;
         }
         let status = ProfileStatus::for_profile(&entry, verdict, &shown);
         let lead = findings::summarize_counts(&shown, verdict.hidden);
         let hides_warnings = outcome.summary.not_shown.warnings > 0;
-        let markup = render_row(
-            status,
-            &entry,
-            &shown,
-            verdict.hidden,
-            hides_warnings,
-            &file,
-        );
+        let markup = render_row(status, &entry, &shown, verdict.hidden, hides_warnings, &file);
         rows.push(IndexRow {
             status,
             name: entry.page.name().to_owned(),
@@ -187,16 +169,11 @@ pub(crate) fn render_site(
             sections: vec![section],
             closing_sections: calendar.into_iter().collect(),
         };
-        files.insert(
-            file,
-            render_profiles_page(vec![entry.page], start, sources, options),
-        );
+        files.insert(file, render_profiles_page(vec![entry.page], start, sources, options));
     }
     // The family with the worst status comes first.
     rows.stable_sort_by(|left, right| {
-        left.status
-            .cmp(&right.status)
-            .then_with(|| compare_naturally(&left.name, &right.name))
+        left.status.cmp(&right.status).then_with(|| compare_naturally(&left.name, &right.name))
     });
     let rows = order_parents_first(rows, |row| row.kinship);
     let others: Vec<&Finding> = others.into_iter().flatten().collect();
@@ -213,12 +190,8 @@ fn render_row(
     hides_warnings: bool,
     file: &str,
 ) -> Markup {
-    let count_of = |severity: Severity| {
-        shown
-            .iter()
-            .filter(|finding| finding.severity == severity)
-            .count()
-    };
+    let count_of =
+        |severity: Severity| shown.iter().filter(|finding| finding.severity == severity).count();
     let page = &entry.page;
     let sizes = page.sizes();
     let lowest_shown = match (hidden.not_shown, hides_warnings) {
@@ -261,13 +234,7 @@ fn render_index(
     sources: &Sources,
     now: Time,
 ) -> String {
-    let headings = [
-        "Errors",
-        "Warnings",
-        "Notes",
-        "Machine types",
-        "Image versions",
-    ];
+    let headings = ["Errors", "Warnings", "Notes", "Machine types", "Image versions"];
     let body = html! {
         div.scroll tabindex="0" {
             table.plain.index {
@@ -347,28 +314,16 @@ fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<Str
 /// Reduces a name to lowercase letters, digits, hyphens and dots. Also returns whether it is usable
 /// without a hash.
 fn safe_file_stem(namespace: &str, name: &str) -> (String, bool) {
-    let whole = if namespace.is_empty() {
-        name.to_owned()
-    } else {
-        format!("{namespace}--{name}")
-    };
+    let whole = if namespace.is_empty() { name.to_owned() } else { format!("{namespace}--{name}") };
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
-    let plain: String = whole
-        .chars()
-        .take(MAX_STEM_LENGTH)
-        .map(|c| if is_plain(c) { c } else { '-' })
-        .collect();
+    let plain: String =
+        whole.chars().take(MAX_STEM_LENGTH).map(|c| if is_plain(c) { c } else { '-' }).collect();
     let plain = plain.trim_matches(['-', '.']);
     let stem = plain.split('.').next().unwrap_or_default();
-    let numbered = |device: &&str| {
-        stem.strip_prefix(*device)
-            .is_some_and(|suffix| suffix.len() == 1)
-    };
+    let numbered =
+        |device: &&str| stem.strip_prefix(*device).is_some_and(|suffix| suffix.len() == 1);
     if plain.is_empty() || DEVICES.contains(&stem) || NUMBERED_DEVICES.iter().any(numbered) {
-        return (
-            format!("profile-{plain}").trim_end_matches('-').to_owned(),
-            false,
-        );
+        return (format!("profile-{plain}").trim_end_matches('-').to_owned(), false);
     }
     // A name that already ends like a hash suffix could collide with a generated one.
     let (_, end) = plain.rsplit_once('-').unwrap_or_default();

@@ -39,12 +39,7 @@ pub(crate) fn render_maintain_page(
     options: MaintainPageOptions<'_>,
 ) -> String {
     let report = json.report;
-    let MaintainPageOptions {
-        summary,
-        explain,
-        quiet,
-        ..
-    } = options;
+    let MaintainPageOptions { summary, explain, quiet, .. } = options;
     let mut sections = Vec::new();
     if report.shoots.len() > usize::from(options.lists_shoots) {
         let updates: Vec<_> = report.shoots.iter().map(list_updates).collect();
@@ -77,12 +72,7 @@ pub(crate) fn render_maintain_page(
         sections.push(PageSection::new(id, heading, body));
     }
     if uses.shoots + uses.children > 0 {
-        let view = UsesView {
-            uses,
-            sources,
-            filter: UsageFilter::Used,
-            expand: true,
-        };
+        let view = UsesView { uses, sources, filter: UsageFilter::Used, expand: true };
         let body = view.markdown().quiet(quiet).html();
         sections.push(PageSection::new("uses", "Usage", body));
     }
@@ -90,34 +80,21 @@ pub(crate) fn render_maintain_page(
         ([], [calendar]) => calendar.profile.name.to_string(),
         ([], _) => pluralize(calendars.len(), "profile"),
         ([shoot], _) => qualified_name(shoot.namespace.unwrap_or_default(), shoot.name),
-        (forecasts, _) => format!(
-            "Maintenance forecast for {}",
-            pluralize(forecasts.len(), "Shoot")
-        ),
+        (forecasts, _) => {
+            format!("Maintenance forecast for {}", pluralize(forecasts.len(), "Shoot"))
+        }
     };
     let lead = match calendars {
-        [only] => format!(
-            "{}. {}.",
-            only.profile.title(),
-            only.profile.describe_range()
-        ),
+        [only] => format!("{}. {}.", only.profile.title(), only.profile.describe_range()),
         _ => format!("As of {now}."),
     };
-    render_page(
-        &add_landscape_to_title(&title, sources),
-        &lead,
-        None,
-        &sections,
-        json,
-    )
+    render_page(&add_landscape_to_title(&title, sources), &lead, None, &sections, json)
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
 fn render_shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
-    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> = forecasts
-        .iter()
-        .map(|shoot| (shoot.worst_outcome(), shoot))
-        .collect();
+    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> =
+        forecasts.iter().map(|shoot| (shoot.worst_outcome(), shoot)).collect();
     sorted.stable_sort_by(|(a, left), (b, right)| {
         let [left, right] =
             [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
@@ -142,9 +119,7 @@ fn render_shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) ->
 
 /// The line that stands for a collapsed Shoot: its name, and its first update of the worst kind.
 fn describe_shoot(shoot: &ShootForecast<'_>, worst: UpdateOutcome) -> Markup {
-    let series = fleet_chart::SERIES
-        .into_iter()
-        .find(|(outcome, ..)| *outcome == worst);
+    let series = fleet_chart::SERIES.into_iter().find(|(outcome, ..)| *outcome == worst);
     let (_, class, label) = series.unwrap_or((worst, "dim", "unchanged"));
     let updates = list_updates(shoot);
     let name = qualified_name(shoot.namespace.unwrap_or_default(), shoot.name);

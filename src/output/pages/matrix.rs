@@ -22,12 +22,7 @@ pub(super) fn render_matrix(
     quiet: bool,
 ) -> Markup {
     let mut legend = Document::default();
-    legend.list(
-        notation
-            .legend(profile_table)
-            .into_iter()
-            .chain(list_footnotes(profile_table)),
-    );
+    legend.list(notation.legend(profile_table).into_iter().chain(list_footnotes(profile_table)));
     html! {
         div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
             (render_table(profile_table, position, notation))
@@ -42,10 +37,7 @@ fn render_table(
     notation: &TableNotation,
 ) -> Markup {
     let second = TableNotation::second_row_heading(profile_table).or_else(|| {
-        let known = profile_table
-            .rows
-            .iter()
-            .any(|row| row.architecture.is_some());
+        let known = profile_table.rows.iter().any(|row| row.architecture.is_some());
         known.then_some("Architecture")
     });
     let groups: Vec<&[TableColumn<'_>]> = profile_table
@@ -122,9 +114,7 @@ fn render_column_heading(
     index: usize,
 ) -> Markup {
     let column = &table.columns[index];
-    let label = column
-        .flavor
-        .and_then(|(flavor, _)| flavor_label(table, index, flavor));
+    let label = column.flavor.and_then(|(flavor, _)| flavor_label(table, index, flavor));
     let names = match table.kind {
         TableKind::Images => vec![column_group(column)],
         TableKind::Regions => notation.regions(table, column),
@@ -239,20 +229,16 @@ fn totals_heading(kind: TableKind) -> &'static str {
 }
 
 fn count_row_matches(table: &ProfileTable<'_>, row: &TableRow<'_>) -> (usize, usize) {
-    let columns = table.columns.iter().map(|column| {
-        (
-            column.names.len().max(1),
-            counts_as_match(table.mark(row, column)),
-        )
-    });
+    let columns = table
+        .columns
+        .iter()
+        .map(|column| (column.names.len().max(1), counts_as_match(table.mark(row, column))));
     sum_matches(columns)
 }
 
 fn count_column_matches(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> (usize, usize) {
-    let rows = table
-        .rows
-        .iter()
-        .map(|row| (row.names.len(), counts_as_match(table.mark(row, column))));
+    let rows =
+        table.rows.iter().map(|row| (row.names.len(), counts_as_match(table.mark(row, column))));
     sum_matches(rows)
 }
 

@@ -25,11 +25,8 @@ pub(crate) use index::{ReportedProfile, SiteContents, render_site};
 pub(crate) use maintain::{MaintainPageOptions, render_maintain_page};
 pub(crate) use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_page};
 
-const STYLE: &str = concat!(
-    include_str!("page.css"),
-    include_str!("calendar.css"),
-    include_str!("diff.css")
-);
+const STYLE: &str =
+    concat!(include_str!("page.css"), include_str!("calendar.css"), include_str!("diff.css"));
 const SCRIPT: &str = concat!(
     include_str!("page.js"),
     include_str!("calendar.js"),
@@ -59,10 +56,7 @@ impl PageSection {
 
     /// Omits the section from the navigation bar.
     pub(crate) fn unlisted(self) -> Self {
-        Self {
-            listed: false,
-            ..self
-        }
+        Self { listed: false, ..self }
     }
 }
 

@@ -72,18 +72,11 @@ impl<'t> ProfilePage<'t> {
             _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
         let table = |kind: TableKind| {
-            let by_kind = table::TableOptions {
-                kind,
-                expand: false,
-                now: options.now,
-            };
+            let by_kind = table::TableOptions { kind, expand: false, now: options.now };
             let profile_table = table::build_table(profile, subject, options.filters, by_kind);
             (kind, profile_table)
         };
-        let explained = first
-            .as_ref()
-            .ok()
-            .filter(|_| has_explanations(options.kind));
+        let explained = first.as_ref().ok().filter(|_| has_explanations(options.kind));
         let reasons = explained.map(|first| explain_cells(profile, written, first));
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
@@ -185,11 +178,7 @@ pub(crate) fn render_profiles_page(
     let places: Vec<&str> = pages.iter().map(|page| page.place.as_str()).collect();
     let mut lead = match several {
         true => format!("Classifications as of {}", options.now),
-        false => format!(
-            "{}, classifications as of {}",
-            places.join(", "),
-            options.now
-        ),
+        false => format!("{}, classifications as of {}", places.join(", "), options.now),
     };
     if !frame.lead.is_empty() {
         lead = format!("{}; {lead}", frame.lead);
@@ -248,13 +237,7 @@ pub(crate) fn render_profiles_page(
         tables: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
-    render_page(
-        &add_landscape_to_title(&title, sources),
-        &lead,
-        frame.parent,
-        &sections,
-        &data,
-    )
+    render_page(&add_landscape_to_title(&title, sources), &lead, frame.parent, &sections, &data)
 }
 
 /// A profile's name, its file, and the URL fragment and heading of each table.

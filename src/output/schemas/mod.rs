@@ -21,16 +21,10 @@ const MANIFEST: &str = "manifest";
 /// Returns the name and a one-line description of each schema.
 #[must_use]
 pub fn names() -> Vec<(String, String)> {
-    let kinds = root_kinds().map(|kind| {
-        (
-            kind.to_lowercase(),
-            format!("Editor schema for {kind} manifests"),
-        )
-    });
-    let manifest = (
-        MANIFEST.to_owned(),
-        "Editor schema for any manifest, selected by its kind".to_owned(),
-    );
+    let kinds = root_kinds()
+        .map(|kind| (kind.to_lowercase(), format!("Editor schema for {kind} manifests")));
+    let manifest =
+        (MANIFEST.to_owned(), "Editor schema for any manifest, selected by its kind".to_owned());
     let parts = config_kinds().map(|config| {
         let description = format!("Editor schema for {} ({})", config.kind, config.title);
         (config.schema_name(), description)
@@ -45,17 +39,9 @@ pub fn find(name: &str) -> Option<Json> {
     let (title, description, body) = if name == MANIFEST {
         let description = "Validates CloudProfiles, NamespacedCloudProfiles, Shoots and lists of \
                            them. Other objects are not checked.";
-        (
-            "Gardener manifest".to_owned(),
-            description.to_owned(),
-            schema.manifest(),
-        )
+        ("Gardener manifest".to_owned(), description.to_owned(), schema.manifest())
     } else if let Some(kind) = root_kinds().find(|kind| kind.to_lowercase() == name) {
-        (
-            kind.to_owned(),
-            descriptions::describe_kind(kind).to_owned(),
-            schema.kind(kind),
-        )
+        (kind.to_owned(), descriptions::describe_kind(kind).to_owned(), schema.kind(kind))
     } else {
         let config = config_kinds().find(|config| config.schema_name() == name)?;
         let description = match config.kind {
@@ -69,11 +55,7 @@ pub fn find(name: &str) -> Option<Json> {
         if !config.api_version.is_empty() {
             body.push(header_schema(config.api_version, config.kind));
         }
-        (
-            format!("{} of {}", config.kind, config.title),
-            description.to_owned(),
-            Json::Array(body),
-        )
+        (format!("{} of {}", config.kind, config.title), description.to_owned(), Json::Array(body))
     };
     Some(json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -86,10 +68,7 @@ pub fn find(name: &str) -> Option<Json> {
 
 /// Returns the top-level kinds, excluding List kinds.
 fn root_kinds() -> impl Iterator<Item = &'static str> {
-    ROOTS
-        .iter()
-        .map(|(kind, _)| *kind)
-        .filter(|kind| !kind.ends_with("List"))
+    ROOTS.iter().map(|(kind, _)| *kind).filter(|kind| !kind.ends_with("List"))
 }
 
 /// A configuration of an extension whose fields are known.
@@ -136,9 +115,8 @@ impl ConfigKind {
 
 /// Returns the configurations in profiles, followed by those in Shoots.
 fn config_kinds() -> impl Iterator<Item = ConfigKind> {
-    let decoding = provider::ALL
-        .iter()
-        .filter(|provider| provider.checks.decoding != Decoding::Nobody);
+    let decoding =
+        provider::ALL.iter().filter(|provider| provider.checks.decoding != Decoding::Nobody);
     let in_profiles = decoding.filter_map(|provider| {
         Some(ConfigKind {
             extension: provider.name,
@@ -212,16 +190,11 @@ impl SchemaBuilder {
         let Some(api_type) = root(kind) else {
             return json!([]);
         };
-        let mut schemas = vec![
-            self.object(TypeNamespace::Core, api_type),
-            header_schema(API_VERSION, kind),
-        ];
+        let mut schemas =
+            vec![self.object(TypeNamespace::Core, api_type), header_schema(API_VERSION, kind)];
         // Only profiles have their `providerConfig` checked. A NamespacedCloudProfile gets its
         // provider type from its parent, so it cannot be required to match.
-        if api_type
-            .at(&["spec"])
-            .is_some_and(|spec| spec.field("machineImages").is_some())
-        {
+        if api_type.at(&["spec"]).is_some_and(|spec| spec.field("machineImages").is_some()) {
             schemas.extend(self.provider_parts(kind == "CloudProfile"));
         }
         if kind == "Shoot" {
@@ -246,11 +219,7 @@ impl SchemaBuilder {
                     _ => sections[section.field()] = schema,
                 }
             }
-            let owner = if extension.is_network() {
-                "networking"
-            } else {
-                "provider"
-            };
+            let owner = if extension.is_network() { "networking" } else { "provider" };
             let in_owner = |schema: Json| field("spec", field(owner, schema));
             let condition = in_owner(field("type", json!({"const": extension.name})));
             schemas
@@ -451,10 +420,8 @@ mod tests {
             return;
         }
         types.push(api_type);
-        for field in api_type
-            .fields
-            .iter()
-            .filter(|field| !matches!(field.name, "status" | "metadata"))
+        for field in
+            api_type.fields.iter().filter(|field| !matches!(field.name, "status" | "metadata"))
         {
             let mut shape = &field.shape;
             while let Shape::List(inner) | Shape::Map(inner) = shape {
@@ -476,12 +443,9 @@ mod tests {
             let provider = crate::gardener::provider::find(name).expect("a provider");
             below(provider.config.expect("a type"), &mut types);
         }
-        let fields = types.iter().flat_map(|api_type| {
-            api_type
-                .fields
-                .iter()
-                .map(|field| (api_type.name, field.name))
-        });
+        let fields = types
+            .iter()
+            .flat_map(|api_type| api_type.fields.iter().map(|field| (api_type.name, field.name)));
         let silent: Vec<_> = fields
             .filter(|(type_name, field)| descriptions::describe_field(type_name, field).is_none())
             .collect();

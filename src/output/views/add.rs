@@ -133,9 +133,7 @@ impl<'a> AddReport<'a> {
     pub fn new(addition: &'a Addition<'a>, changes: &'a EditEffects<'a>) -> Self {
         let sources = addition.sources;
         let artifact = |artifact: &'a BlankReference| {
-            let position = sources
-                .get(artifact.place.file)
-                .position(artifact.place.span.start);
+            let position = sources.get(artifact.place.file).position(artifact.place.span.start);
             BlankReferenceJson {
                 path: &artifact.path,
                 line: position.line,
@@ -192,11 +190,7 @@ impl<'a> AddReport<'a> {
                 || find_rejections(assessment).next().is_some()
                 || assessment.summary.blocked_shoots > 0,
             deprecation_helps: related.deprecation_helps,
-            deprecated: related
-                .deprecated
-                .iter()
-                .map(|(name, _)| name.clone())
-                .collect(),
+            deprecated: related.deprecated.iter().map(|(name, _)| name.clone()).collect(),
             deprecated_until: related.expiration,
             filled_artifacts: related.filled_references,
             ..self
@@ -216,10 +210,9 @@ impl<'a> AddReport<'a> {
                 "added {entry} to {profile} ({}, copied from {})",
                 self.classification, self.like
             ),
-            VersionAction::Promote { expiration } => format!(
-                "promoted {entry} in {profile} {}",
-                describe_promotion(expiration)
-            ),
+            VersionAction::Promote { expiration } => {
+                format!("promoted {entry} in {profile} {}", describe_promotion(expiration))
+            }
             VersionAction::Keep => format!("{entry} is already supported in {profile}"),
         }];
         if self.filled_artifacts > 0 {
@@ -291,11 +284,8 @@ impl<'a> AddReport<'a> {
         if !self.artifacts.is_empty() {
             out.blank();
             let references = pluralize(self.artifacts.len(), "image reference");
-            let reported = if addition.are_reported {
-                " (`cpcap lint` reports blanks as errors)"
-            } else {
-                ""
-            };
+            let reported =
+                if addition.are_reported { " (`cpcap lint` reports blanks as errors)" } else { "" };
             out.wrapped(
                 0,
                 format!("Fill in {references} in `providerConfig`, or use --artifacts{reported}:"),
@@ -310,10 +300,7 @@ impl<'a> AddReport<'a> {
     }
 
     fn describe_copy(&self) -> String {
-        let mut text = format!(
-            "The new version is classified as `{}`.",
-            self.classification
-        );
+        let mut text = format!("The new version is classified as `{}`.", self.classification);
         let mut parts = Vec::new();
         for change in &self.left_out {
             parts.push(match (change.before, change.after) {
@@ -395,14 +382,11 @@ fn describe_promotion(expiration: Option<Time>) -> String {
 }
 
 fn describe_deprecations(related: &RelatedChanges) -> impl Iterator<Item = String> {
-    related
-        .deprecated
-        .iter()
-        .map(|(version, date)| match (date, related.expiration) {
-            (Some(date), _) => format!("{version} (expires {})", messages::format_date(*date)),
-            (None, Some(_)) => format!("{version} (keeps its earlier expiration date)"),
-            (None, None) => version.clone(),
-        })
+    related.deprecated.iter().map(|(version, date)| match (date, related.expiration) {
+        (Some(date), _) => format!("{version} (expires {})", messages::format_date(*date)),
+        (None, Some(_)) => format!("{version} (keeps its earlier expiration date)"),
+        (None, None) => version.clone(),
+    })
 }
 
 /// Describes the region and flavor of an image reference.

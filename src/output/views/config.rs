@@ -75,14 +75,8 @@ pub fn json<'a>(
         &AnnotationStep::Item(position) => JsonStep::Item(position),
         AnnotationStep::Key(key) => JsonStep::Key(key),
     };
-    let origins = origins.iter().map(|(path, origin)| JsonOrigin {
-        path: path.iter().map(step).collect(),
-        origin,
-    });
-    SettingsReport {
-        schema_version: SCHEMA_VERSION,
-        file,
-        settings,
-        origins: origins.collect(),
-    }
+    let origins = origins
+        .iter()
+        .map(|(path, origin)| JsonOrigin { path: path.iter().map(step).collect(), origin });
+    SettingsReport { schema_version: SCHEMA_VERSION, file, settings, origins: origins.collect() }
 }

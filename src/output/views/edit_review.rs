@@ -98,9 +98,7 @@ impl EditReview {
                             | Category::Routine
                     )
         });
-        let extent = ReportExtent {
-            max_impacts: usize::MAX,
-        };
+        let extent = ReportExtent { max_impacts: usize::MAX };
         report.document(extent).quiet(true)
     }
 }
@@ -129,12 +127,7 @@ fn propose_accept_entries(assessment: &Assessment<'_>, reason: &str) -> Vec<Stri
         shoots.entry(kind).or_default().extend(names);
     }
     let policy = assessment.policy;
-    let until = Time::from_unix(
-        policy
-            .now
-            .unix()
-            .saturating_add(ACCEPT_DAYS * SECONDS_PER_DAY),
-    );
+    let until = Time::from_unix(policy.now.unix().saturating_add(ACCEPT_DAYS * SECONDS_PER_DAY));
     let format_entry = |(kind, shoots): (RiskKind, BTreeSet<(&str, &str)>)| {
         let mut fields = vec![format!("risk: {}", kind.code())];
         let landscape = policy.landscape.map(format_scalar);

@@ -29,12 +29,7 @@ pub(super) fn write_machine_types(
             if unavailable.whole_region {
                 zones.push(format!("all of {}", escape_name(unavailable.region)));
             } else {
-                zones.extend(
-                    unavailable
-                        .zones
-                        .iter()
-                        .map(|zone| escape_name(zone).into_owned()),
-                );
+                zones.extend(unavailable.zones.iter().map(|zone| escape_name(zone).into_owned()));
             }
         }
         let zones = match zones.as_slice() {
@@ -42,10 +37,7 @@ pub(super) fn write_machine_types(
             zones => join_truncated(zones, MAX_ZONES - 1, limit),
         };
         let note = if machine.usable { "" } else { " (not usable)" };
-        let name = format!(
-            "{}{note}",
-            escape_name(&numbered_name(machine.name, machine.nth))
-        );
+        let name = format!("{}{note}", escape_name(&numbered_name(machine.name, machine.nth)));
         let name = wrap_text(&name, NAME_WIDTH, NAME_WIDTH, LongWordPolicy::Split);
         let [cpu, memory, gpu] = machine.sizes().map(|size| size.unwrap_or("unknown"));
         let details = [cpu, memory, gpu, &zones].map(TableCell::from);

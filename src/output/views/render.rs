@@ -14,10 +14,7 @@ pub(crate) fn render_overrides(rendered: &RenderedProfile<'_, '_>, sources: &Sou
     let mut writer = OverrideWriter::default();
     let changes = rendered.changes();
     writer.out.line([name(rendered.item, sources)]);
-    writer.out.line([format!(
-        "compared with {}",
-        name(rendered.parent.item, sources)
-    )]);
+    writer.out.line([format!("compared with {}", name(rendered.parent.item, sources))]);
     writer.changes(&changes);
     match &rendered.provider_part {
         ProviderConfigMerge::Unknown => writer.line(
@@ -105,11 +102,7 @@ impl OverrideWriter {
     }
 
     fn entry(&mut self, depth: usize, change: &EntryOverride) {
-        let name = if change.name.is_empty() {
-            "\"\""
-        } else {
-            &change.name
-        };
+        let name = if change.name.is_empty() { "\"\"" } else { &change.name };
         let is_identical = change.fields.is_empty();
         let (marker, suffix) = match change.how {
             OverrideKind::Added => (OverrideMarker::Added, " added"),
@@ -148,19 +141,12 @@ fn format_value(json: &Json) -> String {
     match json {
         Json::String(text) if text.is_empty() => "\"\"".to_owned(),
         Json::String(text) => text.clone(),
-        Json::Array(items) => format!(
-            "[{}]",
-            items
-                .iter()
-                .map(format_value)
-                .collect::<Vec<_>>()
-                .join(", ")
-        ),
+        Json::Array(items) => {
+            format!("[{}]", items.iter().map(format_value).collect::<Vec<_>>().join(", "))
+        }
         Json::Object(map) => {
-            let entries: Vec<String> = map
-                .iter()
-                .map(|(key, inner)| format!("{key}: {}", format_value(inner)))
-                .collect();
+            let entries: Vec<String> =
+                map.iter().map(|(key, inner)| format!("{key}: {}", format_value(inner))).collect();
             format!("{{{}}}", entries.join(", "))
         }
         other => other.to_string(),

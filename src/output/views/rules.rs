@@ -39,21 +39,12 @@ struct JsonRule<'a> {
 
 /// The rules as a table.
 pub(crate) fn render_table(rules: &[&Rule]) -> Document {
-    let mut table = DocumentTable::new(
-        ["Rule", "Origin", "Severity", "Description"],
-        ColumnWidths::Within,
-    );
+    let mut table =
+        DocumentTable::new(["Rule", "Origin", "Severity", "Description"], ColumnWidths::Within);
     for rule in rules {
-        let severity = TableCell::new(
-            rule.severity.as_str(),
-            TextStyle::for_severity(rule.severity),
-        );
-        table.row([
-            rule.name.into(),
-            rule.origin.as_str().into(),
-            severity,
-            rule.summary.into(),
-        ]);
+        let severity =
+            TableCell::new(rule.severity.as_str(), TextStyle::for_severity(rule.severity));
+        table.row([rule.name.into(), rule.origin.as_str().into(), severity, rule.summary.into()]);
     }
     let mut document = Document::default();
     document.push(DocumentBlock::Table(table));
@@ -63,10 +54,7 @@ pub(crate) fn render_table(rules: &[&Rule]) -> Document {
 /// Returns one rule name per line.
 #[must_use]
 pub fn names(rules: &[&Rule]) -> String {
-    rules
-        .iter()
-        .map(|rule| format!("{}\n", rule.name))
-        .collect()
+    rules.iter().map(|rule| format!("{}\n", rule.name)).collect()
 }
 
 /// The rules as a Markdown table that links to their pages, relative to `docs/`.
@@ -100,8 +88,5 @@ pub fn json(rules: &[&'static Rule]) -> RuleList<'static> {
         since: rule.since,
         docs: format!("docs/rules/{}.md", rule.name),
     });
-    RuleList {
-        schema_version: SCHEMA_VERSION,
-        rules: rules.collect(),
-    }
+    RuleList { schema_version: SCHEMA_VERSION, rules: rules.collect() }
 }

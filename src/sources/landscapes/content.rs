@@ -16,10 +16,7 @@ pub(super) type ObjectIdentity = (ObjectKind, String, String);
 /// Parses the valid documents of a file, and the items of those that are lists.
 pub(super) fn parse_documents(text: &str) -> Vec<Value> {
     let mut values = Vec::new();
-    for document in yaml::read(text)
-        .iter()
-        .filter(|document| document.readable())
-    {
+    for document in yaml::read(text).iter().filter(|document| document.readable()) {
         let Some(root) = document.tree.root() else {
             continue;
         };
@@ -35,18 +32,12 @@ pub(super) fn parse_documents(text: &str) -> Vec<Value> {
 
 /// Returns the string at a JSON pointer, or an empty string.
 pub(super) fn string_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
-    value
-        .pointer(pointer)
-        .and_then(Value::as_str)
-        .unwrap_or_default()
+    value.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
 /// Returns the list at a JSON pointer, or an empty list.
 pub(super) fn list_at<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
-    value
-        .pointer(pointer)
-        .and_then(Value::as_array)
-        .map_or(&[], Vec::as_slice)
+    value.pointer(pointer).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
 /// Returns all strings in `value`, at any depth.
@@ -82,8 +73,7 @@ pub(super) fn object_identities(text: &str) -> Vec<ObjectIdentity> {
 /// Returns whether any document of a manifest is, embeds or is meant to be a Gardener object.
 pub(super) fn contains_gardener_objects(text: &str) -> bool {
     let is_kind_line = |line: &str| {
-        line.strip_prefix("kind: ")
-            .is_some_and(|kind| ObjectKind::from_name(kind).is_some())
+        line.strip_prefix("kind: ").is_some_and(|kind| ObjectKind::from_name(kind).is_some())
     };
     let has_group = text.contains(GROUP);
     if has_group && text.lines().any(is_kind_line) {
@@ -95,9 +85,7 @@ pub(super) fn contains_gardener_objects(text: &str) -> bool {
             matches!(content, DocumentContent::Object(_)) || content.may_be_ours()
         };
         let has_object = |document: &YamlDocument<'_>| match document.readable() {
-            true => classify_document(&document.tree, text)
-                .iter()
-                .any(is_object),
+            true => classify_document(&document.tree, text).iter().any(is_object),
             false => names_kind,
         };
         if yaml::read(text).iter().any(has_object) {
@@ -117,10 +105,7 @@ pub(crate) fn has_object_document(text: &str) -> bool {
 
 fn is_object_document(document: &YamlDocument<'_>, text: &str) -> bool {
     let is_object = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Object(_));
-    document.readable()
-        && classify_document(&document.tree, text)
-            .iter()
-            .any(is_object)
+    document.readable() && classify_document(&document.tree, text).iter().any(is_object)
 }
 
 /// Returns whether a document that is no Kubernetes object holds a Gardener object, as the maps
@@ -225,8 +210,6 @@ pub(super) fn first_word(text: &str) -> &str {
 
 /// Returns the value of the first line that starts with `key`, without parsing the text.
 pub(super) fn top_level_value<'t>(text: &'t str, key: &str) -> Option<&'t str> {
-    let value = text
-        .lines()
-        .find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))?;
+    let value = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))?;
     Some(value.trim().trim_matches(['"', '\'']))
 }

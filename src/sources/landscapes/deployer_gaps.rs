@@ -13,9 +13,7 @@ impl ManifestLoader<'_> {
     /// `followed` has the deployers that a landscape which was not loaded may follow.
     pub(crate) fn find_deployer_gaps(&mut self, search: GapSearch<'_>, followed: &[&str]) {
         let head_inventory = self.inventory(self.head_revision(), "");
-        let base = self
-            .base_revision()
-            .map(|base| (base, self.inventory(base, "")));
+        let base = self.base_revision().map(|base| (base, self.inventory(base, "")));
         let revisions = Revisions {
             old: base.as_ref().map(|(base, inventory)| (*base, &**inventory)),
             new: Some((self.head_revision(), &*head_inventory)),
@@ -88,10 +86,7 @@ impl ManifestLoader<'_> {
         let text = self.head.read_lossy(&previous.file);
         let (subject, is_selected) = (previous.describe(), search.selects(&previous.file));
         if self.is_changed(&previous.file)
-            && head
-                .deployers_named(previous.kind, &previous.name)
-                .next()
-                .is_none()
+            && head.deployers_named(previous.kind, &previous.name).next().is_none()
             && !yaml::read(&text).iter().all(YamlDocument::readable)
         {
             let problem = format!("had {subject}, and is not valid YAML");
@@ -116,10 +111,8 @@ impl ManifestLoader<'_> {
             .suggest_listing(inventory, &deployer.file)
             .filter(|_| is_head && deployer.kind.is_rendered() && !deployer.targets.is_empty())
             .unwrap_or_else(|| format_help(deployer, tree, inventory, search));
-        let is_chart = deployer
-            .targets
-            .iter()
-            .any(|target| inventory.chart_directories.contains(target));
+        let is_chart =
+            deployer.targets.iter().any(|target| inventory.chart_directories.contains(target));
         let modifies = !deployer.overrides.is_null() || deployer.targets.is_empty();
         let is_changed = other.is_some_and(|(other_tree, other)| {
             // A definition may move to another file.
@@ -181,11 +174,7 @@ fn format_help(
                 or render it yourself and use `cpcap check --rendered`"
             .to_owned();
     };
-    if let Some(url) = deployer
-        .upstream
-        .as_ref()
-        .filter(|_| search.mode != LoadMode::Plain)
-    {
+    if let Some(url) = deployer.upstream.as_ref().filter(|_| search.mode != LoadMode::Plain) {
         return format!(
             "its `repoURL` is `{url}`, which is not a git remote. In a fork or mirror, add it with \
              `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
@@ -194,15 +183,8 @@ fn format_help(
     let path = search.config_path(tree, target);
     let chart = inventory.find_chart(&deployer.file);
     let directory = chart.unwrap_or(split_path(&deployer.file).0);
-    let entry = if is_within(target, directory) {
-        &deployer.file
-    } else {
-        directory
-    };
-    let source = deployer
-        .kind
-        .deployer()
-        .to_source(search.config_path(tree, entry));
+    let entry = if is_within(target, directory) { &deployer.file } else { directory };
+    let source = deployer.kind.deployer().to_source(search.config_path(tree, entry));
     match source {
         _ if deployer.kind.is_rendered() && search.mode == LoadMode::Plain => {
             "use --render or `cpcap check`".to_owned()

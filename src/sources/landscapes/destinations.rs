@@ -85,11 +85,7 @@ impl ManifestLoader<'_> {
     /// Returns a source for each destination with Gardener objects, by the name of its landscape.
     pub(crate) fn propose_applications(&mut self) -> BTreeMap<String, ManifestSource> {
         let (revision, mut outputs) = (self.head_revision(), Vec::new());
-        let mut roots = find_roots(
-            revision.tree,
-            &self.inventory(revision, ""),
-            &BTreeSet::new(),
-        );
+        let mut roots = find_roots(revision.tree, &self.inventory(revision, ""), &BTreeSet::new());
         roots.retain(|_, root| root.deployer.has_destinations());
         for (root, DeployerRoot { deployer, entries }) in &roots {
             let parts = DeployerWalk::load(self, revision, *deployer, entries, None).0;

@@ -57,16 +57,11 @@ pub(super) fn find_roots(
         }
     }
     // A chart that nothing installs has only one meaning if it has no other values.
-    for definition in inventory
-        .deployers
-        .iter()
-        .filter(|found| found.kind.deployer().has_destinations())
+    for definition in
+        inventory.deployers.iter().filter(|found| found.kind.deployer().has_destinations())
     {
         if let Some(chart) = inventory.find_chart(&definition.file)
-            && definition
-                .values_files
-                .iter()
-                .all(|file| split_path(file) == (chart, "values.yaml"))
+            && definition.values_files.iter().all(|file| split_path(file) == (chart, "values.yaml"))
             && !inventory.deployers.iter().any(|other| {
                 inventory.find_chart(&other.file) != Some(chart)
                     && other.targets.iter().any(|target| target == chart)
@@ -81,24 +76,18 @@ pub(super) fn find_roots(
         .collect();
     files.retain(|file, _| !deployed.contains(file.as_str()) && !withdrawn.contains(*file));
     let mut included = HashSet::new();
-    for root in inventory
-        .root_kustomizations()
-        .filter(|root| !deployed.contains(root.file.as_str()))
+    for root in
+        inventory.root_kustomizations().filter(|root| !deployed.contains(root.file.as_str()))
     {
         if let Some(deployer) = root.inputs.iter().find_map(|path| files.get(path)) {
             roots.extend([whole(root.directory(), *deployer)]);
             included.extend(&root.inputs);
         }
     }
-    for (file, deployer) in files
-        .into_iter()
-        .filter(|(file, _)| !included.contains(file))
-    {
+    for (file, deployer) in files.into_iter().filter(|(file, _)| !included.contains(file)) {
         let directory = split_path(file).0;
         let entries = Vec::new();
-        let root = roots
-            .entry(directory.to_owned())
-            .or_insert(DeployerRoot { deployer, entries });
+        let root = roots.entry(directory.to_owned()).or_insert(DeployerRoot { deployer, entries });
         // A file that the kustomization beside it does not list is not deployed.
         if root.entries.first().is_none_or(|entry| entry != directory) {
             root.entries.push(file.clone());
@@ -145,10 +134,7 @@ impl ManifestLoader<'_> {
             for (root, DeployerRoot { deployer, entries }) in
                 find_roots(revision.tree, &inventory, &deployer_paths[side])
             {
-                if directories
-                    .iter()
-                    .any(|directory| is_within(&root, directory))
-                {
+                if directories.iter().any(|directory| is_within(&root, directory)) {
                     self.cache.landscape = landscape_name(split_path(&root).1);
                     let walked = DeployerWalk::load(self, revision, deployer, &entries, None);
                     for (destination, loaded) in walked.0 {
@@ -165,13 +151,7 @@ impl ManifestLoader<'_> {
         }
         self.cache.landscape.clear();
         let separate = find_separate_roots(&outputs);
-        for RootOutput {
-            root,
-            destination,
-            is_head,
-            loaded,
-        } in outputs
-        {
+        for RootOutput { root, destination, is_head, loaded } in outputs {
             let key = match destination.as_deref().map(landscape_name) {
                 Some(name) if separate.contains(&root) => format!("{DESTINATION}{root}-{name}"),
                 Some(name) => format!("{DESTINATION}{name}"),
@@ -189,10 +169,8 @@ impl ManifestLoader<'_> {
             // other means, unless it had those objects from other files.
             let dropped = deployer_paths[side.other()].difference(&deployer_paths[side]);
             let is_replaced = || {
-                let deployed: Vec<InputFile> = roots
-                    .values()
-                    .flat_map(|sides| sides[side].manifests.clone())
-                    .collect();
+                let deployed: Vec<InputFile> =
+                    roots.values().flat_map(|sides| sides[side].manifests.clone()).collect();
                 let deployed = self.identities(&deployed);
                 let mut objects = dropped
                     .clone()
@@ -209,10 +187,7 @@ impl ManifestLoader<'_> {
         }
         self.resolve_failures(None, false)?;
         let clusters = self.find_conflicting(&roots);
-        for (_, loaded) in roots
-            .iter()
-            .filter(|(root, _)| !clusters.contains_key(*root))
-        {
+        for (_, loaded) in roots.iter().filter(|(root, _)| !clusters.contains_key(*root)) {
             shared.old.extend(&loaded.old);
             shared.new.extend(&loaded.new);
         }
@@ -261,10 +236,7 @@ impl ManifestLoader<'_> {
         };
         let (mut added, removed) = (only_in(Side::New), only_in(Side::Old));
         for (old, objects) in removed {
-            let overlaps = added
-                .iter()
-                .map(|(_, new)| new.intersection(&objects).count())
-                .zip(0..);
+            let overlaps = added.iter().map(|(_, new)| new.intersection(&objects).count()).zip(0..);
             if let Some((1.., index)) = overlaps.max()
                 && let Some(former) = roots.remove(&old)
             {
@@ -286,11 +258,8 @@ impl ManifestLoader<'_> {
                 }
             }
         }
-        let mut conflicting: BTreeSet<&str> = owners
-            .into_values()
-            .filter(|roots| roots.len() > 1)
-            .flatten()
-            .collect();
+        let mut conflicting: BTreeSet<&str> =
+            owners.into_values().filter(|roots| roots.len() > 1).flatten().collect();
         let has_objects = |loaded: &LoadedSources| list_object_units(loaded).next().is_some();
         let destinations: Vec<&str> = roots
             .iter()
@@ -302,23 +271,15 @@ impl ManifestLoader<'_> {
         }
         let name = |root: &str| {
             let last = split_path(root).1;
-            let is_unique = conflicting
-                .iter()
-                .filter(|other| split_path(other).1 == last)
-                .count()
-                == 1;
+            let is_unique =
+                conflicting.iter().filter(|other| split_path(other).1 == last).count() == 1;
             landscape_name(if is_unique { last } else { root })
         };
-        conflicting
-            .iter()
-            .map(|root| ((*root).to_owned(), name(root)))
-            .collect()
+        conflicting.iter().map(|root| ((*root).to_owned(), name(root))).collect()
     }
 
     pub(crate) fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
-        let texts = manifests
-            .iter()
-            .map(|input| self.sources.get(input.file).text());
+        let texts = manifests.iter().map(|input| self.sources.get(input.file).text());
         texts.flat_map(object_identities).collect()
     }
 
@@ -329,20 +290,15 @@ impl ManifestLoader<'_> {
         mut skipped: HashSet<String>,
     ) -> Vec<InputFile> {
         let revisions = self.revisions();
-        let inventories: Vec<_> = revisions
-            .iter()
-            .map(|other| self.inventory(*other, directory))
-            .collect();
+        let inventories: Vec<_> =
+            revisions.iter().map(|other| self.inventory(*other, directory)).collect();
         let inventory = self.inventory(revision, directory);
         // A kustomization that had Gardener objects in either revision is built in both.
         let has_objects = |directory: &str| {
-            revisions
-                .iter()
-                .zip(&inventories)
-                .any(|(other, inventory)| {
-                    let root = inventory.kustomizations.get(directory);
-                    root.is_some_and(|root| inventory.builds_gardener_objects(other.tree, root))
-                })
+            revisions.iter().zip(&inventories).any(|(other, inventory)| {
+                let root = inventory.kustomizations.get(directory);
+                root.is_some_and(|root| inventory.builds_gardener_objects(other.tree, root))
+            })
         };
         let is_built = |root: &&Kustomization| {
             !skipped.contains(&root.file)
@@ -357,11 +313,7 @@ impl ManifestLoader<'_> {
             // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
             let previous = inventories.get(1).filter(|_| revision.is_head);
             let previous = previous.and_then(|base| base.kustomizations.get(root.directory()));
-            skipped.extend(
-                previous
-                    .into_iter()
-                    .flat_map(|root| root.inputs.iter().cloned()),
-            );
+            skipped.extend(previous.into_iter().flat_map(|root| root.inputs.iter().cloned()));
         }
         skipped.extend(inventory.fragments.iter().cloned());
         manifests.extend(self.load_plain(revision, directory, &skipped));

@@ -52,9 +52,7 @@ impl ManifestLoader<'_> {
         let is_deployer_input = inventory.deployers.iter().any(|deployer| {
             deployer.file == path
                 || deployer.source_files.iter().any(|file| file == path)
-                || inventory
-                    .value_object_files(deployer)
-                    .any(|file| file == path)
+                || inventory.value_object_files(deployer).any(|file| file == path)
         });
         if is_deployer_input && cache.deployer_paths.contains(path) {
             return true;
@@ -108,11 +106,7 @@ impl ManifestLoader<'_> {
             .filter(|path| {
                 cache.rendered_paths.contains(**path) || cache.deployer_paths.contains(**path)
             })
-            .map(|path| DeletedFile {
-                path,
-                text: base.read_lossy(path),
-                is_moved: false,
-            })
+            .map(|path| DeletedFile { path, text: base.read_lossy(path), is_moved: false })
             .collect();
         let mut inputs = Vec::new();
         let mut add = |path: &str, old: &str, new: &str| {
@@ -219,19 +213,13 @@ fn parse_data(text: &str, depth: usize) -> Option<Vec<Value>> {
 
 fn parse_nested_data(value: &mut Value, depth: usize) {
     match value {
-        Value::Array(items) => items
-            .iter_mut()
-            .for_each(|item| parse_nested_data(item, depth)),
+        Value::Array(items) => items.iter_mut().for_each(|item| parse_nested_data(item, depth)),
         Value::Object(entries) => {
-            entries
-                .values_mut()
-                .for_each(|item| parse_nested_data(item, depth));
+            entries.values_mut().for_each(|item| parse_nested_data(item, depth));
         }
         Value::String(text) if depth < MAX_NESTING && text.contains(':') => {
             if let Some(documents) = parse_data(text, depth + 1)
-                && documents
-                    .iter()
-                    .any(|item| item.is_object() || item.is_array())
+                && documents.iter().any(|item| item.is_object() || item.is_array())
             {
                 *value = documents.into();
             }

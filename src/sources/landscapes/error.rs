@@ -59,10 +59,7 @@ impl fmt::Display for RenderError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Missing(path) if is_pattern(path) => {
-                write!(
-                    f,
-                    "`{path}` matches no source, or git ignores what it matches"
-                )
+                write!(f, "`{path}` matches no source, or git ignores what it matches")
             }
             Self::SecondPattern(path) => write!(
                 f,
@@ -78,10 +75,9 @@ impl fmt::Display for RenderError {
                 "the plugin configuration built from {path} could load remote files; use --allow-remote if you trust it"
             ),
             Self::InvalidYaml(location) => write!(f, "invalid YAML at {location}"),
-            Self::UnsupportedFileName(path) => write!(
-                f,
-                "Helm does not support commas or quotes in the file name `{path}`"
-            ),
+            Self::UnsupportedFileName(path) => {
+                write!(f, "Helm does not support commas or quotes in the file name `{path}`")
+            }
             Self::TooManyDependencies => {
                 f.write_str("the chart's local dependencies are circular or too numerous")
             }
@@ -94,10 +90,7 @@ impl fmt::Display for RenderError {
                 "the chart has no archive for the dependency `{dependency}`; run `helm dependency build`"
             ),
             Self::SeveralKustomizations(file) => {
-                write!(
-                    f,
-                    "the directory of {file} has more than one kustomization file"
-                )
+                write!(f, "the directory of {file} has more than one kustomization file")
             }
             Self::TooManyDeployerObjects(name) => {
                 write!(f, "the {name} objects are circular or too numerous")

@@ -78,20 +78,14 @@ fn evaluate(expression: &str, environment: &mut dyn Environment, depth: usize) -
         environment.reject(expression);
         return None;
     }
-    let default = DEFAULT_OPERATORS
-        .iter()
-        .find_map(|operator| operation.strip_prefix(operator));
+    let default = DEFAULT_OPERATORS.iter().find_map(|operator| operation.strip_prefix(operator));
     let value = environment.look_up(name, default.is_some())?.to_owned();
     let mut argument =
         |text: &str| (depth < MAX_NESTING).then(|| expand_at(text, environment, depth + 1))?;
     if subject != expression {
         return operation.is_empty().then(|| value.len().to_string());
     } else if let Some(default) = default {
-        return if value.is_empty() {
-            argument(default)
-        } else {
-            Some(value)
-        };
+        return if value.is_empty() { argument(default) } else { Some(value) };
     }
     let (first, rest) = value.split_at(value.chars().next().map_or(0, char::len_utf8));
     match operation {
@@ -106,21 +100,11 @@ fn evaluate(expression: &str, environment: &mut dyn Environment, depth: usize) -
                 let rule = rest.strip_prefix(['/', '#', '%']).unwrap_or(rest);
                 let (from, to) = rule.split_at(find_unnested(rule, b'/')?);
                 let mut read = |text: &str| Some(argument(text)?.replace("\\/", "/"));
-                replace(
-                    &value,
-                    &rest[..rest.len() - rule.len()],
-                    &read(from)?,
-                    &read(&to[1..])?,
-                )
+                replace(&value, &rest[..rest.len() - rule.len()], &read(from)?, &read(&to[1..])?)
             }
             (side @ ("#" | "%"), rest) => {
                 let longest = rest.strip_prefix(side);
-                trim(
-                    &value,
-                    &argument(longest.unwrap_or(rest))?,
-                    side == "#",
-                    longest.is_some(),
-                )
+                trim(&value, &argument(longest.unwrap_or(rest))?, side == "#", longest.is_some())
             }
             _ => None,
         },
@@ -157,13 +141,7 @@ fn trim(value: &str, pattern: &str, is_prefix: bool, is_longest: bool) -> Option
     }
     let pattern = glob::Pattern::new(pattern).ok()?;
     let ends = (0..=value.len()).filter_map(|index| value.split_at_checked(index));
-    let splits = ends.map(|(start, end)| {
-        if is_prefix {
-            (start, end)
-        } else {
-            (end, start)
-        }
-    });
+    let splits = ends.map(|(start, end)| if is_prefix { (start, end) } else { (end, start) });
     let rests = splits.filter(|(removed, _)| !removed.is_empty() && pattern.matches(removed));
     let rests = rests.map(|(_, rest)| rest);
     let rest = match is_longest {
@@ -193,17 +171,11 @@ mod tests {
     #[test]
     fn evaluates_the_string_functions() {
         for (text, expected) in [
-            (
-                "${T,,} ${T^^} ${T,} ${V^}",
-                "large/m5 LARGE/M5 large/m5 V1.33.4",
-            ),
+            ("${T,,} ${T^^} ${T,} ${V^}", "large/m5 LARGE/M5 large/m5 V1.33.4"),
             ("${V:1} ${V:1:4} ${V:20} ${#V}", "1.33.4 1.33  7"),
             ("${V#v} ${V#*.} ${V##*.} ${V#x}", "1.33.4 33.4 4 v1.33.4"),
             ("${V%.*} ${V%%.*}", "v1.33 v1"),
-            (
-                "${V/./-} ${V//./-} ${V/#v/} ${V/%4/5}",
-                "v1-33.4 v1-33-4 1.33.4 v1.33.5",
-            ),
+            ("${V/./-} ${V//./-} ${V/#v/} ${V/%4/5}", "v1-33.4 v1-33-4 1.33.4 v1.33.5"),
             (r"${T/\//.}", "Large.m5"),
             ("${EMPTY:=${EMPTY:-a${V#v}}} ${V:=${X}}", "a1.33.4 v1.33.4"),
             (
@@ -218,11 +190,7 @@ mod tests {
     #[test]
     fn leaves_excessive_expressions_in_place() {
         let deep = format!("{}x{}", "${EMPTY:=".repeat(100), "}".repeat(100));
-        let large = format!(
-            "{}x{}",
-            "${V//./${V//./".repeat(7),
-            "${V}${V}${V}}".repeat(14)
-        );
+        let large = format!("{}x{}", "${V//./${V//./".repeat(7), "${V}${V}${V}}".repeat(14));
         assert_eq!(expand(&deep, &mut Fixed), deep);
         assert!(expand(&large, &mut Fixed).len() < 4 << 20);
     }

@@ -18,19 +18,13 @@ impl ManifestLoader<'_> {
             .into_iter()
             .partition(|failure| failure.is_head);
         let fingerprints = |failures: &[SourceFailure]| -> HashSet<String> {
-            failures
-                .iter()
-                .map(|failure| failure.fingerprint.clone())
-                .collect()
+            failures.iter().map(|failure| failure.fingerprint.clone()).collect()
         };
         let (in_head, in_base) = (fingerprints(&head), fingerprints(&base));
         let fatal = |failure: SourceFailure, revision: Option<&String>| {
             let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
             source.extend(revision.map(|revision| format!(" at {revision}")));
-            SourceError {
-                source,
-                error: failure.error,
-            }
+            SourceError { source, error: failure.error }
         };
         let mut noted = HashSet::new();
         for failure in head {

@@ -48,11 +48,7 @@ pub(super) struct GapSearch<'a> {
 
 impl GapSearch<'_> {
     pub(crate) fn selects(&self, path: &str) -> bool {
-        self.selected.is_empty()
-            || self
-                .selected
-                .iter()
-                .any(|selected| is_within(path, selected))
+        self.selected.is_empty() || self.selected.iter().any(|selected| is_within(path, selected))
     }
 
     /// Spells `path` as the configuration file would.
@@ -92,18 +88,12 @@ impl ManifestLoader<'_> {
                     let help = self
                         .suggest_patching(&inventory, path)
                         .or_else(|| self.suggest_listing(&inventory, path));
-                    let help = help
-                        .as_deref()
-                        .unwrap_or("add it to the sources of a landscape");
+                    let help = help.as_deref().unwrap_or("add it to the sources of a landscape");
                     self.add_gap(path, problem, help, is_changed);
                 }
             }
         }
-        for path in inventory
-            .foreign_templates
-            .iter()
-            .filter(|_| search.mode != LoadMode::Plain)
-        {
+        for path in inventory.foreign_templates.iter().filter(|_| search.mode != LoadMode::Plain) {
             if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
                 let problem = "is a template for Gardener objects that cpcap cannot render";
                 let help =
@@ -139,17 +129,13 @@ impl ManifestLoader<'_> {
     pub(crate) fn has_changed_data(&self, path: &str) -> bool {
         let parse = |tree: &FileTree| {
             let text = String::from_utf8(tree.read(path).ok()?).ok()?;
-            let is_valid = crate::base::yaml::read(&text)
-                .iter()
-                .all(|document| document.problems.is_empty());
+            let is_valid =
+                crate::base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
             is_valid.then(|| parse_documents(&text))
         };
         self.is_changed(path)
             && (!is_manifest_name(path)
-                || self
-                    .base
-                    .and_then(parse)
-                    .is_none_or(|old| Some(old) != parse(self.head)))
+                || self.base.and_then(parse).is_none_or(|old| Some(old) != parse(self.head)))
     }
 
     /// Like `is_changed`, but ignores the comments and blank lines of a template.
@@ -206,9 +192,7 @@ impl ManifestLoader<'_> {
         let is_selected = kustomization.inputs.iter().any(|path| search.selects(path));
         // A new overlay is one omission, however many files it has.
         let is_new = search.mode == LoadMode::Configured
-            && self
-                .base
-                .is_some_and(|base| !base.contains(&kustomization.file))
+            && self.base.is_some_and(|base| !base.contains(&kustomization.file))
             && self.is_unrendered(&kustomization.file);
         for path in kustomization.inputs.iter().filter(|_| is_new) {
             if self.is_unrendered(path)
@@ -269,10 +253,9 @@ impl ManifestLoader<'_> {
             "defines a chart that may produce Gardener objects, but no landscape renders it";
         self.add_gap(&chart.file, problem, &help, !changed.is_empty());
         for path in changed.into_iter().filter(|path| **path != chart.file) {
-            self.cache.unchecked.insert(
-                path.clone(),
-                "is part of a chart that no landscape renders".to_owned(),
-            );
+            self.cache
+                .unchecked
+                .insert(path.clone(), "is part of a chart that no landscape renders".to_owned());
         }
     }
 
@@ -287,9 +270,8 @@ impl ManifestLoader<'_> {
         let (head, inventory) = (self.head, self.inventory(base, search.directory));
         // The removal of a landscape, a release or a chart is reported on its own.
         let deployers = inventory.deployers.iter();
-        let deployed: HashSet<&str> = deployers
-            .flat_map(|deployer| values_files(base.tree, deployer))
-            .collect();
+        let deployed: HashSet<&str> =
+            deployers.flat_map(|deployer| values_files(base.tree, deployer)).collect();
         let mut removed_charts: Vec<&GardenerChart> = inventory.charts.iter().collect();
         removed_charts.retain(|chart| !head.contains(&chart.file));
         let is_candidate = |path: &str| {
@@ -356,8 +338,5 @@ impl ManifestLoader<'_> {
 /// Returns whether a file with Gardener objects may have more than CloudProfiles.
 fn may_use_profiles(text: &str) -> bool {
     let identities = object_identities(text);
-    identities.is_empty()
-        || identities
-            .iter()
-            .any(|(kind, ..)| *kind != ObjectKind::CloudProfile)
+    identities.is_empty() || identities.iter().any(|(kind, ..)| *kind != ObjectKind::CloudProfile)
 }

@@ -39,14 +39,9 @@ pub(crate) struct SourcePattern<'p> {
 impl<'p> SourcePattern<'p> {
     pub(crate) fn new(path: &'p str) -> Option<Self> {
         let parts = path.split_inclusive('/');
-        let length: usize = parts
-            .take_while(|part| !is_pattern(part))
-            .map(str::len)
-            .sum();
+        let length: usize = parts.take_while(|part| !is_pattern(part)).map(str::len).sum();
         let (prefix, rest) = path.split_at(length);
-        let rest = Pattern::new(rest.trim_end_matches('/'))
-            .ok()
-            .filter(|_| !rest.is_empty())?;
+        let rest = Pattern::new(rest.trim_end_matches('/')).ok().filter(|_| !rest.is_empty())?;
         Some(Self { prefix, rest })
     }
 
@@ -65,9 +60,7 @@ impl<'p> SourcePattern<'p> {
         let is_readable = is_named || is_manifest_name(file);
         let path = match target {
             PatternTarget::Manifests => {
-                return self
-                    .find_match(file)
-                    .filter(|path| *path != file || is_readable);
+                return self.find_match(file).filter(|path| *path != file || is_readable);
             }
             PatternTarget::Kustomization => {
                 let is_match = KUSTOMIZATION_FILE_NAMES.contains(&name) && !directory.is_empty();
@@ -100,18 +93,14 @@ impl ManifestLoader<'_> {
                 convert(path, PatternTarget::Manifests, ManifestSource::Flux)
             }
             ManifestSource::ArgoCd { path, destination } => {
-                let to_source = |path| ManifestSource::ArgoCd {
-                    path,
-                    destination: destination.clone(),
-                };
+                let to_source =
+                    |path| ManifestSource::ArgoCd { path, destination: destination.clone() };
                 let paths = expand(path, PatternTarget::Manifests);
                 paths.map(|paths| paths.into_iter().map(to_source).collect())
             }
-            ManifestSource::Kustomize(path) => convert(
-                path,
-                PatternTarget::Kustomization,
-                ManifestSource::Kustomize,
-            ),
+            ManifestSource::Kustomize(path) => {
+                convert(path, PatternTarget::Kustomization, ManifestSource::Kustomize)
+            }
             ManifestSource::Helm(release) => {
                 let values = release.values.iter().enumerate();
                 let mut patterns = values.filter_map(|(index, path)| {
@@ -123,9 +112,7 @@ impl ManifestLoader<'_> {
                 }
                 first.map(|(index, paths)| {
                     let paths = paths.into_iter();
-                    paths
-                        .map(|path| with_values_file(release, index, path))
-                        .collect()
+                    paths.map(|path| with_values_file(release, index, path)).collect()
                 })
             }
         };
@@ -141,10 +128,7 @@ impl ManifestLoader<'_> {
         target: PatternTarget,
     ) -> Option<BTreeSet<String>> {
         let pattern = SourcePattern::new(path)?;
-        let (literal, root) = (
-            join_path(directory, path)?,
-            join_path(directory, pattern.prefix)?,
-        );
+        let (literal, root) = (join_path(directory, path)?, join_path(directory, pattern.prefix)?);
         let list = |tree: &FileTree| -> BTreeSet<String> {
             let files = tree.files_in(&root).into_iter();
             let matches = files.filter(|file| *file != root).filter_map(|file| {

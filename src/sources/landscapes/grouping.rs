@@ -59,11 +59,9 @@ fn with_own_path(source: &ManifestSource, path: String) -> Option<ManifestSource
     match source {
         ManifestSource::Path(_) => Some(ManifestSource::Path(path)),
         ManifestSource::Kustomize(_) => Some(ManifestSource::Kustomize(path)),
-        ManifestSource::Helm(release) => Some(with_values_file(
-            release,
-            release.values.len().checked_sub(1)?,
-            path,
-        )),
+        ManifestSource::Helm(release) => {
+            Some(with_values_file(release, release.values.len().checked_sub(1)?, path))
+        }
         ManifestSource::Flux(_) | ManifestSource::ArgoCd { .. } => None,
     }
 }
@@ -71,9 +69,7 @@ fn with_own_path(source: &ManifestSource, path: String) -> Option<ManifestSource
 /// Names are unique within a landscape, so only sources that define the same object must stay apart.
 pub(super) fn group_landscapes(landscapes: &mut Vec<ProposedLandscape>) {
     merge_siblings(landscapes);
-    merge_independent(landscapes, &|landscape| {
-        !landscape.has(ObjectKind::CloudProfile)
-    });
+    merge_independent(landscapes, &|landscape| !landscape.has(ObjectKind::CloudProfile));
     share_partial_landscapes(landscapes, ObjectKind::CloudProfile, ObjectKind::Shoot);
     share_partial_landscapes(landscapes, ObjectKind::Shoot, ObjectKind::CloudProfile);
     merge_independent(landscapes, &|_| true);
@@ -84,23 +80,15 @@ fn find_repeated<'l>(
     landscapes: impl IntoIterator<Item = &'l ProposedLandscape>,
 ) -> BTreeSet<ObjectIdentity> {
     let mut seen = HashSet::new();
-    let objects = landscapes
-        .into_iter()
-        .flat_map(|landscape| &landscape.objects);
-    objects
-        .filter(|object| !seen.insert(*object))
-        .cloned()
-        .collect()
+    let objects = landscapes.into_iter().flat_map(|landscape| &landscape.objects);
+    objects.filter(|object| !seen.insert(*object)).cloned().collect()
 }
 
 /// Turns `canary/{a,b}` and `live/{a,b}` into the landscapes `canary` and `live`.
 fn merge_siblings(landscapes: &mut Vec<ProposedLandscape>) {
     let repeated = find_repeated(landscapes.iter());
     let mut by_parent: BTreeMap<&str, Vec<&ProposedLandscape>> = BTreeMap::new();
-    for landscape in landscapes
-        .iter()
-        .filter(|landscape| landscape.is_mergeable())
-    {
+    for landscape in landscapes.iter().filter(|landscape| landscape.is_mergeable()) {
         if let Some(parent) = landscape.parent() {
             by_parent.entry(parent).or_default().push(landscape);
         }
@@ -108,17 +96,13 @@ fn merge_siblings(landscapes: &mut Vec<ProposedLandscape>) {
     by_parent.retain(|_, siblings| {
         siblings.len() > 1
             && find_repeated(siblings.iter().copied()).is_empty()
-            && siblings
-                .iter()
-                .any(|sibling| !sibling.objects.is_disjoint(&repeated))
+            && siblings.iter().any(|sibling| !sibling.objects.is_disjoint(&repeated))
     });
     let parents: Vec<String> = by_parent.into_keys().map(str::to_owned).collect();
     for parent in parents {
-        merge(
-            landscapes,
-            &landscape_name(split_path(&parent).1),
-            &|landscape| landscape.is_mergeable() && landscape.parent() == Some(&parent),
-        );
+        merge(landscapes, &landscape_name(split_path(&parent).1), &|landscape| {
+            landscape.is_mergeable() && landscape.parent() == Some(&parent)
+        });
     }
 }
 
@@ -141,12 +125,7 @@ fn merge(
     name: &str,
     is_selected: &dyn Fn(&ProposedLandscape) -> bool,
 ) {
-    if landscapes
-        .iter()
-        .filter(|landscape| is_selected(landscape))
-        .count()
-        < 2
-    {
+    if landscapes.iter().filter(|landscape| is_selected(landscape)).count() < 2 {
         return;
     }
     let (mut sources, mut objects) = (Vec::new(), BTreeSet::new());
@@ -156,11 +135,7 @@ fn merge(
     }
     let is_free = |name: &String| landscapes.iter().all(|landscape| landscape.name != *name);
     let name = list_names(name).find(is_free).unwrap_or_default();
-    landscapes.push(ProposedLandscape {
-        name,
-        sources,
-        objects,
-    });
+    landscapes.push(ProposedLandscape { name, sources, objects });
 }
 
 /// Returns `name`, `name-2`, `name-3` and so on.
@@ -191,13 +166,9 @@ fn share_partial_landscapes(
         .filter(|landscape| is_shared(landscape))
         .map(|landscape| landscape.name.clone())
         .collect();
-    let halves: Vec<_> = landscapes
-        .extract_if(.., |landscape| names.contains(&landscape.name))
-        .collect();
-    for landscape in landscapes
-        .iter_mut()
-        .filter(|landscape| is_receiver(landscape))
-    {
+    let halves: Vec<_> =
+        landscapes.extract_if(.., |landscape| names.contains(&landscape.name)).collect();
+    for landscape in landscapes.iter_mut().filter(|landscape| is_receiver(landscape)) {
         for half in &halves {
             landscape.sources.extend_from_slice(&half.sources);
             landscape.objects.extend(half.objects.iter().cloned());
@@ -219,9 +190,7 @@ impl ManifestLoader<'_> {
                 if rejected.contains(&pattern) {
                     continue;
                 }
-                let mut matches = self
-                    .expand_source(self.head, "", &pattern)
-                    .unwrap_or_default();
+                let mut matches = self.expand_source(self.head, "", &pattern).unwrap_or_default();
                 matches.retain(|found| own_path(found).is_none_or(|path| !untried.contains(path)));
                 let remaining = &sources[index..];
                 if matches.len() > 1
@@ -247,9 +216,7 @@ fn list_patterns(source: &ManifestSource) -> Vec<ManifestSource> {
     let parts: Vec<&str> = path.into_iter().flat_map(|path| path.split('/')).collect();
     let mut patterns = Vec::new();
     for (index, part) in parts.iter().enumerate().rev() {
-        let extension = [".yaml", ".yml", ".json"]
-            .into_iter()
-            .find(|end| part.ends_with(end));
+        let extension = [".yaml", ".yml", ".json"].into_iter().find(|end| part.ends_with(end));
         let extension = extension.unwrap_or_default();
         let stem = &part[..part.len() - extension.len()];
         let mut variants = vec![format!("*{extension}")];

@@ -30,10 +30,7 @@ pub(crate) struct RenderInput {
 
 impl RenderInput {
     pub(crate) fn in_place(path: &str) -> Self {
-        Self {
-            path: path.to_owned(),
-            destination: path.to_owned(),
-        }
+        Self { path: path.to_owned(), destination: path.to_owned() }
     }
 }
 
@@ -94,10 +91,7 @@ impl ChartFiles {
         let (lock, charts) = (join(path, lock)?, join(path, "charts")?);
         let locked = read_dependencies(tree, &lock);
         for [name, range, repository] in read_dependencies(tree, &join(path, manifest)?) {
-            let tracked = tree
-                .files_in(&charts)
-                .into_iter()
-                .map(|file| split_path(file).1);
+            let tracked = tree.files_in(&charts).into_iter().map(|file| split_path(file).1);
             let local = repository.strip_prefix("file://");
             if local.is_none() {
                 self.remote_dependencies.push(name.clone());
@@ -114,10 +108,8 @@ impl ChartFiles {
                 });
                 continue;
             }
-            let mut versions = locked
-                .iter()
-                .filter(|entry| entry[0] == name)
-                .map(|entry| &entry[1]);
+            let mut versions =
+                locked.iter().filter(|entry| entry[0] == name).map(|entry| &entry[1]);
             let version = match versions.find(|version| is_in_range(version, &range)) {
                 Some(version) => version,
                 None if tree.contains(&lock) && !repository.is_empty() => {
@@ -125,13 +117,9 @@ impl ChartFiles {
                 }
                 None => &range,
             };
-            let entries = fs::read_dir(tree.root.join(&charts))
-                .into_iter()
-                .flatten()
-                .flatten();
-            let on_disk: Vec<String> = entries
-                .filter_map(|entry| entry.file_name().into_string().ok())
-                .collect();
+            let entries = fs::read_dir(tree.root.join(&charts)).into_iter().flatten().flatten();
+            let on_disk: Vec<String> =
+                entries.filter_map(|entry| entry.file_name().into_string().ok()).collect();
             match newest_archive(on_disk.iter().map(String::as_str), &name, version) {
                 Some(archive) => self.inputs.push(RenderInput {
                     path: join(&charts, archive)?,
@@ -158,15 +146,10 @@ fn newest_archive<'f>(
     range: &str,
 ) -> Option<&'f str> {
     let archives = files.filter_map(|file| {
-        let version = file
-            .strip_prefix(name)?
-            .strip_prefix('-')?
-            .strip_suffix(".tgz")?;
+        let version = file.strip_prefix(name)?.strip_prefix('-')?.strip_suffix(".tgz")?;
         is_in_range(version, range).then_some((Version::parse(version)?, file))
     });
-    archives
-        .max_by(|a, b| a.0.cmp_precedence(&b.0))
-        .map(|(_, file)| file)
+    archives.max_by(|a, b| a.0.cmp_precedence(&b.0)).map(|(_, file)| file)
 }
 
 fn read_metadata(tree: &FileTree, path: &str) -> Value {
@@ -182,10 +165,7 @@ fn read_dependencies(tree: &FileTree, path: &str) -> Vec<[String; 3]> {
             value => value.as_str().unwrap_or_default().to_owned(),
         })
     };
-    list_at(&read_metadata(tree, path), "/dependencies")
-        .iter()
-        .map(read)
-        .collect()
+    list_at(&read_metadata(tree, path), "/dependencies").iter().map(read).collect()
 }
 
 /// Returns the newest Kubernetes 1.x release near the bounds of a chart's `kubeVersion` that meets it.
@@ -202,21 +182,14 @@ pub(super) fn supported_kube_version(tree: &FileTree, chart: &str) -> Option<Str
         ]);
     }
     candidates.sort_unstable();
-    let mut versions = candidates
-        .iter()
-        .map(|(minor, patch)| format!("1.{minor}.{patch}"));
+    let mut versions = candidates.iter().map(|(minor, patch)| format!("1.{minor}.{patch}"));
     versions.rfind(|version| is_in_range(version, range))
 }
 
 /// Returns whether a JSON Schema refers only to its own parts and to a standard dialect.
 pub(super) fn is_self_contained_schema(text: &str) -> bool {
-    const DIALECTS: [&str; 5] = [
-        "draft-04",
-        "draft-06",
-        "draft-07",
-        "draft/2019-09",
-        "draft/2020-12",
-    ];
+    const DIALECTS: [&str; 5] =
+        ["draft-04", "draft-06", "draft-07", "draft/2019-09", "draft/2020-12"];
     let Ok(schema) = serde_json::from_str::<Value>(text) else {
         return false;
     };
@@ -274,10 +247,8 @@ impl GardenerChart {
             reads_files: false,
         };
         let (mut has_kind, mut has_group) = (false, false);
-        let mut is_suggestive = files
-            .remote_dependencies
-            .iter()
-            .any(|name| has_gardener_name(name));
+        let mut is_suggestive =
+            files.remote_dependencies.iter().any(|name| has_gardener_name(name));
         let is_code = |path: &&String| !path.ends_with(".md") && !path.ends_with(".tgz");
         for path in chart.inputs.iter().filter(is_code) {
             let text = tree.read_lossy(path);
@@ -291,19 +262,15 @@ impl GardenerChart {
             chart.all_value_keys.extend(keys.map(str::to_owned));
             if has_objects || path.ends_with(".tpl") {
                 let keys =
-                    text.split(".Values.")
-                        .skip(1)
-                        .map(|rest| match rest.strip_prefix("global.") {
-                            Some(rest) => format!("global.{}", first_word(rest)),
-                            None => first_word(rest).to_owned(),
-                        });
+                    text.split(".Values.").skip(1).map(|rest| match rest.strip_prefix("global.") {
+                        Some(rest) => format!("global.{}", first_word(rest)),
+                        None => first_word(rest).to_owned(),
+                    });
                 chart.value_keys.extend(keys);
             }
         }
         // The values of a dependency are nested under its name.
-        let dependencies = read_dependencies(tree, file)
-            .into_iter()
-            .map(|[name, ..]| name);
+        let dependencies = read_dependencies(tree, file).into_iter().map(|[name, ..]| name);
         let subcharts = chart.inputs.iter().filter(|path| *path != file);
         let subcharts = subcharts.filter_map(|path| path.strip_suffix("/Chart.yaml"));
         let names = dependencies.chain(subcharts.map(|path| split_path(path).1.to_owned()));
@@ -326,21 +293,14 @@ impl GardenerChart {
         };
         let (mut parent, mut has_common_key) = ("", false);
         let has_own_key = text.lines().any(|line| {
-            let key = line
-                .trim_start()
-                .split(':')
-                .next()
-                .unwrap_or_default()
-                .trim_matches('"');
+            let key = line.trim_start().split(':').next().unwrap_or_default().trim_matches('"');
             if line.starts_with([' ', '#']) || line.is_empty() {
                 return parent == "global" && self.value_keys.contains(&format!("global.{key}"));
             }
             parent = key;
             has_common_key |= self.value_keys.contains(key);
             let is_inline_global = |value_key: &String| {
-                value_key
-                    .strip_prefix("global.")
-                    .is_some_and(|name| line.contains(name))
+                value_key.strip_prefix("global.").is_some_and(|name| line.contains(name))
             };
             !is_common(key) && self.value_keys.contains(key)
                 || key == "global" && self.value_keys.iter().any(is_inline_global)

@@ -68,10 +68,7 @@ impl TextChange {
     }
 
     pub(crate) fn revert(&self, hunk: &Hunk) -> Replacement {
-        Replacement {
-            lines: hunk.new.clone(),
-            text: self.old.raw[hunk.old.clone()].concat(),
-        }
+        Replacement { lines: hunk.new.clone(), text: self.old.raw[hunk.old.clone()].concat() }
     }
 
     /// Returns the code of a hunk in both revisions.
@@ -89,11 +86,7 @@ impl TextChange {
             pieces[replacement.lines.clone()].fill(String::new());
         }
         for Replacement { lines, text } in replacements {
-            let separator = if text.ends_with('\n') || text.is_empty() {
-                ""
-            } else {
-                "\n"
-            };
+            let separator = if text.ends_with('\n') || text.is_empty() { "" } else { "\n" };
             pieces[lines.start].insert_str(0, &format!("{text}{separator}"));
         }
         let mut text = String::new();
@@ -190,14 +183,9 @@ fn normalize_line(line: &str) -> String {
         false => &line[..line.len() - code.len()],
     };
     let mut code = code.split_whitespace().collect::<Vec<_>>().join(" ");
-    for (spaced, plain) in [
-        ("{{- ", "{{"),
-        ("{{ ", "{{"),
-        (" -}}", "}}"),
-        (" }}", "}}"),
-        (" |", "|"),
-        ("| ", "|"),
-    ] {
+    for (spaced, plain) in
+        [("{{- ", "{{"), ("{{ ", "{{"), (" -}}", "}}"), (" }}", "}}"), (" |", "|"), ("| ", "|")]
+    {
         code = code.replace(spaced, plain);
     }
     format!("{indentation}{code}")

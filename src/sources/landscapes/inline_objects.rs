@@ -79,10 +79,7 @@ impl ManifestLoader<'_> {
         if memmem::find(&bytes, GROUP.as_bytes()).is_none()
             || bytes.contains(&0)
             || inventory.foreign_templates.iter().any(|file| file == path)
-            || inventory
-                .deployers
-                .iter()
-                .any(|deployer| deployer.file == path)
+            || inventory.deployers.iter().any(|deployer| deployer.file == path)
         {
             return false;
         }
@@ -98,10 +95,7 @@ impl ManifestLoader<'_> {
     }
 
     fn add_inline_gaps(&mut self, path: &str, change: &TextChange) {
-        let (old, new) = (
-            find_object_lines(&change.old),
-            find_object_lines(&change.new),
-        );
+        let (old, new) = (find_object_lines(&change.old), find_object_lines(&change.new));
         let mut variables = list_object_variables(&change.old);
         variables.append(&mut list_object_variables(&change.new));
         let touches = |objects: &[Range<usize>], lines: &Range<usize>| {
@@ -111,10 +105,7 @@ impl ManifestLoader<'_> {
         let changes_objects = change.hunks.iter().any(|hunk| {
             touches(&old, &hunk.old)
                 || touches(&new, &hunk.new)
-                || change
-                    .code(hunk)
-                    .flat_map(words)
-                    .any(|word| variables.contains(word))
+                || change.code(hunk).flat_map(words).any(|word| variables.contains(word))
         });
         let is_user = |kind: &str| {
             ObjectKind::from_name(kind).is_some_and(|kind| kind != ObjectKind::CloudProfile)
@@ -177,9 +168,7 @@ fn find_object_lines(lines: &CodeLines) -> Vec<Range<usize>> {
             let entry = line.trim_start();
             entry.is_empty()
                 || indentation(line) > depth
-                || ["{{", "{%", "%{", "$"]
-                    .iter()
-                    .any(|mark| entry.starts_with(mark))
+                || ["{{", "{%", "%{", "$"].iter().any(|mark| entry.starts_with(mark))
                 || indentation(line) == depth
                     && OBJECT_KEYS.iter().any(|key| entry.starts_with(key))
         };
@@ -198,9 +187,8 @@ fn find_object_lines(lines: &CodeLines) -> Vec<Range<usize>> {
 /// Returns the variables that the objects in a script use, directly or through its other variables.
 pub(super) fn list_object_variables(lines: &CodeLines) -> BTreeSet<String> {
     let objects = find_object_lines(lines).into_iter();
-    let mut variables = objects
-        .flat_map(|object| list_variables(&lines.code[object].join("\n")))
-        .collect();
+    let mut variables =
+        objects.flat_map(|object| list_variables(&lines.code[object].join("\n"))).collect();
     add_indirect_variables(&mut variables, &[lines]);
     variables
 }

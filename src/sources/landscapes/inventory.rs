@@ -21,9 +21,8 @@ use crate::sources::repository::{
 };
 
 /// The extensions of files in which another tool replaces text to get a manifest.
-const TEMPLATE_EXTENSIONS: [&str; 8] = [
-    "envsubst", "gotmpl", "j2", "jinja", "template", "tftpl", "tmpl", "tpl",
-];
+const TEMPLATE_EXTENSIONS: [&str; 8] =
+    ["envsubst", "gotmpl", "j2", "jinja", "template", "tftpl", "tmpl", "tpl"];
 /// The extensions of programs that compute manifests. Their code can happen to be valid YAML.
 const PROGRAM_EXTENSIONS: [&str; 4] = ["cue", "jsonnet", "libsonnet", "tf"];
 
@@ -87,9 +86,7 @@ impl SourceInventory {
             let is_kustomization = KUSTOMIZATION_FILE_NAMES.contains(&name);
             if is_kustomization && !inventory.kustomizations.contains_key(parent) {
                 let kustomization = Kustomization::scan(tree, file, &BTreeMap::new());
-                inventory
-                    .kustomizations
-                    .insert(parent.to_owned(), kustomization);
+                inventory.kustomizations.insert(parent.to_owned(), kustomization);
             }
             if !(is_kustomization
                 || is_manifest_name(file)
@@ -123,14 +120,10 @@ impl SourceInventory {
         for file in files.iter().filter(|file| split_path(file).1 == CHART_FILE) {
             let directory = split_path(file).0;
             self.chart_directories.insert(directory.to_owned());
-            self.fragments
-                .extend(tree.files_in(directory).into_iter().map(str::to_owned));
+            self.fragments.extend(tree.files_in(directory).into_iter().map(str::to_owned));
             match GardenerChart::scan(tree, file) {
                 Some(chart) => self.charts.push(chart),
-                None => drop(
-                    self.unrelated_chart_names
-                        .insert(split_path(directory).1.to_owned()),
-                ),
+                None => drop(self.unrelated_chart_names.insert(split_path(directory).1.to_owned())),
             }
         }
         let mut included = HashSet::new();
@@ -139,13 +132,7 @@ impl SourceInventory {
             let name = split_path(chart.directory()).1;
             self.unrelated_chart_names.remove(name);
             self.gardener_chart_names.insert(name.to_owned());
-            included.extend(
-                chart
-                    .inputs
-                    .iter()
-                    .filter(|path| **path != chart.file)
-                    .cloned(),
-            );
+            included.extend(chart.inputs.iter().filter(|path| **path != chart.file).cloned());
         }
         self.charts.retain(|chart| !included.contains(&chart.file));
     }
@@ -160,10 +147,7 @@ impl SourceInventory {
             self.needed.insert(file.to_owned());
         }
         for (name, file) in &summary.value_objects {
-            self.value_objects
-                .entry(name.clone())
-                .or_default()
-                .push(file.clone());
+            self.value_objects.entry(name.clone()).or_default().push(file.clone());
         }
     }
 
@@ -174,11 +158,8 @@ impl SourceInventory {
             self.fragments.extend(kustomization.fragments().cloned());
             // The members of a cycle remain roots, so that the build reports the cycle.
             if !kustomization.is_circular {
-                included.extend(
-                    kustomization
-                        .fragments()
-                        .filter(|path| **path != kustomization.file),
-                );
+                included
+                    .extend(kustomization.fragments().filter(|path| **path != kustomization.file));
             }
             let is_object_file_elsewhere = |path: &String| {
                 (!is_within(path, directory)
@@ -225,18 +206,13 @@ impl SourceInventory {
         for deployer in &mut deployers {
             let is_missing = deployer.targets.iter().all(|path| !tree.has_files_in(path));
             let missing = deployer.targets.first().filter(|_| is_missing).cloned();
-            deployer.resolve(&SourceContext {
-                tree,
-                origin,
-                objects: &self.sources,
-            });
+            deployer.resolve(&SourceContext { tree, origin, objects: &self.sources });
             if let Some(target) = missing.filter(|_| deployer.targets.is_empty()) {
                 let key = (deployer.kind, deployer.name.clone(), deployer.file.clone());
                 self.missing_targets.insert(key, target);
             }
-            let (targets, remotes) = complete
-                .entry((deployer.kind, deployer.name.clone()))
-                .or_default();
+            let (targets, remotes) =
+                complete.entry((deployer.kind, deployer.name.clone())).or_default();
             targets.extend_from_slice(&deployer.targets);
             remotes.extend_from_slice(&deployer.remotes);
             if !deployer.is_partial() {
@@ -246,10 +222,7 @@ impl SourceInventory {
                     .extend_from_slice(&deployer.targets);
             }
         }
-        for deployer in deployers
-            .iter_mut()
-            .filter(|deployer| deployer.is_partial())
-        {
+        for deployer in deployers.iter_mut().filter(|deployer| deployer.is_partial()) {
             (deployer.targets, deployer.remotes) =
                 complete[&(deployer.kind, deployer.name.clone())].clone();
             let kustomization = self.kustomizations.get(split_path(&deployer.file).0);
@@ -259,15 +232,12 @@ impl SourceInventory {
                 .flat_map(|root| &root.resources)
             {
                 let targets = targets_by_file.get(&(deployer.kind, file.clone()));
-                deployer
-                    .targets
-                    .extend(targets.into_iter().flatten().cloned());
+                deployer.targets.extend(targets.into_iter().flatten().cloned());
             }
         }
         let mut relevant = std::mem::take(&mut self.relevant);
-        let seeds = deployers
-            .iter()
-            .filter(|deployer| self.supplies_gardener_objects(tree, deployer));
+        let seeds =
+            deployers.iter().filter(|deployer| self.supplies_gardener_objects(tree, deployer));
         let seeds: Vec<&Definition> = seeds.collect();
         relevant.extend(seeds.iter().map(|deployer| deployer.file.clone()));
         self.propagate(&mut relevant, &deployers);
@@ -279,9 +249,8 @@ impl SourceInventory {
             if self.is_relevant_deployer(tree, deployer) {
                 needed.extend(self.value_object_files(deployer).cloned());
                 needed.extend(deployer.source_files.iter().cloned());
-                let positions = self
-                    .deployer_positions
-                    .entry((deployer.kind, deployer.name.clone()));
+                let positions =
+                    self.deployer_positions.entry((deployer.kind, deployer.name.clone()));
                 positions.or_default().push(self.deployers.len());
                 self.deployers.push(deployer.clone());
             } else {
@@ -300,17 +269,14 @@ impl SourceInventory {
                 !reader.value_objects.is_empty() && self.is_relevant_deployer(tree, reader)
             });
             let names = readers.flat_map(|reader| &reader.value_objects);
-            let missing: BTreeSet<&String> = names
-                .filter(|name| self.files_defining(name).is_empty())
-                .collect();
+            let missing: BTreeSet<&String> =
+                names.filter(|name| self.files_defining(name).is_empty()).collect();
             let mut charts = Vec::new();
             for release in deployers.iter().filter(|_| !missing.is_empty()) {
                 for chart in &release.targets {
                     if self.chart_directories.contains(chart)
                         && !self.is_relevant(chart)
-                        && missing
-                            .iter()
-                            .any(|name| may_render_values(tree, chart, release, name))
+                        && missing.iter().any(|name| may_render_values(tree, chart, release, name))
                     {
                         charts.extend(join_path(chart, CHART_FILE));
                     }
@@ -331,10 +297,7 @@ impl SourceInventory {
     }
 
     pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Definition) -> bool {
-        deployer
-            .targets
-            .iter()
-            .any(|target| self.is_relevant(target))
+        deployer.targets.iter().any(|target| self.is_relevant(target))
             || self.supplies_gardener_objects(tree, deployer)
     }
 
@@ -367,11 +330,7 @@ impl SourceInventory {
                 }
             }
             for deployer in deployers {
-                if deployer
-                    .targets
-                    .iter()
-                    .any(|target| self.leads_to(files, target))
-                {
+                if deployer.targets.iter().any(|target| self.leads_to(files, target)) {
                     files.insert(deployer.file.clone());
                 }
             }
@@ -400,9 +359,7 @@ impl SourceInventory {
 
     /// Returns the kustomizations that no other includes.
     pub(crate) fn root_kustomizations(&self) -> impl Iterator<Item = &Kustomization> {
-        self.roots
-            .iter()
-            .filter_map(|root| self.kustomizations.get(root))
+        self.roots.iter().filter_map(|root| self.kustomizations.get(root))
     }
 
     /// Returns whether a kustomization has Gardener objects or patches, and not only deployers.
@@ -413,10 +370,7 @@ impl SourceInventory {
     ) -> bool {
         let has_objects = |path: &String| contains_gardener_objects(&tree.read_lossy(path));
         self.relevant.contains(&kustomization.file)
-            && (kustomization
-                .inputs
-                .iter()
-                .any(|path| self.object_files.contains(path))
+            && (kustomization.inputs.iter().any(|path| self.object_files.contains(path))
                 || self.suggests_gardener_objects(tree, kustomization)
                 || kustomization.resources.iter().any(has_objects))
     }
@@ -429,9 +383,7 @@ impl SourceInventory {
             return inputs(kustomization).collect();
         }
         let (mut files, directories) = self.generated_resources(tree, directory);
-        let included = directories
-            .iter()
-            .filter_map(|path| self.kustomizations.get(*path));
+        let included = directories.iter().filter_map(|path| self.kustomizations.get(*path));
         files.extend(included.flat_map(inputs));
         files
     }
@@ -462,10 +414,7 @@ impl SourceInventory {
         &'i self,
         deployer: &'i Definition,
     ) -> impl Iterator<Item = &'i String> {
-        deployer
-            .value_objects
-            .iter()
-            .flat_map(|name| self.files_defining(name))
+        deployer.value_objects.iter().flat_map(|name| self.files_defining(name))
     }
 
     /// Returns the files that supply a ConfigMap or Secret.
@@ -475,9 +424,7 @@ impl SourceInventory {
 
     /// Returns the directory of the innermost chart that contains `path`.
     pub(crate) fn find_chart<'p>(&self, path: &'p str) -> Option<&'p str> {
-        list_parents(path)
-            .filter(|parent| self.chart_directories.contains(*parent))
-            .last()
+        list_parents(path).filter(|parent| self.chart_directories.contains(*parent)).last()
     }
 
     /// Returns the relevant deployers of a kind and name.
@@ -487,20 +434,16 @@ impl SourceInventory {
         name: &str,
     ) -> impl Iterator<Item = &Definition> + use<'_> {
         let positions = self.deployer_positions.get(&(kind, name.to_owned()));
-        positions
-            .into_iter()
-            .flatten()
-            .map(|position| &self.deployers[*position])
+        positions.into_iter().flatten().map(|position| &self.deployers[*position])
     }
 
     /// Returns whether `path` could be passed to `chart` as values. The files of other charts,
     /// kustomizations and releases cannot, and neither can a file that is named after another chart.
     pub(crate) fn may_be_values(&self, chart: &GardenerChart, path: &str) -> bool {
         let Some(owner) = self.find_chart(path) else {
-            let mut words = path.split(['/', '.']).map(|word| {
-                word.trim_end_matches("-values")
-                    .trim_start_matches("values-")
-            });
+            let mut words = path
+                .split(['/', '.'])
+                .map(|word| word.trim_end_matches("-values").trim_start_matches("values-"));
             let names_other_chart = |word: &str| self.unrelated_chart_names.contains(word);
             return !self.fragments.contains(path)
                 && !self.unrelated_values.contains(path)
@@ -516,8 +459,7 @@ impl SourceInventory {
     }
 
     pub(crate) fn is_in_gardener_chart(&self, path: &str) -> bool {
-        self.find_chart(path)
-            .is_some_and(|chart| self.is_relevant(chart))
+        self.find_chart(path).is_some_and(|chart| self.is_relevant(chart))
     }
 }
 
@@ -539,16 +481,9 @@ fn may_render_values(tree: &FileTree, chart: &str, release: &Definition, name: &
 
 /// Returns whether one of `files` is `path` or is inside it.
 pub(super) fn has_file_in(files: &BTreeSet<String>, path: &str) -> bool {
-    let prefix = if path.is_empty() {
-        String::new()
-    } else {
-        format!("{path}/")
-    };
+    let prefix = if path.is_empty() { String::new() } else { format!("{path}/") };
     files.contains(path)
-        || files
-            .range(prefix.clone()..)
-            .next()
-            .is_some_and(|file| file.starts_with(&prefix))
+        || files.range(prefix.clone()..).next().is_some_and(|file| file.starts_with(&prefix))
 }
 
 /// Returns the values files of a deployer that exist.

@@ -89,10 +89,7 @@ impl Kustomization {
         let mut scanner = ReferenceScanner {
             tree,
             generated,
-            result: Self {
-                file: file.to_owned(),
-                ..Self::default()
-            },
+            result: Self { file: file.to_owned(), ..Self::default() },
             visited: HashSet::new(),
             pending: Vec::new(),
         };
@@ -137,25 +134,19 @@ impl ReferenceScanner<'_> {
     fn add_file(&mut self, path: String, directory: &str, role: FileRole) {
         match role {
             FileRole::Kustomization | FileRole::Plugin => {
-                let directory = if role == FileRole::Plugin {
-                    directory
-                } else {
-                    split_path(&path).0
-                };
+                let directory =
+                    if role == FileRole::Plugin { directory } else { split_path(&path).0 };
                 if self.visited.insert((path.clone(), directory.to_owned())) {
                     let generated = self.generated.get(&path).cloned();
                     let text = generated.unwrap_or_else(|| self.tree.read_lossy(&path));
-                    self.pending
-                        .push((Source::new(&path, text), directory.to_owned()));
+                    self.pending.push((Source::new(&path, text), directory.to_owned()));
                     let names = KUSTOMIZATION_FILE_NAMES
                         .iter()
                         .filter_map(|name| join_path(directory, name));
                     let files: Vec<String> =
                         names.filter(|file| self.tree.contains(file)).collect();
                     if files.len() > 1 {
-                        self.result
-                            .problems
-                            .push(RenderError::SeveralKustomizations(path.clone()));
+                        self.result.problems.push(RenderError::SeveralKustomizations(path.clone()));
                         self.result.inputs.extend(files);
                     }
                 }
@@ -170,14 +161,10 @@ impl ReferenceScanner<'_> {
 
     fn scan_source(&mut self, source: &Source, directory: &str) {
         for document in yaml::read(source.text()) {
-            if let Some(problem) = document
-                .problems
-                .iter()
-                .find(|problem| problem.kind.rejects())
-            {
-                self.result.problems.push(RenderError::InvalidYaml(
-                    source.place_of(problem.span.start),
-                ));
+            if let Some(problem) = document.problems.iter().find(|problem| problem.kind.rejects()) {
+                self.result
+                    .problems
+                    .push(RenderError::InvalidYaml(source.place_of(problem.span.start)));
                 continue;
             }
             let tree = &document.tree;
@@ -208,8 +195,7 @@ impl ReferenceScanner<'_> {
         self.result.has_ambiguous_reference |=
             is_inline && (reference.starts_with('/') || reference.contains("/.."));
         if is_inline && role == FileRole::Plugin {
-            self.pending
-                .push((Source::new(source.name(), reference), directory.to_owned()));
+            self.pending.push((Source::new(source.name(), reference), directory.to_owned()));
         } else if !(reference.is_empty() || is_inline && role == FileRole::Patch)
             && let Err(problem) = self.follow_path(reference, directory, role)
         {
@@ -258,11 +244,7 @@ pub(super) fn is_remote_reference(reference: &str) -> bool {
 /// Returns the nodes at `field`, flattening lists. Like Kustomize, it ignores the case of keys.
 fn select_nodes(tree: &Tree<'_>, node: NodeId, field: &[&str]) -> Vec<NodeId> {
     if tree.value(node) == NodeValue::Sequence {
-        return tree
-            .items(node)
-            .iter()
-            .flat_map(|item| select_nodes(tree, *item, field))
-            .collect();
+        return tree.items(node).iter().flat_map(|item| select_nodes(tree, *item, field)).collect();
     }
     let Some((key, rest)) = field.split_first() else {
         return vec![node];

@@ -35,13 +35,7 @@ pub(super) struct LoadedUnit {
 impl LoadedUnit {
     /// A unit whose manifests are not tracked.
     pub(crate) fn without_output(apply: ApplyUnit, file: String) -> Self {
-        Self {
-            apply,
-            file,
-            gaps: Vec::new(),
-            manifests: Vec::new(),
-            children: Vec::new(),
-        }
+        Self { apply, file, gaps: Vec::new(), manifests: Vec::new(), children: Vec::new() }
     }
 
     /// Whether it deploys Gardener objects, or deployer objects that may lead to them.
@@ -57,17 +51,13 @@ pub(super) fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedU
 impl LoadedSources {
     pub(crate) fn extend(&mut self, other: &Self) {
         self.manifests.extend_from_slice(&other.manifests);
-        self.deployer_paths
-            .extend(other.deployer_paths.iter().cloned());
+        self.deployer_paths.extend(other.deployer_paths.iter().cloned());
         self.releases.extend_from_slice(&other.releases);
         self.units.extend_from_slice(&other.units);
     }
 
     /// Records which release rendered `manifests`, if any.
     pub(crate) fn add_release(&mut self, id: Option<ReleaseId>, manifests: &[InputFile]) {
-        self.releases.extend(id.map(|id| ReleaseOutput {
-            id,
-            manifests: manifests.to_vec(),
-        }));
+        self.releases.extend(id.map(|id| ReleaseOutput { id, manifests: manifests.to_vec() }));
     }
 }

@@ -86,15 +86,8 @@ impl LandscapeManifests {
         let (mut paths, mut jobs) = (HashSet::new(), HashSet::new());
         for input in self.old.iter().chain(&self.new) {
             let source = sources.get(input.file);
-            let origins = source
-                .rendered_from()
-                .filter(|origins| jobs.insert(origins.as_ptr()));
-            paths.extend(
-                origins
-                    .into_iter()
-                    .flatten()
-                    .map(|file| sources.get(*file).path()),
-            );
+            let origins = source.rendered_from().filter(|origins| jobs.insert(origins.as_ptr()));
+            paths.extend(origins.into_iter().flatten().map(|file| sources.get(*file).path()));
             paths.insert(source.path());
         }
         context
@@ -116,9 +109,7 @@ impl LandscapeManifests {
             let origins = sources.get(*file).rendered_from();
             is_inside(file)
                 || origins.is_some_and(|origins| {
-                    *jobs
-                        .entry(origins.as_ptr())
-                        .or_insert_with(|| origins.iter().any(is_inside))
+                    *jobs.entry(origins.as_ptr()).or_insert_with(|| origins.iter().any(is_inside))
                 })
         });
         selected.collect()
@@ -240,24 +231,16 @@ pub(super) struct ManifestLoader<'a> {
 
 impl<'a> ManifestLoader<'a> {
     pub(crate) fn head_revision(&self) -> Revision<'a> {
-        Revision {
-            tree: self.head,
-            is_head: true,
-        }
+        Revision { tree: self.head, is_head: true }
     }
 
     pub(crate) fn base_revision(&self) -> Option<Revision<'a>> {
-        self.base.map(|tree| Revision {
-            tree,
-            is_head: false,
-        })
+        self.base.map(|tree| Revision { tree, is_head: false })
     }
 
     /// Returns the head, followed by the base if there is one.
     pub(crate) fn revisions(&self) -> Vec<Revision<'a>> {
-        std::iter::once(self.head_revision())
-            .chain(self.base_revision())
-            .collect()
+        std::iter::once(self.head_revision()).chain(self.base_revision()).collect()
     }
 
     /// The base knows which branch the change is for.
@@ -277,8 +260,7 @@ impl<'a> ManifestLoader<'a> {
 
     /// Without a base revision, every file counts as changed.
     pub(crate) fn is_changed(&self, path: &str) -> bool {
-        self.base
-            .is_none_or(|base| !base.is_unchanged(self.head, path))
+        self.base.is_none_or(|base| !base.is_unchanged(self.head, path))
     }
 
     pub(crate) fn is_excluded(&self, path: &str) -> bool {
@@ -349,9 +331,7 @@ impl<'a> ManifestLoader<'a> {
         if let Some(cached) = self.cache.files.get(&key) {
             return cached.clone();
         }
-        let source = self
-            .empty_source(self.display_name_in(revision, path), path)
-            .found(!is_named);
+        let source = self.empty_source(self.display_name_in(revision, path), path).found(!is_named);
         let input = revision
             .tree
             .read(path)
@@ -377,16 +357,8 @@ impl<'a> ManifestLoader<'a> {
             return self.read(self.head_revision(), path, false);
         }
         tree.read(path)?;
-        let name = self.display_name_in(
-            Revision {
-                tree,
-                is_head: false,
-            },
-            path,
-        );
-        let source = self
-            .empty_source(name, path)
-            .with_text(tree.read_lossy(path));
+        let name = self.display_name_in(Revision { tree, is_head: false }, path);
+        let source = self.empty_source(name, path).with_text(tree.read_lossy(path));
         Ok(self.add_generated(source.rendered(Arc::new([]))))
     }
 
@@ -440,11 +412,7 @@ impl<'a> ManifestLoader<'a> {
         is_blocking: bool,
     ) -> &mut InputGap {
         let next = self.cache.gaps.len();
-        let position = *self
-            .cache
-            .gap_positions
-            .entry(path.to_owned())
-            .or_insert(next);
+        let position = *self.cache.gap_positions.entry(path.to_owned()).or_insert(next);
         if position == next {
             self.add_note(path, code, String::new(), "");
         }
@@ -462,9 +430,7 @@ impl<'a> ManifestLoader<'a> {
                 _ => format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
             };
             if is_blocking {
-                self.cache
-                    .unchecked
-                    .insert(path.to_owned(), problem.to_owned());
+                self.cache.unchecked.insert(path.to_owned(), problem.to_owned());
             }
         }
         gap
@@ -558,10 +524,7 @@ impl<'a> ManifestLoader<'a> {
     ) -> Vec<InputFile> {
         let mut paths = revision.tree.manifests_in(directory);
         paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
-        paths
-            .into_iter()
-            .filter_map(|path| self.read_or_skip(revision, path))
-            .collect()
+        paths.into_iter().filter_map(|path| self.read_or_skip(revision, path)).collect()
     }
 
     pub(crate) fn render_kustomization(
@@ -582,9 +545,7 @@ impl<'a> ManifestLoader<'a> {
         for path in paths.iter().filter(|_| !is_pinned) {
             for path in [path.as_str(), tree.real_path(path)] {
                 self.cache.rendered_paths.insert(path.to_owned());
-                self.cache
-                    .consumers
-                    .insert(path.to_owned(), job.target.clone());
+                self.cache.consumers.insert(path.to_owned(), job.target.clone());
             }
         }
         if job.renderer == Renderer::Helm {
@@ -595,18 +556,8 @@ impl<'a> ManifestLoader<'a> {
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
         let key = self.identify_output(tree, &job);
-        let cached = self
-            .cache
-            .outputs
-            .get(&key)
-            .filter(|_| job.problem.is_none())
-            .cloned();
-        if self
-            .cache
-            .probe
-            .as_mut()
-            .is_some_and(|probe| !probe.admit_job(cached.is_some()))
-        {
+        let cached = self.cache.outputs.get(&key).filter(|_| job.problem.is_none()).cloned();
+        if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
             return Vec::new();
         }
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
@@ -616,10 +567,7 @@ impl<'a> ManifestLoader<'a> {
                     fingerprint: key.fingerprint,
                     is_head,
                     is_changed: is_changed
-                        || job
-                            .definitions
-                            .iter()
-                            .any(|path| self.has_changed_data(path)),
+                        || job.definitions.iter().any(|path| self.has_changed_data(path)),
                     file: job.entry_file,
                     error,
                 });
@@ -649,11 +597,7 @@ impl<'a> ManifestLoader<'a> {
         let is_helm = job.renderer == Renderer::Helm;
         let name_suffix = if is_helm { &suffix } else { "" };
         // Clusters share a build, but each traces its values to its own deployer objects.
-        let path_suffix = if is_helm || !job.definitions.is_empty() {
-            &suffix
-        } else {
-            ""
-        };
+        let path_suffix = if is_helm || !job.definitions.is_empty() { &suffix } else { "" };
         let (target, mut manifests) = (self.display_name_in(revision, &job.target), Vec::new());
         for mut text in split_documents(&output) {
             if let Some(namespace) = &job.namespace {
@@ -662,9 +606,8 @@ impl<'a> ManifestLoader<'a> {
             let object = object_label(&text);
             let name = format!("{path_suffix}#{}", object.replace('/', "_"));
             let path = join_path(&job.target, &name).unwrap_or_default();
-            let mut source = self
-                .empty_source(format!("{target}{name_suffix}#{object}"), &path)
-                .with_text(text);
+            let mut source =
+                self.empty_source(format!("{target}{name_suffix}#{object}"), &path).with_text(text);
             source.is_confidential = job.has_secret_values;
             manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));
         }
@@ -681,10 +624,7 @@ impl<'a> ManifestLoader<'a> {
             tree.read(path).ok().hash(&mut hasher);
             (path.clone(), hasher.finish())
         };
-        OutputKey {
-            fingerprint: job.fingerprint(),
-            changed_inputs: changed.map(hash).collect(),
-        }
+        OutputKey { fingerprint: job.fingerprint(), changed_inputs: changed.map(hash).collect() }
     }
 
     /// Reads the files that rendered values can be traced to, starting with the job's entry file.
@@ -699,11 +639,8 @@ impl<'a> ManifestLoader<'a> {
         let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
         let mut files = Vec::new();
         for path in paths.filter(|path| seen.insert(*path)) {
-            let revision = if job.definitions.contains(path) {
-                self.unpin(revision)
-            } else {
-                revision
-            };
+            let revision =
+                if job.definitions.contains(path) { self.unpin(revision) } else { revision };
             let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
                 continue;
             };
@@ -723,21 +660,13 @@ impl<'a> ManifestLoader<'a> {
     }
 
     fn add_generated(&mut self, source: Source) -> InputFile {
-        let versions = self
-            .cache
-            .generated
-            .entry(source.path().to_owned())
-            .or_default();
-        if let Some(input) = versions
-            .iter()
-            .find(|input| self.sources.get(input.file).text() == source.text())
+        let versions = self.cache.generated.entry(source.path().to_owned()).or_default();
+        if let Some(input) =
+            versions.iter().find(|input| self.sources.get(input.file).text() == source.text())
         {
             return *input;
         }
-        let input = InputFile {
-            file: self.sources.add(source),
-            fault: None,
-        };
+        let input = InputFile { file: self.sources.add(source), fault: None };
         versions.push(input);
         input
     }

@@ -21,9 +21,7 @@ pub(crate) fn find_unevaluated_mentions(
 ) -> CliResult<Vec<PathBuf>> {
     let options = reader.options();
     let tree = open_work_tree(directory, options.max_file_size)?;
-    let directory = tree
-        .relative_path(&normalize_path(directory))
-        .unwrap_or_default();
+    let directory = tree.relative_path(&normalize_path(directory)).unwrap_or_default();
     let is_excluded = |path: &str| {
         !reader.exclude().is_empty() && matches_patterns(reader.exclude(), &tree.root.join(path))
     };
@@ -40,19 +38,14 @@ pub(crate) fn find_unevaluated_mentions(
     };
     let roots = inventory.root_kustomizations();
     let roots = roots.filter(|root| inventory.builds_gardener_objects(&tree, root));
-    let patches: HashSet<&str> = roots
-        .flat_map(Kustomization::fragments)
-        .map(String::as_str)
-        .collect();
+    let patches: HashSet<&str> =
+        roots.flat_map(Kustomization::fragments).map(String::as_str).collect();
     let mut paths = tree.manifests_in(&directory);
     paths.retain(|path| {
         let is_skipped = !options.no_ignore && is_hidden(&path[directory.len()..]);
         let is_rendered = inventory.is_in_gardener_chart(path)
             || patches.contains(path)
-            || inventory
-                .deployers
-                .iter()
-                .any(|deployer| deployer.file == *path);
+            || inventory.deployers.iter().any(|deployer| deployer.file == *path);
         (is_rendered || is_skipped && names_gardener_kind(&tree.read_lossy(path)))
             && !is_excluded(path)
             && mentions_name(&tree.read_lossy(path))

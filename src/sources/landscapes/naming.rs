@@ -2,10 +2,8 @@
 
 /// Derives a landscape name from the name of a file, directory or cluster.
 pub(super) fn landscape_name(text: &str) -> String {
-    let name = text.replace(
-        |character: char| !character.is_ascii_alphanumeric() && character != '_',
-        "-",
-    );
+    let name =
+        text.replace(|character: char| !character.is_ascii_alphanumeric() && character != '_', "-");
     match name.trim_matches(['-', '_']) {
         "" => "default".to_owned(),
         name => name.to_owned(),

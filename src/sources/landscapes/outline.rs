@@ -31,10 +31,7 @@ impl DocumentOutline {
                 });
                 continue;
             }
-            let Some(root) = tree
-                .root()
-                .filter(|root| tree.value(*root) != NodeValue::Null)
-            else {
+            let Some(root) = tree.root().filter(|root| tree.value(*root) != NodeValue::Null) else {
                 continue;
             };
             let outline = Self::read(tree, root, is_needed);
@@ -43,10 +40,7 @@ impl DocumentOutline {
                     let items = tree.items(items.value).iter();
                     outlines.extend(items.map(|item| Self::read(tree, *item, is_needed)));
                 }
-                _ => outlines.push(Self {
-                    span: Some(document.span),
-                    ..outline
-                }),
+                _ => outlines.push(Self { span: Some(document.span), ..outline }),
             }
         }
         outlines
@@ -64,11 +58,7 @@ impl DocumentOutline {
         }
         let metadata = tree.get(node, "metadata");
         let name = metadata.and_then(|metadata| tree.get(metadata.value, "name"));
-        Self {
-            object,
-            span: None,
-            name_span: tree.span(name.map_or(node, |name| name.value)),
-        }
+        Self { object, span: None, name_span: tree.span(name.map_or(node, |name| name.value)) }
     }
 
     /// Returns the API group, kind, namespace and name, if the document is an object.

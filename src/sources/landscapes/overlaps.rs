@@ -22,18 +22,12 @@ impl ManifestLoader<'_> {
         let source = |input: InputFile| self.sources.get(input.file);
         let identify = |input| {
             let source = source(input);
-            (
-                source.path(),
-                source.rendered_from().and_then(<[FileId]>::first),
-            )
+            (source.path(), source.rendered_from().and_then(<[FileId]>::first))
         };
         let count_variables = |input| source(input).text().matches("${").count();
         let earlier: HashMap<_, usize> = manifests.iter().copied().map(identify).zip(0..).collect();
         for input in added {
-            match earlier
-                .get(&identify(input))
-                .map(|index| &mut manifests[*index])
-            {
+            match earlier.get(&identify(input)).map(|index| &mut manifests[*index]) {
                 Some(known) if count_variables(input) < count_variables(*known) => *known = input,
                 Some(known) if count_variables(input) > count_variables(*known) => {}
                 _ => manifests.push(input),
@@ -57,9 +51,7 @@ impl ManifestLoader<'_> {
         let mut current: BTreeMap<FileId, (InputFile, BTreeSet<&ReleaseId>)> = BTreeMap::new();
         for ReleaseOutput { id, manifests } in new {
             for input in manifests {
-                let entry = current
-                    .entry(input.file)
-                    .or_insert((*input, BTreeSet::new()));
+                let entry = current.entry(input.file).or_insert((*input, BTreeSet::new()));
                 entry.1.insert(id);
             }
         }
@@ -75,11 +67,7 @@ impl ManifestLoader<'_> {
         let head = self.head_revision();
         let mut read = |id: &ReleaseId| Some(self.read(head, &id.entry_file, false).ok()?.file);
         let repeated = copies.into_iter().filter_map(|(manifest, copy, original)| {
-            Some(RepeatedManifest {
-                manifest,
-                copy: read(copy)?,
-                original: read(original)?,
-            })
+            Some(RepeatedManifest { manifest, copy: read(copy)?, original: read(original)? })
         });
         repeated.collect()
     }

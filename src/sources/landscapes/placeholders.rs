@@ -66,12 +66,7 @@ impl ManifestLoader<'_> {
             let evident: Vec<&str> = markers.iter().copied().filter(is_evident).collect();
             if is_old && !evident.is_empty() {
                 templates.insert(source.path());
-                moved.extend(
-                    evident
-                        .iter()
-                        .copied()
-                        .filter(|_| !current.contains(source.path())),
-                );
+                moved.extend(evident.iter().copied().filter(|_| !current.contains(source.path())));
             }
             let is_replaced = templates.contains(source.path())
                 || evident.iter().any(|marker| moved.contains(marker))
@@ -140,9 +135,7 @@ impl ManifestLoader<'_> {
         let mut paths: Vec<&String> = inventory.foreign_templates.iter().collect();
         paths.retain(|path| !skipped.contains(*path) && self.is_plain_template(path));
         let paths = paths.into_iter();
-        paths
-            .filter_map(|path| self.read_or_skip(revision, path))
-            .collect()
+        paths.filter_map(|path| self.read_or_skip(revision, path)).collect()
     }
 
     /// The answer is the same for both revisions, so that no object seems to be added or removed.
@@ -168,17 +161,13 @@ fn read_documents(text: &str) -> Vec<YamlDocument<'_>> {
 /// Whether every document is a Kubernetes object, and one of them is validated.
 pub(super) fn has_only_objects(text: &str) -> bool {
     let documents = read_documents(text);
-    let contents = documents
-        .iter()
-        .flat_map(|document| classify_document(&document.tree, text));
+    let contents = documents.iter().flat_map(|document| classify_document(&document.tree, text));
     let contents: Vec<_> = contents.collect();
     let is_gardener = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Object(_));
     let is_other = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Foreign(foreign) if foreign.kind.is_some() && !foreign.may_be_ours());
     documents.iter().all(YamlDocument::readable)
         && contents.iter().any(is_gardener)
-        && contents
-            .iter()
-            .all(|content| is_gardener(content) || is_other(content))
+        && contents.iter().all(|content| is_gardener(content) || is_other(content))
 }
 
 /// Lists the markers in the values of a Gardener manifest.
@@ -189,9 +178,7 @@ fn list_markers(text: &str) -> BTreeSet<&str> {
     }
     for document in read_documents(text) {
         let (tree, level) = (&document.tree, Substitution::AmbiguousMarkers);
-        let found = tree
-            .ids()
-            .flat_map(|id| tree.locate_placeholders(id, text, level));
+        let found = tree.ids().flat_map(|id| tree.locate_placeholders(id, text, level));
         let found = found.filter(|placeholder| placeholder.level >= Substitution::Markers);
         markers.extend(found.map(|placeholder| &text[placeholder.range]));
     }

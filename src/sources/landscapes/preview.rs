@@ -39,13 +39,8 @@ impl<'a> LandscapePreview<'a> {
         cwd: &Path,
     ) -> CliResult<Self> {
         let config = reader.config().filter(|_| !reader.landscapes().is_empty());
-        let elsewhere = Path::new(manifest.path())
-            .parent()
-            .filter(|path| !path.starts_with(cwd));
-        let start = config
-            .map(|config| config.dir.as_path())
-            .or(elsewhere)
-            .unwrap_or(cwd);
+        let elsewhere = Path::new(manifest.path()).parent().filter(|path| !path.starts_with(cwd));
+        let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
         let tree = open_work_tree(start, reader.options().max_file_size)?;
         Ok(Self { reader, tree })
     }
@@ -55,15 +50,9 @@ impl<'a> LandscapePreview<'a> {
         Ok(match self.reader.landscapes() {
             [] => {
                 let landscapes = self.discover(&self.tree, &mut Sources::default(), io)?;
-                landscapes
-                    .into_iter()
-                    .map(|landscape| landscape.name)
-                    .collect()
+                landscapes.into_iter().map(|landscape| landscape.name).collect()
             }
-            configs => configs
-                .iter()
-                .map(|config| Some(config.name.clone()))
-                .collect(),
+            configs => configs.iter().map(|config| Some(config.name.clone())).collect(),
         })
     }
 
@@ -106,15 +95,11 @@ impl<'a> LandscapePreview<'a> {
         let mut rendered = RenderedLandscape::default();
         for input in loaded.iter().flat_map(|landscape| &landscape.new) {
             let source = sources.get(input.file);
-            rendered
-                .manifests
-                .insert(source.path().to_owned(), source.clone());
+            rendered.manifests.insert(source.path().to_owned(), source.clone());
         }
         for (_, source) in sources.iter() {
             let path = tree.relative_path(Path::new(source.path()));
-            rendered
-                .inputs
-                .extend(path.map(|path| tree.real_path(&path).to_owned()));
+            rendered.inputs.extend(path.map(|path| tree.real_path(&path).to_owned()));
         }
         Ok(rendered)
     }

@@ -101,17 +101,12 @@ impl<'p, 'a> Prober<'p, 'a> {
             let unmodified = prober.load(original.head, landscape.as_ref());
             let is_volatile = unmodified.paths.iter().any(|path| {
                 let is_volatile = || has_volatile_function(original.head, path);
-                *volatile_files
-                    .entry(path.clone())
-                    .or_insert_with(is_volatile)
+                *volatile_files.entry(path.clone()).or_insert_with(is_volatile)
             });
             if is_volatile {
                 prober.find_volatile_fields(landscape.as_ref(), &unmodified);
             }
-            prober.units.push(ProbeUnit {
-                landscape,
-                unmodified,
-            });
+            prober.units.push(ProbeUnit { landscape, unmodified });
         }
         prober.monitor.start_probing();
         prober
@@ -136,9 +131,8 @@ impl<'p, 'a> Prober<'p, 'a> {
             tree = Some(current.with_contents(path, text.clone().into_bytes()));
         }
         let is_probed = |path: &str| files.iter().any(|file| file.path == head.real_path(path));
-        let changes_references = files
-            .iter()
-            .any(|file| KUSTOMIZATION_FILE_NAMES.contains(&split_path(file.path).1));
+        let changes_references =
+            files.iter().any(|file| KUSTOMIZATION_FILE_NAMES.contains(&split_path(file.path).1));
         self.cache.forget_files(&is_probed);
         let inventories = changes_references.then(|| std::mem::take(&mut self.cache.inventories));
         let units = std::mem::take(&mut self.units);
@@ -236,9 +230,7 @@ impl<'p, 'a> Prober<'p, 'a> {
         manifests.append(&mut self.monitor.releases);
         contents.manifests = manifests.iter().map(|input| input.file).collect();
         let failures = cache.failures.drain(..);
-        contents
-            .errors
-            .extend(failures.map(|failure| failure.error));
+        contents.errors.extend(failures.map(|failure| failure.error));
         contents.paths.append(&mut cache.rendered_paths);
         contents.paths.append(&mut cache.loaded_paths);
         contents.paths.extend(cache.deployer_paths.drain());

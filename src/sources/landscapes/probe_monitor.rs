@@ -48,10 +48,7 @@ struct TargetOutputs {
 
 impl ProbeMonitor {
     pub(crate) fn new(filter: ObjectFilter) -> Self {
-        Self {
-            filter,
-            ..Self::default()
-        }
+        Self { filter, ..Self::default() }
     }
 
     /// Ends the recording of the unmodified outputs.
@@ -82,11 +79,7 @@ impl ProbeMonitor {
             return outputs.texts.push(Rc::clone(output));
         }
         // The substitution of variables can still remove a difference.
-        let Some(known) = self
-            .targets
-            .get_mut(target)
-            .filter(|_| !output.contains("${"))
-        else {
+        let Some(known) = self.targets.get_mut(target).filter(|_| !output.contains("${")) else {
             return;
         };
         if known.texts.contains(output) {

@@ -99,21 +99,14 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     }
     proposer.try_deployers(&inventory);
     let deployer_paths = proposer.loader.cache.deployer_paths.clone();
-    for chart in inventory
-        .charts
-        .iter()
-        .filter(|chart| !deployer_paths.contains(&chart.file))
-    {
+    for chart in inventory.charts.iter().filter(|chart| !deployer_paths.contains(&chart.file)) {
         proposer.try_chart(&inventory, chart);
     }
     let mut rendered: HashSet<&str> = deployer_paths.iter().map(String::as_str).collect();
     for root in inventory.root_kustomizations() {
         if inventory.builds_gardener_objects(&tree, root) && !deployer_paths.contains(&root.file) {
             let name = landscape_name(split_path(root.directory()).1);
-            proposer.try_source(
-                &name,
-                ManifestSource::Kustomize(root.directory().to_owned()),
-            );
+            proposer.try_source(&name, ManifestSource::Kustomize(root.directory().to_owned()));
             rendered.extend(root.inputs.iter().map(String::as_str));
         }
     }
@@ -124,24 +117,11 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     rendered.extend(exports.iter().map(|export| export.path));
     let templates = inventory.foreign_templates.iter();
     let templates = templates.filter(|path| proposer.loader.is_plain_template(path));
-    let files = inventory
-        .object_files
-        .iter()
-        .chain(templates)
-        .map(String::as_str);
+    let files = inventory.object_files.iter().chain(templates).map(String::as_str);
     let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
-    let Proposer {
-        mut loader,
-        mut landscapes,
-        mut remarks,
-        warnings,
-        tried_values,
-        untried,
-    } = proposer;
-    let mut manifests = plain
-        .iter()
-        .filter_map(|path| loader.read_or_skip(head, path))
-        .collect();
+    let Proposer { mut loader, mut landscapes, mut remarks, warnings, tried_values, untried } =
+        proposer;
+    let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
     group_landscapes(&mut landscapes);
@@ -158,10 +138,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let is_stored = |kind| {
         let has_kind =
             |exports: &Vec<&FoundExport<'_>>| exports.iter().any(|export| export.may_have(kind));
-        !names.is_empty()
-            && names
-                .iter()
-                .all(|name| stored.get(name).is_some_and(has_kind))
+        !names.is_empty() && names.iter().all(|name| stored.get(name).is_some_and(has_kind))
     };
     let has = |kind| {
         is_stored(kind)
@@ -198,9 +175,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
 fn is_one_landscape(manifests: &[InputFile], sources: &Sources) -> bool {
     let texts = manifests.iter().map(|input| sources.get(input.file).text());
     let mut seen = HashSet::new();
-    let is_unique = texts
-        .flat_map(object_identities)
-        .all(|object| seen.insert(object));
+    let is_unique = texts.flat_map(object_identities).all(|object| seen.insert(object));
     is_unique && !seen.is_empty()
 }
 
@@ -223,10 +198,8 @@ fn has_production_export(tree: &FileTree) -> bool {
 
 impl Proposer<'_> {
     fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
-        let landscape = LandscapeConfig {
-            sources: vec![source.clone()],
-            ..LandscapeConfig::default()
-        };
+        let landscape =
+            LandscapeConfig { sources: vec![source.clone()], ..LandscapeConfig::default() };
         let mut manifests = self
             .loader
             .load_landscape(self.loader.head_revision(), "", &landscape, false)
@@ -238,13 +211,9 @@ impl Proposer<'_> {
                 false => TrialOutcome::Failed(failure.error.to_string()),
             };
         }
-        let texts = manifests
-            .iter()
-            .map(|input| self.loader.sources.get(input.file).text());
-        let texts: Vec<String> = texts
-            .filter(|text| !object_identities(text).is_empty())
-            .map(str::to_owned)
-            .collect();
+        let texts = manifests.iter().map(|input| self.loader.sources.get(input.file).text());
+        let texts: Vec<String> =
+            texts.filter(|text| !object_identities(text).is_empty()).map(str::to_owned).collect();
         match texts.is_empty() {
             true => TrialOutcome::Empty,
             false => TrialOutcome::Objects(self.loader.identities(&manifests), texts),
@@ -262,15 +231,9 @@ impl Proposer<'_> {
                 && inventory.list_inputs(tree, &root).iter().all(|file| {
                     !inventory.is_relevant(file) || entries.iter().any(|entry| entry == file)
                 })
-                && !inventory
-                    .charts
-                    .iter()
-                    .any(|chart| is_within(&chart.file, &root));
+                && !inventory.charts.iter().any(|chart| is_within(&chart.file, &root));
             let entries = if is_cluster { vec![root] } else { entries };
-            for source in entries
-                .into_iter()
-                .filter_map(|entry| deployer.to_source(entry))
-            {
+            for source in entries.into_iter().filter_map(|entry| deployer.to_source(entry)) {
                 self.try_source(&name, source);
             }
         }
@@ -292,27 +255,21 @@ impl Proposer<'_> {
                 BTreeSet::new()
             }
             TrialOutcome::Failed(error) => {
-                return self
-                    .remarks
-                    .push(format!("`{label}` was left out: {error}"));
+                return self.remarks.push(format!("`{label}` was left out: {error}"));
             }
             TrialOutcome::Empty => {
                 let help = match source {
                     ManifestSource::Helm(_) => "; add it with a `values` file that enables them",
                     _ => "",
                 };
-                return self.remarks.push(format!(
-                    "`{label}` was left out: it renders no Gardener objects{help}"
-                ));
+                return self
+                    .remarks
+                    .push(format!("`{label}` was left out: it renders no Gardener objects{help}"));
             }
         };
         // Two sources that define the same object are alternatives.
         for name in list_names(name) {
-            match self
-                .landscapes
-                .iter_mut()
-                .find(|landscape| landscape.name == name)
-            {
+            match self.landscapes.iter_mut().find(|landscape| landscape.name == name) {
                 Some(landscape) if !landscape.objects.is_disjoint(&objects) => {}
                 Some(landscape) => {
                     landscape.sources.push(source);
@@ -342,10 +299,7 @@ impl Proposer<'_> {
         let mut candidates: Vec<Vec<&str>> = Vec::new();
         for deployer in &inventory.deployers {
             let files = values_files(tree, deployer);
-            let is_exact = deployer
-                .values_files
-                .iter()
-                .all(|pattern| !pattern.contains('*'));
+            let is_exact = deployer.values_files.iter().all(|pattern| !pattern.contains('*'));
             if deployer.targets == [chart.directory()]
                 && is_exact
                 && !files.is_empty()
@@ -402,9 +356,7 @@ impl Proposer<'_> {
                 self.tried_values.insert(last.to_owned(), None);
             } else {
                 let remark = describe_unused_values(&source, &trial);
-                self.tried_values
-                    .entry(last.to_owned())
-                    .or_insert(Some(remark));
+                self.tried_values.entry(last.to_owned()).or_insert(Some(remark));
             }
         }
         if !is_used {
@@ -427,10 +379,8 @@ impl Proposer<'_> {
             (&source, &trial)
             && let Some(name) = guess_release(stem, objects)
         {
-            let named = ManifestSource::Helm(HelmRelease {
-                release: Some(name),
-                ..release.clone()
-            });
+            let named =
+                ManifestSource::Helm(HelmRelease { release: Some(name), ..release.clone() });
             if let outcome @ TrialOutcome::Objects(..) = self.render(&named) {
                 return (named, outcome);
             }
@@ -474,17 +424,12 @@ fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&
 }
 
 fn add_plain_sources(landscapes: &mut [ProposedLandscape], plain: &[&str]) {
-    let names: Vec<String> = landscapes
-        .iter()
-        .map(|landscape| landscape.name.clone())
-        .collect();
+    let names: Vec<String> = landscapes.iter().map(|landscape| landscape.name.clone()).collect();
     for ProposedLandscape { name, sources, .. } in landscapes {
         let mut proposed: Vec<&str> = Vec::new();
         for path in plain {
             // A path that names no landscape is shared by all of them.
-            let owner = path
-                .split('/')
-                .find(|part| names.iter().any(|name| name == part));
+            let owner = path.split('/').find(|part| names.iter().any(|name| name == part));
             if owner.is_none_or(|owner| owner == name)
                 && !proposed.iter().any(|parent| is_within(path, parent))
             {
@@ -541,8 +486,7 @@ pub(super) fn format_source(source: &ManifestSource) -> String {
                 "helm: {{chart: {}, values: [{}]{}}}",
                 quote_path(&release.chart),
                 values.join(", "),
-                name.map(|name| format!(", release: {name}"))
-                    .unwrap_or_default()
+                name.map(|name| format!(", release: {name}")).unwrap_or_default()
             )
         }
     }
@@ -551,10 +495,7 @@ pub(super) fn format_source(source: &ManifestSource) -> String {
 fn quote_path(path: &str) -> String {
     match path {
         "" => ".".to_owned(),
-        _ if path
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte)) =>
-        {
+        _ if path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte)) => {
             path.to_owned()
         }
         _ => Value::from(path).to_string(),

@@ -14,14 +14,8 @@ use crate::sources::repository::{FileTree, is_manifest_name};
 /// The manual's name for any export, so it does not imply a landscape named `live`.
 const GENERIC_FILE: &str = "live.yaml";
 /// The words that may accompany the name of a landscape, as in `shoots-dev.yaml`.
-const GENERIC_WORDS: [&str; 6] = [
-    "cloudprofiles",
-    "export",
-    "garden",
-    "profiles",
-    "shoots",
-    "stored",
-];
+const GENERIC_WORDS: [&str; 6] =
+    ["cloudprofiles", "export", "garden", "profiles", "shoots", "stored"];
 
 pub(super) struct FoundExport<'t> {
     pub path: &'t str,
@@ -62,9 +56,7 @@ pub(super) fn assign_exports<'e>(
 ) -> AssignedExports<'e> {
     let mut assigned = AssignedExports::new();
     for export in exports {
-        let mut named = landscapes
-            .iter()
-            .filter(|name| names_landscape(export.path, name));
+        let mut named = landscapes.iter().filter(|name| names_landscape(export.path, name));
         if let (Some(name), None) = (named.next(), named.next())
             && (exports.len() > 1 || export.path != GENERIC_FILE)
         {
@@ -74,9 +66,7 @@ pub(super) fn assign_exports<'e>(
     if let [only] = landscapes
         && !exports.is_empty()
     {
-        assigned
-            .entry(only)
-            .or_insert_with(|| exports.iter().collect());
+        assigned.entry(only).or_insert_with(|| exports.iter().collect());
     }
     assigned.retain(|_, exports| is_one_garden(exports));
     assigned

@@ -24,9 +24,7 @@ pub(super) fn guess_release(stem: &str, objects: &BTreeSet<ObjectIdentity>) -> O
         *kind == ObjectKind::Shoot && name.contains(DEFAULT_RELEASE)
     };
     let is_cluster = objects.iter().any(is_named_shoot)
-        && objects
-            .iter()
-            .all(|object| object.0 != ObjectKind::CloudProfile);
+        && objects.iter().all(|object| object.0 != ObjectKind::CloudProfile);
     let is_plain = name.starts_with(|character: char| character.is_ascii_lowercase())
         && !KEYWORDS.contains(&name.as_str());
     (is_cluster && is_plain).then_some(name)

@@ -48,9 +48,7 @@ impl ManifestLoader<'_> {
         unchanged.extend(&old);
         let mut manifests =
             self.assemble(Some(landscape.name.clone()), Revisions::new(old, unchanged));
-        manifests
-            .new
-            .retain(|input| self.defines_only(*input, &defined));
+        manifests.new.retain(|input| self.defines_only(*input, &defined));
         if manifests.new.len() == manifests.old.len() {
             return None;
         }

@@ -105,9 +105,8 @@ fn without_remote_bases(tree: &FileTree, job: &RenderJob) -> BTreeMap<String, St
         if !KUSTOMIZATION_FILE_NAMES.contains(&split_path(&input.path).1) {
             continue;
         }
-        let text = generated
-            .entry(input.path.clone())
-            .or_insert_with(|| tree.read_lossy(&input.path));
+        let text =
+            generated.entry(input.path.clone()).or_insert_with(|| tree.read_lossy(&input.path));
         if let Some(mut kustomization) = parse_documents(text).pop()
             && let Some(Value::Array(resources)) = kustomization.get_mut("resources")
         {
@@ -151,20 +150,13 @@ impl RenderJob {
         }
         let kustomization = Kustomization::scan(tree, &job.entry_file, &generated);
         if kustomization.may_lift_restrictions() {
-            job.flags
-                .push("--load-restrictor=LoadRestrictionsNone".to_owned());
+            job.flags.push("--load-restrictor=LoadRestrictionsNone".to_owned());
         }
-        let inputs = kustomization
-            .inputs
-            .iter()
-            .filter(|path| tree.contains(path));
+        let inputs = kustomization.inputs.iter().filter(|path| tree.contains(path));
         job.inputs = inputs.map(|path| RenderInput::in_place(path)).collect();
         job.problem = kustomization.problems.into_iter().find(|problem| {
             !(options.allow_remote
-                && matches!(
-                    problem,
-                    RenderError::Remote(_) | RenderError::GeneratedPlugin(_)
-                ))
+                && matches!(problem, RenderError::Remote(_) | RenderError::GeneratedPlugin(_)))
         });
         job.generated = generated;
         job
@@ -186,9 +178,7 @@ impl RenderJob {
         };
         let has_objects = || {
             let inputs = job.inputs.iter().map(|input| tree.read_lossy(&input.path));
-            inputs
-                .chain(job.generated.values().cloned())
-                .any(is_gardener)
+            inputs.chain(job.generated.values().cloned()).any(is_gardener)
         };
         match matches!(job.problem, Some(RenderError::Remote(_))) && !has_objects() {
             true => Self::kustomize(tree, target, without_remote_bases(tree, &job), options),
@@ -234,22 +224,15 @@ impl RenderJob {
         api_versions.extend(ObjectKind::ALL.map(|kind| format!("{API_VERSION}/{}", kind.as_str())));
         api_versions.extend_from_slice(&release.api_versions);
         self.flags = vec![
-            format!(
-                "--name-template={}",
-                release.release.as_deref().unwrap_or("release-name")
-            ),
-            format!(
-                "--namespace={}",
-                release.namespace.as_deref().unwrap_or("default")
-            ),
+            format!("--name-template={}", release.release.as_deref().unwrap_or("release-name")),
+            format!("--namespace={}", release.namespace.as_deref().unwrap_or("default")),
             "--skip-tests".to_owned(),
             // A values schema can refer to URLs and to files outside the chart.
             SKIP_SCHEMA.to_owned(),
             format!("--api-versions={}", api_versions.join(",")),
         ];
         let kube_version = release.kube_version.iter();
-        self.flags
-            .extend(kube_version.map(|version| format!("--kube-version={version}")));
+        self.flags.extend(kube_version.map(|version| format!("--kube-version={version}")));
         for values in &release.values {
             let path = resolve_path(directory, values)?;
             // Helm parses the flag as CSV, so a comma would start a second path.
@@ -305,22 +288,13 @@ impl RenderJob {
     }
 
     pub(crate) fn release_id(&self) -> Option<ReleaseId> {
-        (self.renderer == Renderer::Helm).then(|| ReleaseId {
-            entry_file: self.entry_file.clone(),
-            flags: self.flags.clone(),
-        })
+        (self.renderer == Renderer::Helm)
+            .then(|| ReleaseId { entry_file: self.entry_file.clone(), flags: self.flags.clone() })
     }
 
     /// Identifies the job by everything but the contents of its inputs.
     pub(crate) fn fingerprint(&self) -> String {
-        let Self {
-            target,
-            inputs,
-            generated,
-            post_renderers,
-            flags,
-            ..
-        } = self;
+        let Self { target, inputs, generated, post_renderers, flags, .. } = self;
         format!("{:?}", (target, inputs, generated, post_renderers, flags))
     }
 
@@ -338,10 +312,7 @@ impl RenderJob {
         // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
         if let Err(RenderError::Renderer(_, ProcessError::Failed(message))) = &output
             && message.contains("chart requires kubeVersion")
-            && !self
-                .flags
-                .iter()
-                .any(|flag| flag.starts_with("--kube-version="))
+            && !self.flags.iter().any(|flag| flag.starts_with("--kube-version="))
             && let Some(version) = supported_kube_version(tree, &self.target)
         {
             self.flags.push(format!("--kube-version={version}"));
@@ -351,10 +322,8 @@ impl RenderJob {
             let text = output?;
             let mut kustomization = transforms.clone();
             kustomization["resources"] = json!(["rendered.yaml"]);
-            let files = [
-                ("kustomization.yaml", kustomization.to_string()),
-                ("rendered.yaml", text),
-            ];
+            let files =
+                [("kustomization.yaml", kustomization.to_string()), ("rendered.yaml", text)];
             let generated =
                 files.map(|(name, text)| (format!(".cpcap-post-renderer/{name}"), text));
             output = Self::kustomize(tree, ".cpcap-post-renderer", generated.into(), options)
@@ -367,11 +336,7 @@ impl RenderJob {
                 RenderError::MissingDependency(dependency)
             }
             (RenderError::Renderer(program, ProcessError::Failed(mut message)), _) => {
-                for path in self
-                    .generated
-                    .keys()
-                    .filter(|path| path.starts_with(INLINE_VALUES))
-                {
+                for path in self.generated.keys().filter(|path| path.starts_with(INLINE_VALUES)) {
                     message = message.replace(&format!("./{path}"), "the deployer's values");
                 }
                 RenderError::Renderer(
@@ -411,14 +376,8 @@ impl RenderJob {
             command
                 .env("HELM_PLUGINS", temporary.join("plugins"))
                 .env("KUBECONFIG", temporary.join("kubeconfig"));
-            command.env(
-                "GIT_ALLOW_PROTOCOL",
-                if options.allow_remote {
-                    "https:ssh"
-                } else {
-                    "none"
-                },
-            );
+            command
+                .env("GIT_ALLOW_PROTOCOL", if options.allow_remote { "https:ssh" } else { "none" });
             capture_output(&mut command, Vec::new(), options.limits)
                 .map_err(|error| (program, error))
         };
@@ -461,15 +420,10 @@ impl RenderJob {
         if !self.may_hold_secrets(tree) {
             return words;
         }
-        let inputs = self
-            .inputs
-            .iter()
-            .map(|input| (&input.path, tree.read_lossy(&input.path)));
-        for (path, text) in inputs.chain(
-            self.generated
-                .iter()
-                .map(|(path, text)| (path, text.clone())),
-        ) {
+        let inputs = self.inputs.iter().map(|input| (&input.path, tree.read_lossy(&input.path)));
+        for (path, text) in
+            inputs.chain(self.generated.iter().map(|(path, text)| (path, text.clone())))
+        {
             let is_public = match self.renderer {
                 Renderer::Helm => {
                     path.ends_with(".md")
@@ -490,10 +444,11 @@ impl RenderJob {
                 lines.for_each(|line| words.add_file(line));
             }
         }
-        for assignment in self.flags.iter().filter_map(|flag| {
-            flag.strip_prefix("--set=")
-                .or(flag.strip_prefix("--set-string="))
-        }) {
+        for assignment in self
+            .flags
+            .iter()
+            .filter_map(|flag| flag.strip_prefix("--set=").or(flag.strip_prefix("--set-string=")))
+        {
             words.add_file(assignment);
         }
         for input in &self.inputs {
@@ -520,8 +475,6 @@ impl RenderJob {
             };
             write(destination, &bytes)?;
         }
-        self.generated
-            .iter()
-            .try_for_each(|(path, text)| write(path, text.as_bytes()))
+        self.generated.iter().try_for_each(|(path, text)| write(path, text.as_bytes()))
     }
 }

@@ -43,18 +43,13 @@ pub(super) fn link_rendered_revisions(old: &[InputFile], new: &[InputFile], sour
 /// Puts the Gardener objects that have no namespace into `namespace`, as `helm install` does.
 pub(super) fn with_default_namespace(text: &str, namespace: &str) -> String {
     let mut insertions = Vec::new();
-    for document in yaml::read(text)
-        .iter()
-        .filter(|document| document.readable())
-    {
+    for document in yaml::read(text).iter().filter(|document| document.readable()) {
         let tree = &document.tree;
         for content in classify_document(tree, text) {
             let DocumentContent::Object(object) = content else {
                 continue;
             };
-            let metadata = tree
-                .get(object.node, "metadata")
-                .map(|entry| tree.target(entry.value));
+            let metadata = tree.get(object.node, "metadata").map(|entry| tree.target(entry.value));
             let Some(metadata) = metadata.filter(|_| object.kind != ObjectKind::CloudProfile)
             else {
                 continue;
@@ -62,16 +57,10 @@ pub(super) fn with_default_namespace(text: &str, namespace: &str) -> String {
             let entry = format!("\"namespace\": {}", Value::from(namespace));
             let plain = entry.replacen("\"namespace\"", "namespace", 1);
             if let Some(existing) = tree.get(metadata, "namespace") {
-                let (key, value) = (
-                    tree.span(existing.key).range(),
-                    tree.span(existing.value).range(),
-                );
+                let (key, value) =
+                    (tree.span(existing.key).range(), tree.span(existing.value).range());
                 if matches!(tree.to_json(existing.value).as_str(), None | Some("")) {
-                    let end = if value.is_empty() {
-                        key.end + 1
-                    } else {
-                        value.end
-                    };
+                    let end = if value.is_empty() { key.end + 1 } else { value.end };
                     insertions.push((key.start..end, entry));
                 }
             } else if let Some(first) = tree.entries(metadata).next() {
@@ -100,37 +89,21 @@ pub(super) fn with_default_namespace(text: &str, namespace: &str) -> String {
 
 /// Returns `Kind/namespace/name` for a rendered document, as far as its text shows them.
 pub(super) fn object_label(document: &str) -> String {
-    let metadata = document
-        .split_once("\nmetadata:")
-        .map_or("", |(_, rest)| rest);
-    let block = metadata
-        .lines()
-        .skip(1)
-        .take_while(|line| line.is_empty() || line.starts_with(' '));
-    let flow = metadata
-        .lines()
-        .take(1)
-        .flat_map(|line| line.split(['{', ',', '}']))
-        .map(str::trim);
-    let fields: Vec<&str> = block
-        .filter_map(|line| line.strip_prefix("  "))
-        .chain(flow)
-        .collect();
+    let metadata = document.split_once("\nmetadata:").map_or("", |(_, rest)| rest);
+    let block =
+        metadata.lines().skip(1).take_while(|line| line.is_empty() || line.starts_with(' '));
+    let flow = metadata.lines().take(1).flat_map(|line| line.split(['{', ',', '}'])).map(str::trim);
+    let fields: Vec<&str> = block.filter_map(|line| line.strip_prefix("  ")).chain(flow).collect();
     let field = |key: &str| {
         fields.iter().find_map(|line| {
             top_level_value(line, key).or_else(|| top_level_value(line, &format!("\"{key}\"")))
         })
     };
-    let parts: Vec<&str> = [
-        top_level_value(document, "kind"),
-        field("namespace"),
-        field("name"),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
-    parts.join("/").replace(
-        |character: char| !character.is_alphanumeric() && !"/.-".contains(character),
-        "_",
-    )
+    let parts: Vec<&str> = [top_level_value(document, "kind"), field("namespace"), field("name")]
+        .into_iter()
+        .flatten()
+        .collect();
+    parts
+        .join("/")
+        .replace(|character: char| !character.is_alphanumeric() && !"/.-".contains(character), "_")
 }

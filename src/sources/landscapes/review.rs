@@ -72,10 +72,8 @@ impl ManifestLoader<'_> {
             || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
         {
             checked("configures the check")
-        } else if let Some(target) = cache
-            .consumers
-            .get(path)
-            .filter(|target| *target != path || !has_objects)
+        } else if let Some(target) =
+            cache.consumers.get(path).filter(|target| *target != path || !has_objects)
         {
             checked(&format!("is an input of `{}`", self.display_name(target)))
         } else if cache.deployer_paths.contains(path) && is_needed && !has_objects {
@@ -107,17 +105,11 @@ impl ManifestLoader<'_> {
             return Vec::new();
         };
         let mut changes = Vec::new();
-        if let Revisions {
-            old: Some(old),
-            new: Some(new),
-        } = compared
+        if let Revisions { old: Some(old), new: Some(new) } = compared
             && old != new
         {
             let description = format!("applies in place of {}", self.display_name(old));
-            changes.push(PolicyChange {
-                file: self.display_name(new),
-                description,
-            });
+            changes.push(PolicyChange { file: self.display_name(new), description });
         }
         for path in self.head.changed_files(base) {
             if split_path(path).1 == NAME && compared.iter().all(|file| *file != Some(path)) {
@@ -129,10 +121,7 @@ impl ManifestLoader<'_> {
                 let description = format!(
                     "{verb} a configuration file, which applies when cpcap runs in its directory"
                 );
-                changes.push(PolicyChange {
-                    file: self.display_name(path),
-                    description,
-                });
+                changes.push(PolicyChange { file: self.display_name(path), description });
             }
         }
         changes
@@ -175,10 +164,7 @@ fn list_suppressions(
     sources: &Sources,
 ) -> Vec<([String; 3], Place)> {
     let shared: HashSet<_> = others.iter().map(|input| input.file).collect();
-    let paths: HashSet<&str> = others
-        .iter()
-        .map(|input| sources.get(input.file).path())
-        .collect();
+    let paths: HashSet<&str> = others.iter().map(|input| sources.get(input.file).path()).collect();
     let mut files = files.to_vec();
     files.retain(|input| {
         !shared.contains(&input.file) && sources.get(input.file).text().contains("cpcap")
@@ -186,10 +172,7 @@ fn list_suppressions(
     let files = parse_files(sources, &files);
     let objects = Landscape::new(&files);
     let index = SuppressionIndex::new(files.iter(), objects.items.iter(), sources);
-    let suppressions = index
-        .all
-        .into_iter()
-        .filter(|suppression| suppression.fault.is_none());
+    let suppressions = index.all.into_iter().filter(|suppression| suppression.fault.is_none());
     suppressions
         .map(|suppression| {
             let source = sources.get(suppression.place.file);
@@ -203,9 +186,7 @@ fn list_suppressions(
                 SuppressionScope::Object { subject, .. } => subject.qualified().clone(),
             };
             // A renamed file keeps its suppressions.
-            let path = Some(source.path())
-                .filter(|path| paths.contains(path))
-                .unwrap_or_default();
+            let path = Some(source.path()).filter(|path| paths.contains(path)).unwrap_or_default();
             let text = source.slice(suppression.place.span).trim();
             ([path.to_owned(), scope, text.to_owned()], suppression.place)
         })

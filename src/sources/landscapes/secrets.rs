@@ -14,24 +14,14 @@ const MIN_GENERATED_LENGTH: usize = 6;
 const INDICATORS: [char; 9] = ['*', '&', '!', '%', '@', '|', '>', '<', '?'];
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 /// The values of these keys describe structure, and are needed to understand an error.
-const STRUCTURAL_KEYS: [&str; 8] = [
-    "apiVersion",
-    "kind",
-    "name",
-    "namespace",
-    "op",
-    "path",
-    "resources",
-    "type",
-];
+const STRUCTURAL_KEYS: [&str; 8] =
+    ["apiVersion", "kind", "name", "namespace", "op", "path", "resources", "type"];
 
 /// Returns whether a manifest, template or values file may define or feed a Secret.
 pub(super) fn may_hold_secrets(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     // A Shoot only refers to its credentials.
-    let text = text
-        .replace("secretbindingname", "")
-        .replace("credentialsbindingname", "");
+    let text = text.replace("secretbindingname", "").replace("credentialsbindingname", "");
     [
         "secret",
         "passw",
@@ -101,12 +91,8 @@ impl SecretWords {
     }
 
     fn has_prefix(&self, prefix: &str) -> bool {
-        let mut following = self
-            .0
-            .range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
-        following
-            .next()
-            .is_some_and(|word| word.starts_with(prefix))
+        let mut following = self.0.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        following.next().is_some_and(|word| word.starts_with(prefix))
     }
 
     /// Returns whether a word has a part of a secret that no ordinary text would have. Escapes, line
@@ -128,9 +114,8 @@ impl SecretWords {
         let trimmed = word.trim_end_matches(['.', ':', ';']);
         // Go's YAML errors show only the start of a long value.
         let is_truncated = || word.ends_with("...") && self.has_prefix(trimmed);
-        let mut suffixes = trimmed
-            .match_indices(['=', ':'])
-            .map(|(index, _)| &trimmed[index + 1..]);
+        let mut suffixes =
+            trimmed.match_indices(['=', ':']).map(|(index, _)| &trimmed[index + 1..]);
         !trimmed.is_empty()
             && (self.0.contains(word)
                 || self.0.contains(trimmed)

@@ -32,17 +32,10 @@ pub(crate) fn select_landscapes(
         return Ok(None);
     }
     let config = reader.config().filter(|_| !reader.landscapes().is_empty());
-    let mut absolute: Vec<PathBuf> = paths
-        .iter()
-        .map(|path| normalize_path(&cwd.join(path)))
-        .collect();
-    let elsewhere = absolute
-        .first()
-        .filter(|path| path.is_dir() && !path.starts_with(&cwd));
-    let start = config
-        .map(|config| &config.dir)
-        .or(elsewhere)
-        .unwrap_or(&cwd);
+    let mut absolute: Vec<PathBuf> =
+        paths.iter().map(|path| normalize_path(&cwd.join(path))).collect();
+    let elsewhere = absolute.first().filter(|path| path.is_dir() && !path.starts_with(&cwd));
+    let start = config.map(|config| &config.dir).or(elsewhere).unwrap_or(&cwd);
     let tree = open_work_tree(start, reader.options().max_file_size)?;
     if paths.is_empty() {
         absolute.push(if reader.options().landscapes.landscape.is_some() {
@@ -67,10 +60,8 @@ pub(crate) fn select_landscapes(
         Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
     let (mut selected, mut other_paths) = (HashSet::new(), Vec::new());
     for (index, path) in absolute.iter().enumerate() {
-        let files: Vec<FileId> = landscapes
-            .iter()
-            .flat_map(|landscape| landscape.files_in(path, &sources))
-            .collect();
+        let files: Vec<FileId> =
+            landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect();
         other_paths.extend(paths.get(index).filter(|_| files.is_empty()).cloned());
         selected.extend(files);
     }
@@ -85,17 +76,8 @@ pub(crate) fn select_landscapes(
         io.complain(&format!("warning: {}; {}", gap.message, gap.help));
     }
     if !selected.is_empty() {
-        landscapes.retain(|landscape| {
-            landscape
-                .new
-                .iter()
-                .any(|input| selected.contains(&input.file))
-        });
+        landscapes
+            .retain(|landscape| landscape.new.iter().any(|input| selected.contains(&input.file)));
     }
-    Ok(Some(LandscapeSelection {
-        sources,
-        landscapes,
-        selected,
-        other_paths,
-    }))
+    Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths }))
 }

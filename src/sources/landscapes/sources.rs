@@ -55,9 +55,7 @@ impl ManifestLoader<'_> {
                     continue;
                 }
                 ManifestSource::Helm(release) => {
-                    self.cache
-                        .listed_releases
-                        .add(revision.side(), directory, release);
+                    self.cache.listed_releases.add(revision.side(), directory, release);
                     let job = self.helm_job(revision, directory, release, is_adoption);
                     let release = job.release_id();
                     let manifests = self.render(revision, job);
@@ -85,12 +83,8 @@ impl ManifestLoader<'_> {
                         self.render_kustomization(revision, &path)
                     } else {
                         let inventory = self.inventory(revision, &path);
-                        let skipped = inventory
-                            .fragments
-                            .iter()
-                            .chain(&deployed)
-                            .cloned()
-                            .collect();
+                        let skipped =
+                            inventory.fragments.iter().chain(&deployed).cloned().collect();
                         let mut manifests = self.load_plain(revision, &path, &skipped);
                         // A file that is named is read whatever it contains.
                         if !revision.tree.contains(&path) {
@@ -110,12 +104,10 @@ impl ManifestLoader<'_> {
                     manifests
                 }
             };
-            let manifests = manifests
-                .into_iter()
-                .map(|manifest| match landscape.variables {
-                    Some(_) => self.substitute(manifest, &variables),
-                    None => manifest,
-                });
+            let manifests = manifests.into_iter().map(|manifest| match landscape.variables {
+                Some(_) => self.substitute(manifest, &variables),
+                None => manifest,
+            });
             let manifests = manifests.collect();
             self.merge_source(&mut loaded.manifests, manifests);
         }

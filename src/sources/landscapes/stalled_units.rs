@@ -27,8 +27,7 @@ impl ManifestLoader<'_> {
             .into_iter()
             .partition(|unit| ids.contains(&unit.apply.id));
         let unapplied = &list_files(&replaced) - &list_files(&kept);
-        new.manifests
-            .retain(|input| !unapplied.contains(&input.file));
+        new.manifests.retain(|input| !unapplied.contains(&input.file));
         // A manifest that was moved may be read by other means.
         let (defined, previous) = (self.identities(&new.manifests), list_files(&stalled));
         let restored = old.manifests.iter().filter(|input| {
@@ -88,9 +87,7 @@ impl ManifestLoader<'_> {
             }
             _ => false,
         };
-        new.gaps
-            .iter()
-            .any(|gap| is_cause(gap) && !self.is_excluded(&gap.file))
+        new.gaps.iter().any(|gap| is_cause(gap) && !self.is_excluded(&gap.file))
     }
 }
 

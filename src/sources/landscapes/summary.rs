@@ -68,8 +68,7 @@ impl FileSummary {
                 .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
             let literals = generator.get("literals").map(|_| path.to_owned());
             let name = string_at(generator, "/name");
-            self.value_objects
-                .extend(files.chain(literals).map(|file| (name.to_owned(), file)));
+            self.value_objects.extend(files.chain(literals).map(|file| (name.to_owned(), file)));
         }
     }
 }

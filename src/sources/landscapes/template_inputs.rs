@@ -14,20 +14,8 @@ use crate::sources::landscapes::template_variables::{
 use crate::sources::repository::{FileTree, is_manifest_name, split_path};
 
 /// The extensions of the files that can define variables, in addition to YAML and JSON.
-const VARIABLE_EXTENSIONS: [&str; 12] = [
-    "bash",
-    "cfg",
-    "conf",
-    "env",
-    "envrc",
-    "hcl",
-    "ini",
-    "mk",
-    "properties",
-    "sh",
-    "tf",
-    "tfvars",
-];
+const VARIABLE_EXTENSIONS: [&str; 12] =
+    ["bash", "cfg", "conf", "env", "envrc", "hcl", "ini", "mk", "properties", "sh", "tf", "tfvars"];
 /// Words in the path of a file that mainly holds variables.
 const VARIABLE_LOCATIONS: [&str; 10] = [
     "defaults",
@@ -78,10 +66,7 @@ impl ManifestLoader<'_> {
         scripts: &[String],
         search: GapSearch<'_>,
     ) {
-        let (head, inventory) = (
-            self.head,
-            self.inventory(self.head_revision(), search.directory),
-        );
+        let (head, inventory) = (self.head, self.inventory(self.head_revision(), search.directory));
         let cache = &self.cache;
         let mut changed = head.changed_files(base);
         changed.retain(|path| {
@@ -108,9 +93,7 @@ impl ManifestLoader<'_> {
             return;
         }
         let files = list_variable_files(head);
-        templates
-            .iter_mut()
-            .for_each(|template| template.follow_variables(&files));
+        templates.iter_mut().for_each(|template| template.follow_variables(&files));
         for path in changed {
             let (old, new) = (base.read_lossy(path), head.read_lossy(path));
             let change = TextChange::new(&old, &new);
@@ -174,11 +157,7 @@ impl<'t> ForeignTemplate<'t> {
         let mut related = Vec::new();
         for file in files {
             let is_caller = self.is_called_by(file.path, &file.lines);
-            if is_caller
-                && ["item", "each"]
-                    .iter()
-                    .any(|name| self.variables.contains(*name))
-            {
+            if is_caller && ["item", "each"].iter().any(|name| self.variables.contains(*name)) {
                 for definition in find_definitions(&file.lines, &loop_keys) {
                     self.variables.insert(definition.name.to_owned());
                 }
@@ -230,13 +209,8 @@ fn list_variable_files(tree: &FileTree) -> Vec<VariableFile<'_>> {
     let paths = tree.files_in("").into_iter();
     let files = paths
         .filter(|path| has_variable_extension(path))
-        .map(|path| VariableFile {
-            path,
-            lines: CodeLines::new(&tree.read_lossy(path)),
-        });
-    files
-        .filter(|file| can_define_variables(file.path, &file.lines))
-        .collect()
+        .map(|path| VariableFile { path, lines: CodeLines::new(&tree.read_lossy(path)) });
+    files.filter(|file| can_define_variables(file.path, &file.lines)).collect()
 }
 
 fn has_variable_extension(path: &str) -> bool {

@@ -8,29 +8,13 @@ use crate::sources::landscapes::hunks::{CodeLines, indentation};
 /// How many variables a value may pass through.
 const MAX_INDIRECTIONS: usize = 4;
 /// The objects whose fields are the actual variables.
-const NAMESPACES: [&str; 9] = [
-    "Values",
-    "StateValues",
-    "data",
-    "env",
-    "inputs",
-    "local",
-    "matrix",
-    "var",
-    "vars",
-];
+const NAMESPACES: [&str; 9] =
+    ["Values", "StateValues", "data", "env", "inputs", "local", "matrix", "var", "vars"];
 const KEYWORDS: [&str; 13] = [
     "and", "default", "else", "end", "for", "if", "in", "include", "is", "not", "or", "set", "with",
 ];
-const DECLARATIONS: [&str; 7] = [
-    "- ",
-    "export ",
-    "local ",
-    "readonly ",
-    "variable ",
-    "ARG ",
-    "ENV ",
-];
+const DECLARATIONS: [&str; 7] =
+    ["- ", "export ", "local ", "readonly ", "variable ", "ARG ", "ENV "];
 
 /// The assignment of a variable, or a key with its value.
 #[derive(PartialEq)]
@@ -44,13 +28,7 @@ pub(super) struct Definition<'l> {
 /// Returns the variables in the expressions of a template.
 pub(super) fn list_variables(text: &str) -> BTreeSet<String> {
     let mut variables = BTreeSet::new();
-    for (open, close) in [
-        ("{{", "}}"),
-        ("{%", "%}"),
-        ("%{", "}"),
-        ("${", "}"),
-        ("$(", ")"),
-    ] {
+    for (open, close) in [("{{", "}}"), ("{%", "%}"), ("%{", "}"), ("${", "}"), ("$(", ")")] {
         for rest in text.split(open).skip(1) {
             let expression = rest.split_once(close).map_or("", |(inside, _)| inside);
             variables.extend(list_operands(expression).map(str::to_owned));
@@ -108,9 +86,9 @@ pub(super) fn find_definitions<'l>(
 }
 
 fn find_defined_name(line: &str) -> Option<&str> {
-    let line = DECLARATIONS.iter().fold(line.trim_start(), |line, prefix| {
-        line.strip_prefix(prefix).unwrap_or(line)
-    });
+    let line = DECLARATIONS
+        .iter()
+        .fold(line.trim_start(), |line, prefix| line.strip_prefix(prefix).unwrap_or(line));
     let line = line.trim_start_matches(['"', '\'']);
     let name = first_word(line);
     let rest = line[name.len()..].trim_start_matches(['"', '\'', ' ', '?', '+']);

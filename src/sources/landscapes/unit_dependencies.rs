@@ -127,9 +127,7 @@ fn list_written(tree: &FileTree, files: Vec<&str>) -> HashSet<(&'static str, Str
         let text = tree.read_lossy(file);
         if has_deployer_marker(&text) {
             let objects = parse_documents(&text);
-            let found = objects
-                .iter()
-                .filter_map(|object| Definition::from_object(file, object));
+            let found = objects.iter().filter_map(|object| Definition::from_object(file, object));
             written.extend(found.map(|definition| (definition.kind.name, definition.name)));
         }
     }

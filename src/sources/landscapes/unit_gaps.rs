@@ -36,19 +36,10 @@ impl ManifestLoader<'_> {
         let previous = RevisionUnits::new(list_apply_units(&old.units));
         let current = RevisionUnits::new(current);
         self.report_broken_dependencies(
-            UnitGraph {
-                loaded: &old.units,
-                units: &previous,
-            },
-            UnitGraph {
-                loaded: &new.units,
-                units: &current,
-            },
+            UnitGraph { loaded: &old.units, units: &previous },
+            UnitGraph { loaded: &new.units, units: &current },
         );
-        LandscapeUnits {
-            old: self.base.map(|_| previous),
-            new: current,
-        }
+        LandscapeUnits { old: self.base.map(|_| previous), new: current }
     }
 
     fn report_unit_gaps(&mut self, old: &[Rc<LoadedUnit>], new: &[Rc<LoadedUnit>]) {
@@ -100,10 +91,8 @@ impl ManifestLoader<'_> {
             }
             None if old.apply.deletes_on_removal => {
                 let children: Vec<_> = old.children.iter().map(ObjectReference::to).collect();
-                if let Some(child) = children
-                    .iter()
-                    .filter(|child| child.name != *name)
-                    .find(is_kept)
+                if let Some(child) =
+                    children.iter().filter(|child| child.name != *name).find(is_kept)
                 {
                     let problem = format!(
                         "no longer has the {kind} `{name}`, whose deletion can delete the {} `{}` and its objects",
@@ -155,11 +144,8 @@ impl ManifestLoader<'_> {
                     && let Some(file) = self.find_edit(paths)
                     && changes_objects()
                 {
-                    let problem = format!(
-                        "is edited, but {} {}",
-                        self.display_name(&gap.file),
-                        gap.problem
-                    );
+                    let problem =
+                        format!("is edited, but {} {}", self.display_name(&gap.file), gap.problem);
                     self.add_gap_with_code(&file, NOT_APPLIED, &problem, &gap.help, true);
                 }
                 return;
@@ -188,13 +174,8 @@ impl ManifestLoader<'_> {
     }
 
     fn find_member(&self, unit: &LoadedUnit, key: &OwnedObjectKey) -> Option<Value> {
-        let sources = unit
-            .manifests
-            .iter()
-            .map(|input| self.sources.get(input.file));
-        let texts = sources
-            .map(Source::text)
-            .filter(|text| text.contains(&key.name));
+        let sources = unit.manifests.iter().map(|input| self.sources.get(input.file));
+        let texts = sources.map(Source::text).filter(|text| text.contains(&key.name));
         texts
             .flat_map(parse_documents)
             .find(|object| object["kind"] == key.kind && object["metadata"]["name"] == key.name)
@@ -214,10 +195,7 @@ impl ManifestLoader<'_> {
     pub(crate) fn has_other_objects(&self, unit: &LoadedUnit, other: &LoadedUnit) -> bool {
         let list_own = |own: &LoadedUnit, other: &LoadedUnit| {
             let shared: HashSet<_> = other.manifests.iter().map(|input| input.file).collect();
-            let files = own
-                .manifests
-                .iter()
-                .filter(|input| !shared.contains(&input.file));
+            let files = own.manifests.iter().filter(|input| !shared.contains(&input.file));
             let documents =
                 files.flat_map(|input| parse_documents(self.sources.get(input.file).text()));
             let mut objects: Vec<String> = documents.map(|object| object.to_string()).collect();
@@ -241,10 +219,8 @@ impl ManifestLoader<'_> {
         });
         for (path, reason) in undeployed {
             let problem = format!("is not deployed, because {reason}");
-            let message = format!(
-                "{} {problem}, so the edit was not checked",
-                self.display_name(&path)
-            );
+            let message =
+                format!("{} {problem}, so the edit was not checked", self.display_name(&path));
             self.add_note(&path, UNRENDERED_EDIT, message, "");
             self.cache.unchecked.entry(path).or_insert(problem);
         }
@@ -263,10 +239,7 @@ fn list_apply_units(units: &[Rc<LoadedUnit>]) -> Vec<ApplyUnit> {
         .filter(|unit| {
             seen.insert((
                 &unit.id,
-                unit.members
-                    .iter()
-                    .map(|member| &member.key)
-                    .collect::<Vec<_>>(),
+                unit.members.iter().map(|member| &member.key).collect::<Vec<_>>(),
             ))
         })
         .cloned()

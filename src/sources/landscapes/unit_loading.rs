@@ -54,8 +54,7 @@ impl ManifestLoader<'_> {
     ) -> UnitOutput {
         let definitions = [std::slice::from_ref(&definition.file), &unit.definitions].concat();
         loaded.deployer_paths.extend(definitions.iter().cloned());
-        unit.undeployed
-            .extend(self.list_unfetched(revision, unit, definition));
+        unit.undeployed.extend(self.list_unfetched(revision, unit, definition));
         for UndeployedFile { path, reason } in unit.undeployed.drain(..) {
             loaded.deployer_paths.insert(path.clone());
             self.cache.rendered_paths.insert(path.clone());
@@ -83,14 +82,9 @@ impl ManifestLoader<'_> {
             self.remove_superseded(&mut output.manifests);
         }
         unit.defects.append(&mut output.defects);
-        unit.defects
-            .extend(self.find_defects(&output.manifests, &*unit.policy));
+        unit.defects.extend(self.find_defects(&output.manifests, &*unit.policy));
         let is_changed = !unit.defects.is_empty()
-            && output
-                .inputs
-                .iter()
-                .chain(&definitions)
-                .any(|path| self.is_changed(path));
+            && output.inputs.iter().chain(&definitions).any(|path| self.is_changed(path));
         for defect in unit.defects.drain(..) {
             self.add_defect(revision, definition, &defect, is_changed);
         }
@@ -141,20 +135,15 @@ impl ManifestLoader<'_> {
             match content {
                 PartContent::Files(mut files) => {
                     files.retain(|file| !self.is_excluded(file));
-                    let manifests = files
-                        .iter()
-                        .filter_map(|file| self.read_or_skip(revision, file));
+                    let manifests =
+                        files.iter().filter_map(|file| self.read_or_skip(revision, file));
                     output.manifests.extend(manifests);
                     output.inputs.append(&mut files);
                 }
                 PartContent::Job(mut job) => {
                     job.definitions.extend_from_slice(definitions);
-                    loaded
-                        .deployer_paths
-                        .extend(job.definitions.iter().cloned());
-                    output
-                        .inputs
-                        .extend(job.inputs.iter().map(|input| input.path.clone()));
+                    loaded.deployer_paths.extend(job.definitions.iter().cloned());
+                    output.inputs.extend(job.inputs.iter().map(|input| input.path.clone()));
                     output.is_chart |= job.renderer == Renderer::Helm;
                     let release = job.release_id();
                     let mut manifests = self.render(revision, *job);
@@ -162,9 +151,7 @@ impl ManifestLoader<'_> {
                     output.manifests.append(&mut manifests);
                 }
                 PartContent::Trial(job) => {
-                    output
-                        .defects
-                        .extend(self.try_build(revision, *job, definitions));
+                    output.defects.extend(self.try_build(revision, *job, definitions));
                 }
             }
         }
@@ -262,9 +249,7 @@ impl ManifestLoader<'_> {
 
 /// Returns the gaps for the secret variables `names`, which Gardener objects depend on.
 pub(super) fn list_secret_gaps(names: &BTreeSet<String>, variables: &Variables) -> Vec<UnitGap> {
-    let secrets = names
-        .iter()
-        .filter_map(|name| variables.secrets.get_key_value(name));
+    let secrets = names.iter().filter_map(|name| variables.secrets.get_key_value(name));
     let gaps = secrets.map(|(name, secret)| UnitGap {
         file: secret.file.clone(),
         problem: format!(

@@ -34,14 +34,8 @@ struct Edit {
 
 impl Edit {
     fn of_lines(input: usize, lines: Range<usize>) -> Self {
-        let hunk = Hunk {
-            old: 0..0,
-            new: lines,
-        };
-        Self {
-            input,
-            hunks: vec![hunk],
-        }
+        let hunk = Hunk { old: 0..0, new: lines };
+        Self { input, hunks: vec![hunk] }
     }
 }
 
@@ -219,10 +213,7 @@ impl EditAnalysis<'_, '_> {
             return true;
         }
         let is_container = |line: &&str| line.ends_with(':');
-        let mut lines = change
-            .code(hunk)
-            .filter(|line| !is_container(line))
-            .peekable();
+        let mut lines = change.code(hunk).filter(|line| !is_container(line)).peekable();
         if lines.peek().is_none() {
             return false;
         }

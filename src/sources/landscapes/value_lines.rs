@@ -88,10 +88,7 @@ impl Scalars {
             && own.0.iter().all(|(value, keys)| {
                 self.0.get(value).is_some_and(|found| {
                     keys.keys().all(|key| found.contains_key(key))
-                        || hunk
-                            .0
-                            .get(value)
-                            .is_some_and(|all| all.keys().eq(keys.keys()))
+                        || hunk.0.get(value).is_some_and(|all| all.keys().eq(keys.keys()))
                 })
             })
     }
@@ -99,15 +96,10 @@ impl Scalars {
 
 fn list_scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
     match value {
-        Value::Array(items) => items
-            .iter()
-            .flat_map(|item| list_scalars(key, item))
-            .collect(),
+        Value::Array(items) => items.iter().flat_map(|item| list_scalars(key, item)).collect(),
         Value::Object(entries) => {
             let entries = entries.iter();
-            entries
-                .flat_map(|(key, item)| list_scalars(key, item))
-                .collect()
+            entries.flat_map(|(key, item)| list_scalars(key, item)).collect()
         }
         Value::String(text) => vec![(key, text.clone())],
         scalar => vec![(key, scalar.to_string())],

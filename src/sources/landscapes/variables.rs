@@ -47,8 +47,7 @@ impl Variables {
     /// Adds variables, replacing those of the same name.
     pub(crate) fn extend(&mut self, variables: &[(String, String)]) {
         let values = variables.iter().cloned();
-        self.values
-            .extend(values.map(|(name, value)| (name, Some(value))));
+        self.values.extend(values.map(|(name, value)| (name, Some(value))));
     }
 
     /// Replaces the variables in a manifest. `$${NAME}` escapes a literal `${NAME}`.
@@ -106,12 +105,7 @@ impl Variables {
     /// Finds what the values of a manifest need and do not get. Comments are dropped by the build.
     pub(crate) fn find_problems(&self, text: &str) -> VariableProblems {
         let mut evaluation = Evaluation::new(self);
-        for document in text
-            .contains("${")
-            .then(|| yaml::read(text))
-            .into_iter()
-            .flatten()
-        {
+        for document in text.contains("${").then(|| yaml::read(text)).into_iter().flatten() {
             let tree = &document.tree;
             if !document.readable() {
                 let lines = text[document.span.range()].lines();
@@ -145,10 +139,7 @@ struct Evaluation<'v> {
 
 impl<'v> Evaluation<'v> {
     fn new(variables: &'v Variables) -> Self {
-        Self {
-            variables,
-            problems: VariableProblems::default(),
-        }
+        Self { variables, problems: VariableProblems::default() }
     }
 }
 
@@ -188,9 +179,7 @@ fn is_disabled(tree: &Tree<'_>) -> bool {
         let metadata = tree.get(tree.root()?, "metadata")?.value;
         string_field(tree, tree.get(metadata, field)?.value, SUBSTITUTE_KEY)
     };
-    ["labels", "annotations"]
-        .into_iter()
-        .any(|field| setting(field) == Some("disabled"))
+    ["labels", "annotations"].into_iter().any(|field| setting(field) == Some("disabled"))
 }
 
 #[cfg(test)]

@@ -54,17 +54,10 @@ fn is_namesake(definition: &Definition, other: &Definition) -> bool {
 fn list_nestings<'i>(tree: &'i FileTree, inventory: &'i SourceInventory) -> Vec<Nesting<'i>> {
     let mut by_file: HashMap<&str, Vec<&Definition>> = HashMap::new();
     for definition in &inventory.deployers {
-        by_file
-            .entry(&definition.file)
-            .or_default()
-            .push(definition);
+        by_file.entry(&definition.file).or_default().push(definition);
     }
     let mut nestings = Vec::new();
-    for parent in inventory
-        .deployers
-        .iter()
-        .filter(|found| found.kind.is_rendered())
-    {
+    for parent in inventory.deployers.iter().filter(|found| found.kind.is_rendered()) {
         for target in &parent.targets {
             let files = list_target_inputs(tree, inventory, parent, target);
             let children = files.iter().filter_map(|file| by_file.get(file)).flatten();

@@ -39,10 +39,7 @@ pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<
         let tree =
             FileTree::from_work_tree(&repository, max_file_size).map_err(CliError::operation)?;
         // The directory itself may be ignored.
-        if tree
-            .relative_path(&directory)
-            .is_some_and(|path| tree.has_files_in(&path))
-        {
+        if tree.relative_path(&directory).is_some_and(|path| tree.has_files_in(&path)) {
             return Ok(tree);
         }
     }
@@ -97,9 +94,7 @@ impl<'a> Workspace<'a> {
                 sources,
                 display_root,
                 exclude: reader.exclude(),
-                ignored: exports
-                    .filter_map(|path| head.relative_path(path))
-                    .collect(),
+                ignored: exports.filter_map(|path| head.relative_path(path)).collect(),
                 options,
                 cache: LoaderCache::default(),
             },
@@ -125,10 +120,7 @@ impl<'a> Workspace<'a> {
         let directory = self.config_directory.clone();
         let mut loaded = Vec::new();
         if self.landscapes.is_empty() {
-            loaded = self
-                .loader
-                .discover(directories)
-                .map_err(CliError::operation)?;
+            loaded = self.loader.discover(directories).map_err(CliError::operation)?;
             if let Some(name) = selected {
                 loaded.retain(|landscape| landscape.name() == Some(name));
                 if loaded.is_empty() {
@@ -154,15 +146,10 @@ impl<'a> Workspace<'a> {
         }
         // A file outside the landscapes may hide a user in any of them.
         for gap in self.loader.take_gaps() {
-            for landscape in loaded
-                .iter_mut()
-                .skip(1)
-                .filter(|_| gap.effect == GapEffect::MayHideUsers)
+            for landscape in
+                loaded.iter_mut().skip(1).filter(|_| gap.effect == GapEffect::MayHideUsers)
             {
-                landscape.gaps.push(InputGap {
-                    is_repeated: true,
-                    ..gap.clone()
-                });
+                landscape.gaps.push(InputGap { is_repeated: true, ..gap.clone() });
             }
             loaded[0].gaps.push(gap);
         }
@@ -175,34 +162,24 @@ impl<'a> Workspace<'a> {
         &mut self,
         landscapes: &mut Vec<LandscapeManifests>,
     ) -> ChangeReview {
-        self.loader
-            .note_unrendered_edits(self.landscapes, &self.config_directory);
+        self.loader.note_unrendered_edits(self.landscapes, &self.config_directory);
         self.loader.note_unlisted_patches();
         self.loader.note_undeployed_edits();
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         let Revisions { old, new } = &self.config_files;
-        let mut policy_changes = self
-            .loader
-            .find_nested_configs(Revisions::new(old.as_deref(), new.as_deref()));
+        let mut policy_changes =
+            self.loader.find_nested_configs(Revisions::new(old.as_deref(), new.as_deref()));
         let file = self.loader.display_name(new.as_deref().unwrap_or(NAME));
-        policy_changes.extend(
-            self.renames
-                .iter()
-                .map(|Revisions { old, new }| PolicyChange {
-                    file: file.clone(),
-                    description: format!(
-                        "the landscape `{old}` was renamed to `{new}`, and is compared with it"
-                    ),
-                }),
-        );
+        policy_changes.extend(self.renames.iter().map(|Revisions { old, new }| PolicyChange {
+            file: file.clone(),
+            description: format!(
+                "the landscape `{old}` was renamed to `{new}`, and is compared with it"
+            ),
+        }));
         let selected = self.args.landscapes.landscape.as_deref();
         let mut deleted = Vec::new();
-        for landscape in self
-            .removed_landscapes()
-            .iter()
-            .filter(|_| selected.is_none())
-        {
+        for landscape in self.removed_landscapes().iter().filter(|_| selected.is_none()) {
             let manifests = self.load_removed(landscape, landscapes);
             let effect = match manifests {
                 Some(_) => "together with objects that it defined",
@@ -221,9 +198,7 @@ impl<'a> Workspace<'a> {
             policy_changes.extend(added.filter(|change| seen.insert(change.clone())));
         }
         ChangeReview {
-            files: self
-                .loader
-                .account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
+            files: self.loader.account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
             policy_changes,
         }
     }
@@ -268,8 +243,7 @@ impl<'a> Workspace<'a> {
             let help = format!(
                 "list their sources under `landscapes` in {NAME}, or render them and use `cpcap check --rendered`"
             );
-            self.loader
-                .add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);
+            self.loader.add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);
         }
     }
 
@@ -291,48 +265,34 @@ impl<'a> Workspace<'a> {
     }
 
     fn find_landscape(&self, name: &str) -> CliResult<&'a LandscapeConfig> {
-        self.landscapes
-            .iter()
-            .find(|landscape| landscape.name == name)
-            .ok_or_else(|| {
-                let names: Vec<&str> = self
-                    .landscapes
-                    .iter()
-                    .map(|landscape| landscape.name.as_str())
-                    .collect();
-                CliError::usage(match names.is_empty() {
-                    true => format!("--landscape requires a `landscapes` section in {NAME}"),
-                    false => format!(
-                        "unknown landscape `{name}` (available: {})",
-                        names.join(", ")
-                    ),
-                })
+        self.landscapes.iter().find(|landscape| landscape.name == name).ok_or_else(|| {
+            let names: Vec<&str> =
+                self.landscapes.iter().map(|landscape| landscape.name.as_str()).collect();
+            CliError::usage(match names.is_empty() {
+                true => format!("--landscape requires a `landscapes` section in {NAME}"),
+                false => format!("unknown landscape `{name}` (available: {})", names.join(", ")),
             })
+        })
     }
 
     fn load_landscape(&mut self, landscape: &LandscapeConfig) -> CliResult<LandscapeManifests> {
         let head = self.loader.head_revision();
-        let new = self
-            .loader
-            .load_landscape(head, &self.config_directory, landscape, false);
+        let new = self.loader.load_landscape(head, &self.config_directory, landscape, false);
         // The base is rendered as it was defined then, because a changed source list is a change too.
         let previous = self.find_previous(landscape, &new);
         let old = self.loader.base_revision().map(|base| match &previous {
             Some(previous) => self.load_previous(base, previous),
             None => {
                 let is_adoption = self.base_landscapes().is_empty();
-                self.loader
-                    .load_landscape(base, &self.config_directory, landscape, is_adoption)
+                self.loader.load_landscape(base, &self.config_directory, landscape, is_adoption)
             }
         });
         let loader = &mut self.loader;
         loader
             .resolve_failures(Some(&landscape.name), previous.is_none())
             .map_err(CliError::operation)?;
-        let mut manifests = loader.assemble(
-            Some(landscape.name.clone()),
-            Revisions::new(old.unwrap_or_default(), new),
-        );
+        let mut manifests = loader
+            .assemble(Some(landscape.name.clone()), Revisions::new(old.unwrap_or_default(), new));
         let mut texts = manifests
             .new
             .iter()
@@ -355,19 +315,12 @@ impl<'a> Workspace<'a> {
     }
 
     fn load_previous(&mut self, base: Revision<'_>, landscape: &LandscapeConfig) -> LoadedSources {
-        let directory = self
-            .config_files
-            .old
-            .as_deref()
-            .map_or("", |file| split_path(file).0);
-        self.loader
-            .load_landscape(base, directory, landscape, false)
+        let directory = self.config_files.old.as_deref().map_or("", |file| split_path(file).0);
+        self.loader.load_landscape(base, directory, landscape, false)
     }
 
     fn base_landscapes(&self) -> &[LandscapeConfig] {
-        self.base_config
-            .as_ref()
-            .map_or(&[], |(config, _)| &config.landscapes)
+        self.base_config.as_ref().map_or(&[], |(config, _)| &config.landscapes)
     }
 
     fn removed_landscapes(&self) -> Vec<LandscapeConfig> {
@@ -388,25 +341,16 @@ impl<'a> Workspace<'a> {
         new: &LoadedSources,
     ) -> Option<LandscapeConfig> {
         let base = self.loader.base_revision()?;
-        if let Some(previous) = self
-            .base_landscapes()
-            .iter()
-            .find(|old| old.name == landscape.name)
+        if let Some(previous) = self.base_landscapes().iter().find(|old| old.name == landscape.name)
         {
             return Some(previous.clone());
         }
-        let (objects, failures) = (
-            self.loader.identities(&new.manifests),
-            self.loader.cache.failures.len(),
-        );
+        let (objects, failures) =
+            (self.loader.identities(&new.manifests), self.loader.cache.failures.len());
         let mut overlaps = Vec::new();
         for removed in self.removed_landscapes() {
             let old = self.load_previous(base, &removed);
-            let overlap = self
-                .loader
-                .identities(&old.manifests)
-                .intersection(&objects)
-                .count();
+            let overlap = self.loader.identities(&old.manifests).intersection(&objects).count();
             overlaps.extend((overlap > 0).then_some((overlap, removed.name)));
         }
         self.loader.cache.failures.truncate(failures);
@@ -414,8 +358,7 @@ impl<'a> Workspace<'a> {
         let mut definitions = self.base_config.as_mut()?.0.landscapes.iter_mut();
         let previous = definitions.find(|old| old.name == name)?;
         previous.name.clone_from(&landscape.name);
-        self.renames
-            .push(Revisions::new(name, landscape.name.clone()));
+        self.renames.push(Revisions::new(name, landscape.name.clone()));
         Some(previous.clone())
     }
 
@@ -434,12 +377,7 @@ impl<'a> Workspace<'a> {
             let inputs = &mut *sides[revision.side()];
             let (tree, inventory) = (revision.tree, loader.inventory(revision, ""));
             let mut paths = tree.manifests_in("");
-            paths.extend(
-                selected
-                    .iter()
-                    .map(String::as_str)
-                    .filter(|path| tree.contains(path)),
-            );
+            paths.extend(selected.iter().map(String::as_str).filter(|path| tree.contains(path)));
             paths.sort_unstable();
             paths.dedup();
             for path in paths {
@@ -470,20 +408,11 @@ impl<'a> Workspace<'a> {
     }
 
     fn find_gaps(&mut self, mode: LoadMode, directory: &str, selected: &[String]) {
-        let search = GapSearch {
-            mode,
-            directory,
-            config_directory: &self.config_directory,
-            selected,
-        };
-        let sources = self
-            .landscapes
-            .iter()
-            .flat_map(|landscape| &landscape.sources);
-        let followed: Vec<&str> = sources
-            .filter_map(deployers::find_configured)
-            .map(Deployer::name)
-            .collect();
+        let search =
+            GapSearch { mode, directory, config_directory: &self.config_directory, selected };
+        let sources = self.landscapes.iter().flat_map(|landscape| &landscape.sources);
+        let followed: Vec<&str> =
+            sources.filter_map(deployers::find_configured).map(Deployer::name).collect();
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
         self.loader.find_deployer_gaps(search, &followed);
@@ -492,8 +421,7 @@ impl<'a> Workspace<'a> {
                 self.loader.find_gaps(revision, search);
             } else if mode == LoadMode::Configured {
                 let configured = self.list_base_values_files();
-                self.loader
-                    .find_former_values_gaps(revision, search, &configured);
+                self.loader.find_former_values_gaps(revision, search, &configured);
             }
         }
     }
@@ -520,8 +448,7 @@ impl<'a> Workspace<'a> {
                 pluralize(count, "commit")
             );
             let help = format!("rebase on {branch} or merge it, and run the check again");
-            self.loader
-                .add_note("", "check/target-moved", message, &help);
+            self.loader.add_note("", "check/target-moved", message, &help);
         }
     }
 
@@ -552,17 +479,13 @@ impl<'a> Workspace<'a> {
         });
         // The other paths are read from disk, and may be separate checkouts.
         let others = paths.iter().filter_map(|path| head.locate(path, cwd));
-        loader
-            .ignored
-            .extend(others.filter(|path| !path.is_empty()));
+        loader.ignored.extend(others.filter(|path| !path.is_empty()));
         let mut context = LandscapeManifests::default();
         let mut sides = Revisions::new(&mut context.old, &mut context.new);
         for revision in loader.revisions() {
             let inputs = &mut *sides[revision.side()];
-            let mut files: Vec<&str> = tree_paths
-                .iter()
-                .flat_map(|path| revision.tree.manifests_in(path))
-                .collect();
+            let mut files: Vec<&str> =
+                tree_paths.iter().flat_map(|path| revision.tree.manifests_in(path)).collect();
             files.sort_unstable();
             files.dedup();
             files.retain(|file| !loader.ignored.iter().any(|ignored| ignored == file));

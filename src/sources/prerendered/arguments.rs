@@ -78,14 +78,11 @@ fn parse_pair(old: &Path, new: &Path, cwd: &Path) -> CliResult<RenderedPaths> {
     // An unset shell variable must not select the working directory.
     let is_empty = |path: &Path| path.as_os_str().is_empty();
     if is_empty(old) || is_empty(new) || old_name == Some("") || new_name == Some("") {
-        return Err(CliError::usage(
-            "--rendered: expected [LANDSCAPE=]PATH, but a part is empty",
-        ));
+        return Err(CliError::usage("--rendered: expected [LANDSCAPE=]PATH, but a part is empty"));
     }
     let resolve = |path: &Path| {
         let path = cwd.join(path);
-        path.canonicalize()
-            .unwrap_or_else(|_| normalize_path(&path))
+        path.canonicalize().unwrap_or_else(|_| normalize_path(&path))
     };
     let (old_root, new_root) = (resolve(old), resolve(new));
     let contains = |outer: &Path, inner: &Path| inner.exists() && inner.starts_with(outer);

@@ -40,9 +40,7 @@ pub(crate) fn load_rendered_outputs(
         let new = read_output(&paths.new, reader, sources, io)?;
         let paired = pair_files(&old, &new, sources);
         review.files.extend(paired.changed);
-        let known = landscapes
-            .iter()
-            .position(|landscape| landscape.name == paths.landscape);
+        let known = landscapes.iter().position(|landscape| landscape.name == paths.landscape);
         let position = known.unwrap_or(landscapes.len());
         if known.is_none() {
             landscapes.push(LandscapeManifests {
@@ -73,10 +71,7 @@ fn read_output(
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> CliResult<RenderedOutput> {
-    let options = InputArgs {
-        no_ignore: true,
-        ..reader.options().clone()
-    };
+    let options = InputArgs { no_ignore: true, ..reader.options().clone() };
     let absolute = io.cwd.join(path);
     let paths = match absolute.is_dir() {
         true => list_search_paths(path, options.max_file_size, &io.cwd),

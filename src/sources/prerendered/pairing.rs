@@ -49,11 +49,7 @@ impl RenderedOutput {
                 objects,
             }
         };
-        Self {
-            files: inputs.iter().map(describe).collect(),
-            is_directory: path.is_dir(),
-            root,
-        }
+        Self { files: inputs.iter().map(describe).collect(), is_directory: path.is_dir(), root }
     }
 
     pub(super) fn has_objects(&self) -> bool {
@@ -86,9 +82,7 @@ const CRITERIA: [ListTraits; 5] = [
     |file, text| vec![Trait::NameAndText(&file.suffix, text)],
     |file, _| {
         let objects = file.objects.iter();
-        objects
-            .map(|key| Trait::NameAndObject(&file.suffix, key))
-            .collect()
+        objects.map(|key| Trait::NameAndObject(&file.suffix, key)).collect()
     },
     |_, text| vec![Trait::Text(text)],
     |file, _| file.objects.iter().map(Trait::Object).collect(),
@@ -139,10 +133,8 @@ pub(super) fn pair_files(
     let mut removed = Vec::new();
     let successors = find_successors(&old.files, &new.files, sources);
     for (file, position) in old.files.iter().zip(successors) {
-        let (source, successor) = (
-            sources.get(file.input.file),
-            position.map(|position| new.files[position].input),
-        );
+        let (source, successor) =
+            (sources.get(file.input.file), position.map(|position| new.files[position].input));
         let path = match successor {
             Some(successor) => sources.get(successor.file).path().to_owned(),
             None => format!("{}{}", new.root, file.suffix),
@@ -176,9 +168,7 @@ pub(super) fn pair_files(
         paired.new.push(file.input);
     }
     let removed = removed.into_iter();
-    paired
-        .changed
-        .extend(removed.map(|file| describe_change(file, false, sources)));
+    paired.changed.extend(removed.map(|file| describe_change(file, false, sources)));
     paired
 }
 

@@ -17,20 +17,13 @@ pub(crate) fn find_base(
     io: &Io<'_>,
 ) -> Result<BaseRevision, GitError> {
     let variable = |names: &[&str]| {
-        names
-            .iter()
-            .find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
+        names.iter().find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
     };
     // The first is only set in GitLab's merged results pipelines, where `HEAD` includes the target.
-    let commit = variable(&[
-        "CI_MERGE_REQUEST_TARGET_BRANCH_SHA",
-        "CI_MERGE_REQUEST_DIFF_BASE_SHA",
-    ]);
-    let branch = variable(&[
-        "GITHUB_BASE_REF",
-        "CI_MERGE_REQUEST_TARGET_BRANCH_NAME",
-        "CI_DEFAULT_BRANCH",
-    ]);
+    let commit =
+        variable(&["CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA"]);
+    let branch =
+        variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"]);
     let target = match (base, &commit, &branch) {
         (Some(revision), ..) => repository
             .resolve_in("refs/heads/", revision)
@@ -54,10 +47,7 @@ pub(crate) fn find_base(
         false => merge_base,
     };
     Ok(BaseRevision {
-        commit: Commit {
-            name: tip.name,
-            ..commit
-        },
+        commit: Commit { name: tip.name, ..commit },
         newer_commits: (count > 0).then_some((tip.label, count)),
     })
 }

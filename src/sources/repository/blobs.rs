@@ -15,10 +15,7 @@ pub(super) struct BlobReader {
 
 impl BlobReader {
     pub(crate) fn new(repository: Repository) -> Self {
-        Self {
-            repository,
-            processes: RefCell::new(None),
-        }
+        Self { repository, processes: RefCell::new(None) }
     }
 
     /// Returns the contents of a blob, or `None` if it is larger than `limit`.
@@ -32,9 +29,7 @@ impl BlobReader {
         let mut blob = None;
         if sizes.request(id)? <= limit {
             let size = contents.request(id)?;
-            (&mut contents.stdout)
-                .take(size)
-                .read_to_end(blob.insert(Vec::new()))?;
+            (&mut contents.stdout).take(size).read_to_end(blob.insert(Vec::new()))?;
             contents.stdout.read_exact(&mut [b'\n'])?;
         }
         self.processes.replace(Some((sizes, contents)));
@@ -51,18 +46,11 @@ struct BatchProcess {
 impl BatchProcess {
     fn start(repository: &Repository, mode: &str) -> io::Result<Self> {
         let mut command = repository.command(&["cat-file", mode]);
-        command
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null());
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = ChildGuard(command.spawn()?);
         let pipes = child.0.stdin.take().zip(child.0.stdout.take());
         let (stdin, stdout) = pipes.ok_or(io::ErrorKind::BrokenPipe)?;
-        Ok(Self {
-            stdin,
-            stdout: BufReader::new(stdout),
-            _child: child,
-        })
+        Ok(Self { stdin, stdout: BufReader::new(stdout), _child: child })
     }
 
     /// Requests an object and returns the size from the response header, `ID blob SIZE`.
@@ -70,10 +58,7 @@ impl BatchProcess {
         self.stdin.write_all(format!("{id}\n").as_bytes())?;
         let mut header = String::new();
         self.stdout.read_line(&mut header)?;
-        let size = header
-            .split_whitespace()
-            .nth(2)
-            .and_then(|size| size.parse().ok());
+        let size = header.split_whitespace().nth(2).and_then(|size| size.parse().ok());
         size.ok_or_else(|| io::Error::other(format!("git cannot read object {id}")))
     }
 }

@@ -41,9 +41,7 @@ impl Confinement {
     }
 
     pub(crate) fn at(root: &Path) -> Self {
-        Self {
-            roots: Some([normalize_path(root), resolve_links(root, &mut |_| {})]),
-        }
+        Self { roots: Some([normalize_path(root), resolve_links(root, &mut |_| {})]) }
     }
 
     /// Fails if a symbolic link in the checkout takes the absolute `path` out of it. A path that the

@@ -8,10 +8,8 @@ use std::time::Duration;
 use crate::host::CliError;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 
-const LIMITS: ProcessLimits = ProcessLimits {
-    timeout: Duration::from_secs(600),
-    max_output: 1 << 30,
-};
+const LIMITS: ProcessLimits =
+    ProcessLimits { timeout: Duration::from_secs(600), max_output: 1 << 30 };
 
 #[derive(Debug)]
 pub(crate) enum GitError {
@@ -68,10 +66,7 @@ pub(crate) struct Repository {
 
 impl Repository {
     pub(super) fn at(root: &Path) -> Self {
-        Self {
-            root: root.to_owned(),
-            is_submodule: false,
-        }
+        Self { root: root.to_owned(), is_submodule: false }
     }
 
     /// Finds the repository that contains `directory`.
@@ -84,10 +79,8 @@ impl Repository {
     /// Returns the submodule at `path` if it is checked out.
     pub(super) fn submodule(&self, path: &str) -> Option<Self> {
         let root = self.root.join(path);
-        (!root.is_symlink() && root.join(".git").exists()).then_some(Self {
-            root,
-            is_submodule: true,
-        })
+        (!root.is_symlink() && root.join(".git").exists())
+            .then_some(Self { root, is_submodule: true })
     }
 
     pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {
@@ -97,10 +90,7 @@ impl Repository {
     /// Unlike git, prefers the remote branch `origin/main` to a tag or local branch of that name,
     /// which a contributor could have pushed.
     pub(crate) fn resolve(&self, name: &str) -> Result<Commit, GitError> {
-        match name
-            .contains('/')
-            .then(|| self.resolve_in("refs/remotes/", name))
-        {
+        match name.contains('/').then(|| self.resolve_in("refs/remotes/", name)) {
             Some(Ok(commit)) => Ok(commit),
             _ => self.resolve_in("", name),
         }
@@ -108,13 +98,7 @@ impl Repository {
 
     pub(super) fn resolve_in(&self, namespace: &str, name: &str) -> Result<Commit, GitError> {
         let commit = format!("{namespace}{name}^{{commit}}");
-        let id = self.query(&[
-            "rev-parse",
-            "--verify",
-            "--quiet",
-            "--end-of-options",
-            &commit,
-        ])?;
+        let id = self.query(&["rev-parse", "--verify", "--quiet", "--end-of-options", &commit])?;
         Ok(Commit {
             label: name.to_owned(),
             name: name.to_owned(),
@@ -125,11 +109,7 @@ impl Repository {
     pub(crate) fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
         let id = self.query(&["merge-base", &base.id, &head.id])?;
         let id = id.ok_or_else(|| GitError::NoMergeBase(base.label.clone(), head.label.clone()))?;
-        Ok(Commit {
-            label: id.chars().take(12).collect(),
-            name: base.name.clone(),
-            id,
-        })
+        Ok(Commit { label: id.chars().take(12).collect(), name: base.name.clone(), id })
     }
 
     /// Resolves a branch on `origin`, or else the local branch of that name.
@@ -150,9 +130,7 @@ impl Repository {
         ];
         let name = self.query(&args).ok()??;
         let remote = || Some(name.strip_prefix("refs/remotes/")?.split_once('/')?.1);
-        name.strip_prefix("refs/heads/")
-            .or_else(remote)
-            .map(str::to_owned)
+        name.strip_prefix("refs/heads/").or_else(remote).map(str::to_owned)
     }
 
     /// Counts the commits that `to` has and `from` lacks.
@@ -165,9 +143,7 @@ impl Repository {
         if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])? {
             return self.resolve(name.trim_start_matches("refs/remotes/"));
         }
-        self.branch("main")
-            .or_else(|_| self.branch("master"))
-            .or(Err(GitError::NoDefaultBranch))
+        self.branch("main").or_else(|_| self.branch("master")).or(Err(GitError::NoDefaultBranch))
     }
 
     pub(super) fn command(&self, args: &[&str]) -> Command {
@@ -220,39 +196,21 @@ impl Repository {
         max_output: u64,
     ) -> Result<Vec<u8>, ProcessError> {
         let mut command = self.command(&["cat-file", "--filters", &format!("--path={path}"), id]);
-        capture_output(
-            &mut command,
-            Vec::new(),
-            ProcessLimits {
-                max_output,
-                ..LIMITS
-            },
-        )
+        capture_output(&mut command, Vec::new(), ProcessLimits { max_output, ..LIMITS })
     }
 }
 
 /// Lists branches and tags. Returns nothing outside a repository.
 pub(crate) fn ref_names(directory: &Path) -> Vec<String> {
-    let args = [
-        "for-each-ref",
-        "--format=%(refname:short)",
-        "refs/heads",
-        "refs/remotes",
-        "refs/tags",
-    ];
+    let args =
+        ["for-each-ref", "--format=%(refname:short)", "refs/heads", "refs/remotes", "refs/tags"];
     let names = Repository::at(directory).text(&args).unwrap_or_default();
     names.lines().map(str::to_owned).collect()
 }
 
 /// Lists the tracked files that match `.gitignore`, relative to `directory`.
 pub(super) fn tracked_ignored_files(directory: &Path) -> Vec<String> {
-    let args = [
-        "ls-files",
-        "--cached",
-        "--ignored",
-        "--exclude-standard",
-        "-z",
-    ];
+    let args = ["ls-files", "--cached", "--ignored", "--exclude-standard", "-z"];
     let paths = Repository::at(directory).text(&args).unwrap_or_default();
     paths.split_terminator('\0').map(str::to_owned).collect()
 }

@@ -43,10 +43,7 @@ impl FileTree {
             let tree = Self::from_commit(&self.origin.repository(), &commit, self.max_file_size);
             tree.ok().map(Rc::new)
         };
-        revisions
-            .entry(name.to_owned())
-            .or_insert_with(open)
-            .clone()
+        revisions.entry(name.to_owned()).or_insert_with(open).clone()
     }
 
     /// Lists tracked files, and untracked files that git does not ignore. Files outside a sparse
@@ -96,9 +93,7 @@ struct TreeBuilder {
 
 /// Parses git's `FIELD FIELD ...<TAB>PATH<NUL>` records.
 fn parse_records(listing: &str) -> impl Iterator<Item = (Vec<&str>, &str)> {
-    let records = listing
-        .split('\0')
-        .filter_map(|record| record.split_once('\t'));
+    let records = listing.split('\0').filter_map(|record| record.split_once('\t'));
     records.map(|(fields, path)| (fields.split(' ').collect(), path))
 }
 
@@ -120,9 +115,7 @@ impl TreeBuilder {
     }
 
     fn insert(&mut self, path: &str, storage: FileStorage, id: Option<&str>) {
-        self.tree
-            .entries
-            .insert(path.to_owned(), TreeEntry::new(storage, id));
+        self.tree.entries.insert(path.to_owned(), TreeEntry::new(storage, id));
     }
 
     fn skip(&mut self, path: &str, reason: SkipReason, id: Option<&str>) {
@@ -144,8 +137,7 @@ impl TreeBuilder {
             if mode != SUBMODULE_MODE {
                 self.add_blob(&blobs, &path, mode, id);
             } else if repository.submodule(name).is_none_or(|submodule| {
-                self.add_commit(&submodule, id, &format!("{path}/"))
-                    .is_err()
+                self.add_commit(&submodule, id, &format!("{path}/")).is_err()
             }) {
                 self.skip(&path, SkipReason::MissingSubmodule, Some(id));
             }
@@ -157,10 +149,7 @@ impl TreeBuilder {
         if mode != SYMLINK_MODE {
             self.insert(path, FileStorage::Git(Rc::clone(blobs)), Some(id));
         } else if let Ok(Some(target)) = blobs.read(id, MAX_LINK_LENGTH) {
-            self.links.push((
-                path.to_owned(),
-                String::from_utf8_lossy(&target).into_owned(),
-            ));
+            self.links.push((path.to_owned(), String::from_utf8_lossy(&target).into_owned()));
         } else {
             self.skip(path, SkipReason::UnresolvedLink, Some(id));
         }
@@ -214,9 +203,7 @@ impl TreeBuilder {
                 let target = absolute.read_link().unwrap_or_default();
                 self.links.push((
                     path.to_owned(),
-                    target
-                        .to_string_lossy()
-                        .replace(std::path::MAIN_SEPARATOR, "/"),
+                    target.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"),
                 ));
             }
             Err(_) if id.is_none() && path.contains(char::REPLACEMENT_CHARACTER) => {
@@ -241,8 +228,7 @@ impl TreeBuilder {
         let is_linked = !directory.is_empty()
             && (self.tree.root.join(directory).is_symlink()
                 || self.is_linked_directory(split_path(directory).0));
-        self.linked_directories
-            .insert(directory.to_owned(), is_linked);
+        self.linked_directories.insert(directory.to_owned(), is_linked);
         is_linked
     }
 
@@ -253,13 +239,9 @@ impl TreeBuilder {
         listing: &str,
         prefix: &str,
     ) -> Result<(), GitError> {
-        let names: String = parse_records(listing)
-            .flat_map(|(_, name)| [name, "\0"])
-            .collect();
-        let attributes = repository.text_with_input(
-            &["check-attr", "--stdin", "-z", "filter"],
-            names.into_bytes(),
-        )?;
+        let names: String = parse_records(listing).flat_map(|(_, name)| [name, "\0"]).collect();
+        let attributes = repository
+            .text_with_input(&["check-attr", "--stdin", "-z", "filter"], names.into_bytes())?;
         let mut fields = attributes.split('\0');
         while let (Some(name), Some(value)) = (fields.next(), fields.nth(1)) {
             if !matches!(value, "unspecified" | "unset")

@@ -64,8 +64,6 @@ pub(crate) fn is_pattern(path: &str) -> bool {
 
 pub(crate) fn is_manifest_name(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, extension)| {
-        ["yaml", "yml", "json"]
-            .iter()
-            .any(|known| extension.eq_ignore_ascii_case(known))
+        ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
     })
 }

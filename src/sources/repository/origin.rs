@@ -94,11 +94,7 @@ pub(crate) fn normalize_url(url: &str) -> String {
     let path = path.strip_suffix(".git").unwrap_or(path);
     // Azure DevOps and Bitbucket Server have different paths for each protocol.
     let path = path.trim_start_matches("v3/").trim_start_matches("scm/");
-    format!(
-        "{}/{}",
-        host.trim_start_matches("ssh."),
-        path.replace("/_git/", "/")
-    )
+    format!("{}/{}", host.trim_start_matches("ssh."), path.replace("/_git/", "/"))
 }
 
 #[cfg(test)]

@@ -28,8 +28,5 @@ pub(crate) fn skipped_tracked_files(
         return Vec::new();
     }
     let names = tracked_ignored_files(root).into_iter();
-    names
-        .filter(|name| !is_hidden(name))
-        .map(|name| root.join(name))
-        .collect()
+    names.filter(|name| !is_hidden(name)).map(|name| root.join(name)).collect()
 }

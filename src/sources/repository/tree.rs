@@ -86,12 +86,7 @@ pub(super) struct TreeEntry {
 
 impl TreeEntry {
     pub(crate) fn new(storage: FileStorage, id: Option<&str>) -> Self {
-        Self {
-            storage,
-            id: id.map(str::to_owned),
-            link_target: None,
-            filter_path: None,
-        }
+        Self { storage, id: id.map(str::to_owned), link_target: None, filter_path: None }
     }
 }
 
@@ -134,9 +129,7 @@ impl FileTree {
 
     /// Lists `path` itself if it is a file, or the files inside it, in order.
     pub(crate) fn files_in<'t>(&'t self, path: &str) -> Vec<&'t str> {
-        let from = self
-            .entries
-            .range::<str, _>((Bound::Included(path), Bound::Unbounded));
+        let from = self.entries.range::<str, _>((Bound::Included(path), Bound::Unbounded));
         from.map(|(file, _)| file.as_str())
             .take_while(|file| file.starts_with(path))
             .filter(|file| is_within(file, path))
@@ -174,9 +167,7 @@ impl FileTree {
         let mut following = self.entries.range(prefix.clone()..);
         path.is_empty() && !self.entries.is_empty()
             || self.contains(path)
-            || following
-                .next()
-                .is_some_and(|(file, _)| file.starts_with(&prefix))
+            || following.next().is_some_and(|(file, _)| file.starts_with(&prefix))
     }
 
     /// Returns the git object ID of a file, unless it is untracked or modified.
@@ -187,12 +178,7 @@ impl FileTree {
     /// Lists the files that were added, modified or deleted since `base`, in order.
     pub(crate) fn changed_files<'t>(&'t self, base: &'t Self) -> Vec<&'t str> {
         let deleted = base.entries.keys().filter(|path| !self.contains(path));
-        let mut paths: Vec<&str> = self
-            .entries
-            .keys()
-            .chain(deleted)
-            .map(String::as_str)
-            .collect();
+        let mut paths: Vec<&str> = self.entries.keys().chain(deleted).map(String::as_str).collect();
         paths.retain(|path| !base.is_unchanged(self, path));
         paths.sort_unstable();
         paths
@@ -204,10 +190,7 @@ impl FileTree {
 
     /// Resolves symbolic links in the path of a file.
     pub(crate) fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
-        self.entries
-            .get(path)
-            .and_then(|entry| entry.link_target.as_deref())
-            .unwrap_or(path)
+        self.entries.get(path).and_then(|entry| entry.link_target.as_deref()).unwrap_or(path)
     }
 
     /// Converts a normalized absolute path. Returns `None` if it is outside the tree.
@@ -226,9 +209,7 @@ impl FileTree {
         match (self.entries.get(path), other.entries.get(path)) {
             (Some(left), Some(right)) => match (&left.id, &right.id) {
                 (Some(left), Some(right)) => left == right,
-                _ => self
-                    .read(path)
-                    .is_ok_and(|bytes| other.read(path) == Ok(bytes)),
+                _ => self.read(path).is_ok_and(|bytes| other.read(path) == Ok(bytes)),
             },
             (left, right) => left.is_none() && right.is_none(),
         }
@@ -241,10 +222,8 @@ impl FileTree {
 
     /// Like [`Self::read`], with another size limit.
     pub(crate) fn read_up_to(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {
-        let entry = self
-            .entries
-            .get(path)
-            .ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
+        let entry =
+            self.entries.get(path).ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
         let bytes = match &entry.storage {
             FileStorage::Unavailable(reason) => return Err(reason.clone()),
             FileStorage::Disk => self.read_from_disk(self.real_path(path), limit)?,
@@ -288,9 +267,7 @@ impl FileTree {
     pub(crate) fn read_ignored(&self, path: &str) -> Option<Vec<u8>> {
         let absolute = self.root.join(path);
         Confinement::at(&self.root).check(&absolute).ok()?;
-        absolute
-            .is_file()
-            .then(|| self.read_from_disk(path, self.max_file_size).ok())?
+        absolute.is_file().then(|| self.read_from_disk(path, self.max_file_size).ok())?
     }
 
     fn read_from_disk(&self, path: &str, limit: u64) -> Result<Vec<u8>, SkipReason> {

@@ -56,22 +56,10 @@ impl<'a> Loader<'a> {
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
         let arguments = [request.paths, request.with, request.old, request.profiles];
-        if exports.reads_stdin()
-            && arguments
-                .concat()
-                .iter()
-                .any(|path| path.as_os_str() == "-")
-        {
-            return Err(CliError::usage(
-                "standard input cannot be both an export and a manifest",
-            ));
+        if exports.reads_stdin() && arguments.concat().iter().any(|path| path.as_os_str() == "-") {
+            return Err(CliError::usage("standard input cannot be both an export and a manifest"));
         }
-        Ok(Self {
-            request: *request,
-            reader,
-            paths,
-            with,
-        })
+        Ok(Self { request: *request, reader, paths, with })
     }
 
     /// Loads the files that the request names, or the landscapes that they belong to.
@@ -137,10 +125,8 @@ impl<'a> Loader<'a> {
         let (named, failures) = self.reader.read_context(&paths, &mut sources, io);
         // Context that the change edits is compared like a manifest.
         let [in_old, in_new] = [&with.old, &with.new].map(|inputs| file_ids(inputs));
-        let (mut context, changed_new): (Vec<_>, Vec<_>) = with
-            .new
-            .iter()
-            .partition(|input| in_old.contains(&input.file));
+        let (mut context, changed_new): (Vec<_>, Vec<_>) =
+            with.new.iter().partition(|input| in_old.contains(&input.file));
         let mut changed_old = with.old;
         changed_old.retain(|input| !in_new.contains(&input.file));
         context.extend(named);
@@ -247,12 +233,8 @@ impl<'a> Loader<'a> {
         let Some(rendered) = select_landscapes(&self.reader, &paths, io)? else {
             return Ok(None);
         };
-        let shared = self.read_files(
-            (&rendered.other_paths, &with),
-            selection,
-            rendered.sources,
-            io,
-        );
+        let shared =
+            self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
         let landscapes = rendered.landscapes.iter().map(|manifests| {
             let mut loaded = shared.clone();
             loaded.add_landscape(manifests, &rendered.selected);
@@ -289,15 +271,8 @@ impl<'a> Loader<'a> {
         mut sources: Sources,
         failures: Vec<UnreadablePath>,
     ) -> LoadedInputs<'a> {
-        let configured = self
-            .reader
-            .config()
-            .and_then(|config| config.file.apply_mode);
-        let mode = self
-            .request
-            .apply
-            .apply_mode
-            .or(configured.map(|mode| mode.value));
+        let configured = self.reader.config().and_then(|config| config.file.apply_mode);
+        let mode = self.request.apply.apply_mode.or(configured.map(|mode| mode.value));
         let deployment = sources.deployment_mut();
         deployment.apply_mode = mode.unwrap_or_default();
         deployment.is_apply_mode_assumed = mode.is_none();
@@ -336,9 +311,7 @@ fn stdin_file(
     failures: &[UnreadablePath],
 ) -> Option<FileId> {
     let reads_stdin = paths.iter().any(|path| path.as_os_str() == "-");
-    let failed = failures
-        .iter()
-        .any(|failure| failure.path == STANDARD_INPUT);
+    let failed = failures.iter().any(|failure| failure.path == STANDARD_INPUT);
     primary
         .first()
         .filter(|input| reads_stdin && !failed && input.fault.is_none())

@@ -160,10 +160,7 @@ impl LoadedInputs<'_> {
     fn imply_apply_mode(&mut self, manifests: &LandscapeManifests) {
         self.sources.units = Arc::clone(&manifests.units);
         let deployment = self.sources.deployment_mut();
-        if let Some(mode) = manifests
-            .apply_mode
-            .filter(|_| deployment.is_apply_mode_assumed)
-        {
+        if let Some(mode) = manifests.apply_mode.filter(|_| deployment.is_apply_mode_assumed) {
             (deployment.apply_mode, deployment.is_apply_mode_assumed) = (mode, false);
         }
     }
@@ -181,15 +178,10 @@ impl LoadedInputs<'_> {
     }
 
     fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
-        let (flags, inputs) = (
-            request.gates.cloned().unwrap_or_default(),
-            self.current_files(),
-        );
+        let (flags, inputs) = (request.gates.cloned().unwrap_or_default(), self.current_files());
         let provider = request.provider.cloned().unwrap_or_default();
         self.settings = Settings {
-            gates: self
-                .reader
-                .configure_server(&flags, &inputs, &mut self.sources, io)?,
+            gates: self.reader.configure_server(&flags, &inputs, &mut self.sources, io)?,
             provider_rules: settings::provider_rules(&provider, self.reader.config()),
             ..Settings::at(TimeArg::or_now(request.now, io.now))
         };
@@ -229,10 +221,7 @@ impl LoadedInputs<'_> {
     fn count_shoots(&self) -> usize {
         let files = parse_files(&self.sources, &self.current_files());
         let items = Landscape::new(&files).items;
-        items
-            .iter()
-            .filter(|item| item.body.profile().is_none())
-            .count()
+        items.iter().filter(|item| item.body.profile().is_none()).count()
     }
 
     /// Returns the primary and context files, in that order.
@@ -268,13 +257,8 @@ impl LoadedInputs<'_> {
             baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
         {
             let limit = request.options.max_file_size;
-            self.settings.baseline = Some(baseline::load_baseline(
-                &path,
-                &inputs,
-                limit,
-                &mut self.sources,
-                io,
-            )?);
+            self.settings.baseline =
+                Some(baseline::load_baseline(&path, &inputs, limit, &mut self.sources, io)?);
         }
         Ok(())
     }
@@ -309,9 +293,7 @@ pub(crate) fn run_all(
     if request.reports_coverage && result.is_ok() {
         // If the flush fails, the final flush fails too and reports it.
         drop(io.stdout.flush());
-        landscapes
-            .iter()
-            .for_each(|loaded| loaded.report_coverage(request, io));
+        landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
     }
     let inputs = &landscapes[0];
     if inputs.failures.is_empty() {

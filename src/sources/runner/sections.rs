@@ -8,10 +8,8 @@ pub(crate) fn require_one_landscape<'n>(
     names: impl Iterator<Item = Option<&'n str>>,
     subject: &str,
 ) -> CliResult<()> {
-    let candidates: Vec<String> = names
-        .flatten()
-        .map(|name| format!("--landscape {name}"))
-        .collect();
+    let candidates: Vec<String> =
+        names.flatten().map(|name| format!("--landscape {name}")).collect();
     if candidates.len() <= 1 {
         return Ok(());
     }

@@ -79,10 +79,7 @@ pub(crate) struct ReleaseArgs {
 
 impl From<ReleaseArgs> for GateArgs {
     fn from(release: ReleaseArgs) -> Self {
-        Self {
-            release,
-            ..Self::default()
-        }
+        Self { release, ..Self::default() }
     }
 }
 

@@ -86,41 +86,23 @@ pub(crate) fn load_config(
             }
         },
     };
-    let name = args
-        .config
-        .clone()
-        .unwrap_or_else(|| relative_path(&io.cwd, &path));
+    let name = args.config.clone().unwrap_or_else(|| relative_path(&io.cwd, &path));
     let mut sources = Sources::default();
     let unreadable = |reason: &dyn std::fmt::Display| {
-        CliError::Config(format!(
-            "cannot read the configuration file {}: {reason}",
-            name.display()
-        ))
+        CliError::Config(format!("cannot read the configuration file {}: {reason}", name.display()))
     };
-    Confinement::new(&io.cwd)
-        .check(&path)
-        .map_err(|error| unreadable(&error))?;
+    Confinement::new(&io.cwd).check(&path).map_err(|error| unreadable(&error))?;
     let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources)
         .map_err(|error| unreadable(&error))?;
     let file = parse_or_report(input, &sources, io)?;
-    let dir = path
-        .parent()
-        .map_or_else(|| io.cwd.clone(), Path::to_path_buf);
-    Ok(Some(LoadedConfig {
-        dir,
-        file,
-        sources,
-        id: input.file,
-    }))
+    let dir = path.parent().map_or_else(|| io.cwd.clone(), Path::to_path_buf);
+    Ok(Some(LoadedConfig { dir, file, sources, id: input.file }))
 }
 
 /// Warns about a `.cpcap.yml`, which would otherwise be ignored silently.
 fn warn_if_misnamed(io: &mut Io<'_>) {
-    if let Some(path) = io
-        .cwd
-        .ancestors()
-        .map(|dir| dir.join(".cpcap.yml"))
-        .find(|path| path.is_file())
+    if let Some(path) =
+        io.cwd.ancestors().map(|dir| dir.join(".cpcap.yml")).find(|path| path.is_file())
     {
         let name = relative_path(&io.cwd, &path);
         io.complain(&format!(
@@ -175,22 +157,11 @@ fn parse_or_report(
             "" => "error".to_owned(),
             field => format!("error: {field}"),
         };
-        let place = Place {
-            file: input.file,
-            span: error.span,
-        };
-        io.print_excerpt(
-            &title,
-            &error.message,
-            error.help.as_deref(),
-            place,
-            sources,
-        );
+        let place = Place { file: input.file, span: error.span };
+        io.print_excerpt(&title, &error.message, error.help.as_deref(), place, sources);
     }
     match file {
-        None => Err(CliError::Config(format!(
-            "cannot read the configuration file {name}"
-        ))),
+        None => Err(CliError::Config(format!("cannot read the configuration file {name}"))),
         Some(file) if errors.is_empty() => Ok(file),
         Some(_) => Err(CliError::Config(format!(
             "the configuration file {name} has invalid settings; see `cpcap schema config`"
@@ -200,22 +171,13 @@ fn parse_or_report(
 
 /// Returns the provider validation to apply.
 pub(crate) fn provider_rules(args: &ProviderArgs, config: Option<&LoadedConfig>) -> ProviderRules {
-    let configured = || {
-        config?
-            .file
-            .provider_rules
-            .as_ref()
-            .map(|rules| rules.value.clone())
-    };
+    let configured = || config?.file.provider_rules.as_ref().map(|rules| rules.value.clone());
     args.rules().or_else(configured).unwrap_or_default()
 }
 
 pub(crate) fn failing_severity(args: &SettingsArgs, config: Option<&LoadedConfig>) -> Severity {
     let configured = || config?.file.deny.map(|deny| deny.value);
-    args.deny
-        .map(Severity::from)
-        .or_else(configured)
-        .unwrap_or(Severity::Error)
+    args.deny.map(Severity::from).or_else(configured).unwrap_or(Severity::Error)
 }
 
 /// Returns the minimum severity to show. Findings that fail the run are always shown.
@@ -230,9 +192,8 @@ pub(crate) fn minimum_severity(args: &SettingsArgs, config: Option<&LoadedConfig
 
 /// Returns the patterns that directory searches skip.
 pub(crate) fn exclude_patterns(config: Option<&LoadedConfig>) -> Gitignore {
-    config.map_or_else(Gitignore::empty, |config| {
-        compile_patterns(&config.dir, &config.file.exclude)
-    })
+    config
+        .map_or_else(Gitignore::empty, |config| compile_patterns(&config.dir, &config.file.exclude))
 }
 
 /// Records which of `inputs` match `check.create-only`.
@@ -246,17 +207,10 @@ pub(crate) fn mark_create_only(
     let matches = |file: FileId| {
         // A rendered or embedded manifest has the path `FILE#OBJECT`.
         let path = sources.get(file).path();
-        let container = path
-            .rsplit_once('#')
-            .map_or(path, |(container, _)| container);
-        [path, container]
-            .iter()
-            .any(|path| matches_patterns(&patterns, Path::new(path)))
+        let container = path.rsplit_once('#').map_or(path, |(container, _)| container);
+        [path, container].iter().any(|path| matches_patterns(&patterns, Path::new(path)))
     };
-    let files = inputs
-        .iter()
-        .map(|input| input.file)
-        .filter(|file| matches(*file));
+    let files = inputs.iter().map(|input| input.file).filter(|file| matches(*file));
     let files = files.map(|file| file.0).collect();
     sources.deployment_mut().create_only_files = files;
 }
@@ -293,11 +247,7 @@ pub(crate) fn build_rule_selection(
 fn build_layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> SelectionLayer {
     let strings =
         |strings: &[Spanned<String>]| strings.iter().map(|text| text.value.clone()).collect();
-    let severities = rules
-        .severity
-        .iter()
-        .map(|severity| severity.value.clone())
-        .collect();
+    let severities = rules.severity.iter().map(|severity| severity.value.clone()).collect();
     SelectionLayer {
         files,
         select: strings(&rules.select),
@@ -318,22 +268,14 @@ fn compile_patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
 /// Returns `to` relative to the directory `from`.
 pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
     let to = normalize_path(to);
-    let shared = from
-        .components()
-        .zip(to.components())
-        .take_while(|(a, b)| a == b)
-        .count();
+    let shared = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
     // If the paths share only the root, the absolute path is easier to read.
     if shared < 2 && from.components().count() > 1 {
         return to;
     }
     let up = from.components().skip(shared).map(|_| Component::ParentDir);
     let path: PathBuf = up.chain(to.components().skip(shared)).collect();
-    if path.as_os_str().is_empty() {
-        PathBuf::from(".")
-    } else {
-        path
-    }
+    if path.as_os_str().is_empty() { PathBuf::from(".") } else { path }
 }
 
 #[cfg(test)]
@@ -343,9 +285,7 @@ mod tests {
     #[test]
     fn makes_paths_relative() {
         let relative_text = |from: &str, to: &str| {
-            relative_path(Path::new(from), Path::new(to))
-                .display()
-                .to_string()
+            relative_path(Path::new(from), Path::new(to)).display().to_string()
         };
         assert_eq!(relative_text("/a/b", "/a/b/c/./d"), "c/d");
         assert_eq!(relative_text("/a/b/c", "/a/b/../x.yaml"), "../../x.yaml");

@@ -31,10 +31,7 @@ impl LoadedConfig {
         };
         for path in confine(&mut file.general.with, !with.is_empty())? {
             let absolute = normalize_path(&self.dir.join(&path.value));
-            if !with
-                .iter()
-                .any(|flag| normalize_path(&cwd.join(flag)) == absolute)
-            {
+            if !with.iter().any(|flag| normalize_path(&cwd.join(flag)) == absolute) {
                 io.complain(&format!(
                     "warning: {}: ignoring `{}`, which is outside the repository",
                     self.format_location(path.span),
@@ -42,11 +39,7 @@ impl LoadedConfig {
                 ));
             }
         }
-        let names: Vec<String> = file
-            .landscapes
-            .iter()
-            .map(|item| item.name.clone())
-            .collect();
+        let names: Vec<String> = file.landscapes.iter().map(|item| item.name.clone()).collect();
         let is_overridden = |landscape: &String| {
             let applies = |flag: &PathBuf| {
                 let binding = flag.to_str().and_then(|flag| flag.split_once('='));
@@ -59,10 +52,7 @@ impl LoadedConfig {
                 || selected.is_some_and(|selected| selected != landscape)
         };
         let has_flag = args.stored.live || !args.stored.stored.is_empty();
-        confine(
-            &mut file.stored,
-            has_flag && names.iter().all(is_overridden),
-        )?;
+        confine(&mut file.stored, has_flag && names.iter().all(is_overridden))?;
         for landscape in &mut file.landscapes {
             confine(&mut landscape.stored, is_overridden(&landscape.name))?;
         }

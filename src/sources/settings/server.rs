@@ -105,10 +105,7 @@ fn garden_value(
             .any(|gate| gate.name == name && gate.is_on_by_default(release));
     let reason = if first.enabled.is_none() {
         "its value is not a boolean".to_owned()
-    } else if GATES
-        .iter()
-        .any(|gate| gate.name == name && !gate.exists_in(release))
-    {
+    } else if GATES.iter().any(|gate| gate.name == name && !gate.exists_in(release)) {
         format!("Gardener {release} does not have it")
     } else if let Some(other) = gates.find(|gate| gate.enabled.or(Some(default)) != first.enabled) {
         format!(
@@ -118,9 +115,7 @@ fn garden_value(
     } else {
         return first.enabled;
     };
-    warnings.push(format!(
-        "{}: ignoring feature gate {name}: {reason}",
-        sources.place_of(first.place)
-    ));
+    warnings
+        .push(format!("{}: ignoring feature gate {name}: {reason}", sources.place_of(first.place)));
     None
 }

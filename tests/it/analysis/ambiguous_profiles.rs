@@ -16,11 +16,7 @@ fn output(ran: &Ran) -> String {
 fn each_order(then: impl Fn(&Dir)) {
     let [whole, other] = [PROFILE.to_owned(), shorter()];
     for (first, last) in [(&whole, &other), (&other, &whole)] {
-        then(&Dir::with(&[
-            ("d/a.yaml", first),
-            ("d/b.yaml", last),
-            ("d/s.yaml", SHOOT),
-        ]));
+        then(&Dir::with(&[("d/a.yaml", first), ("d/b.yaml", last), ("d/s.yaml", SHOOT)]));
     }
 }
 
@@ -65,28 +61,14 @@ fn commands_report_an_ambiguous_parent() {
             &["uses", "d"],
             &["render", "d"],
             &["table", "d/c.yaml", "--with", "d"],
-            &[
-                "match",
-                "-p",
-                "d/c.yaml",
-                "--with",
-                "d",
-                "--machine-type",
-                "small",
-            ],
+            &["match", "-p", "d/c.yaml", "--with", "d", "--machine-type", "small"],
         ] {
             let ran = dir.run(line);
             let output = output(&ran);
             assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
             let means = "which one NamespacedCloudProfile `garden-a/own` references";
-            assert!(
-                output.contains(NAMES) && output.contains(means),
-                "{line:?}: {output}"
-            );
-            assert!(
-                ran.stdout.is_empty() || line[0] == "uses",
-                "{line:?}: {output}"
-            );
+            assert!(output.contains(NAMES) && output.contains(means), "{line:?}: {output}");
+            assert!(ran.stdout.is_empty() || line[0] == "uses", "{line:?}: {output}");
         }
         let uses = dir.run(&["uses", "d"]).stdout;
         let through = "used by 1 NamespacedCloudProfile and 1 Shoot (indirectly)";
@@ -105,21 +87,8 @@ fn commands_report_an_ambiguous_child() {
             ("d/b.yaml", last),
             ("d/s.yaml", &child_part),
         ]);
-        let retire = [
-            "retire",
-            "kubernetes",
-            "1.32.5",
-            "-p",
-            "d/p.yaml",
-            "--with",
-            "d",
-        ];
-        for line in [
-            &["resolve", "d"][..],
-            &["maintain", "d"],
-            &["uses", "d"],
-            &retire,
-        ] {
+        let retire = ["retire", "kubernetes", "1.32.5", "-p", "d/p.yaml", "--with", "d"];
+        for line in [&["resolve", "d"][..], &["maintain", "d"], &["uses", "d"], &retire] {
             let ran = dir.run(line);
             let output = output(&ran);
             assert_eq!(ran.exit, Exit::Failure, "{line:?}: {output}");
@@ -127,10 +96,7 @@ fn commands_report_an_ambiguous_child() {
         }
         // The shared parent counts the Shoot once.
         let uses = dir.run(&["uses", "d"]).stdout;
-        assert!(
-            uses.contains("2 NamespacedCloudProfiles and 1 Shoot (indirectly)"),
-            "{uses}"
-        );
+        assert!(uses.contains("2 NamespacedCloudProfiles and 1 Shoot (indirectly)"), "{uses}");
         assert!(!uses.contains("(w, w)"), "{uses}");
     }
 }
@@ -173,32 +139,17 @@ fn a_rejection_by_every_candidate_is_reported() {
         let ran = dir.run(line);
         let output = output(&ran);
         assert_eq!(ran.exit, Exit::Findings, "{line:?}: {output}");
-        assert!(
-            output.contains("change/removed-in-use"),
-            "{line:?}: {output}"
-        );
+        assert!(output.contains("change/removed-in-use"), "{line:?}: {output}");
     }
 }
 
 #[test]
 fn retire_uses_the_explicitly_selected_profile() {
     each_order(|dir| {
-        let line = [
-            "retire",
-            "kubernetes",
-            "1.33.1",
-            "-p",
-            "d/a.yaml",
-            "--with",
-            "d",
-        ];
+        let line = ["retire", "kubernetes", "1.33.1", "-p", "d/a.yaml", "--with", "d"];
         let ran = dir.run(&line);
         assert_ne!(ran.exit, Exit::Failure, "{}{}", ran.stdout, ran.stderr);
-        assert!(
-            ran.stdout.contains("of CloudProfile example (d/a.yaml:8)"),
-            "{}",
-            ran.stdout
-        );
+        assert!(ran.stdout.contains("of CloudProfile example (d/a.yaml:8)"), "{}", ran.stdout);
     });
 }
 
@@ -209,12 +160,7 @@ fn a_rejection_by_one_candidate_is_not_reported() {
         dir.write("o/s.yaml", &older);
         let lint = dir.run(&["lint", "d"]);
         assert_eq!(lint.exit, Exit::Success, "{}", lint.stdout);
-        assert!(
-            lint.stdout
-                .contains("cpcap checked this Shoot against none"),
-            "{}",
-            lint.stdout
-        );
+        assert!(lint.stdout.contains("cpcap checked this Shoot against none"), "{}", lint.stdout);
         let mut lines = vec![vec!["diff", "o/s.yaml", "d/s.yaml", "--with", "d"]];
         // Remove the Shoot's version from one candidate.
         for file in ["a", "b"] {
@@ -250,68 +196,38 @@ fn a_rejection_by_one_candidate_parent_is_not_reported() {
         let output = output(&dir.run(&["lint", &new, "--old", &old, "--with", "d"]));
         assert!(!output.contains("removed-in-use"), "{output}");
         let diff = dir.run(&["diff", &old, &new, "--with", "d"]).stdout;
-        assert!(
-            !diff.contains("Rejected") && diff.contains("Unknown:"),
-            "{diff}"
-        );
+        assert!(!diff.contains("Rejected") && diff.contains("Unknown:"), "{diff}");
     }
 }
 
 #[test]
 fn shoots_of_another_landscape_do_not_prove_an_entry_unused() {
-    let other = format!(
-        "# Another.\n{}",
-        PROFILE.replace("- version: 1.33.1", "- version: 1.33.2")
-    );
+    let other =
+        format!("# Another.\n{}", PROFILE.replace("- version: 1.33.1", "- version: 1.33.2"));
     for copy in [PROFILE, &*other] {
-        let dir = Dir::with(&[
-            ("new/p.yaml", PROFILE),
-            ("land/p.yaml", copy),
-            ("land/s.yaml", SHOOT),
-        ]);
-        let line = [
-            "retire",
-            "kubernetes",
-            "1.32.5",
-            "-p",
-            "new/p.yaml",
-            "--with",
-            "land",
-        ];
+        let dir =
+            Dir::with(&[("new/p.yaml", PROFILE), ("land/p.yaml", copy), ("land/s.yaml", SHOOT)]);
+        let line = ["retire", "kubernetes", "1.32.5", "-p", "new/p.yaml", "--with", "land"];
         let retire = dir.run(&line);
         let reported = output(&retire);
         assert!(
             !reported.contains("so it can be removed") && !reported.contains("no notice period"),
             "{reported}"
         );
-        assert!(
-            reported.contains("closer to a different profile"),
-            "{reported}"
-        );
+        assert!(reported.contains("closer to a different profile"), "{reported}");
         let ran = dir.run(&["uses", "--unused", "new/p.yaml", "--with", "land"]);
         let reported = output(&ran);
         assert_eq!(ran.exit, Exit::Failure, "{reported}");
-        assert!(
-            reported.contains("closer to a different profile"),
-            "{reported}"
-        );
+        assert!(reported.contains("closer to a different profile"), "{reported}");
     }
 }
 
 #[test]
 fn identical_or_distant_profiles_are_not_ambiguous() {
     let copy = PROFILE.replace("{name: example}", "{name: example, uid: x, labels: {a: b}}");
-    let equal = [
-        ("d/a.yaml", PROFILE),
-        ("d/b.yaml", &*copy),
-        ("d/s.yaml", SHOOT),
-    ];
+    let equal = [("d/a.yaml", PROFILE), ("d/b.yaml", &*copy), ("d/s.yaml", SHOOT)];
     let other = shorter();
-    let apart = [
-        ("d/a.yaml", PROFILE),
-        ("e/a.yaml", &*other),
-        ("d/s.yaml", SHOOT),
-    ];
+    let apart = [("d/a.yaml", PROFILE), ("e/a.yaml", &*other), ("d/s.yaml", SHOOT)];
     for files in [&equal, &apart] {
         let dir = Dir::with(files);
         let coverage = "cpcap: read 1 Shoot in manifests, and no export of the live Shoots\n";

@@ -28,14 +28,7 @@ spec: {{parent: {{kind: CloudProfile, name: a}}}}
 /// The file and line of each reported duplicate, and the line of the last definition.
 fn repeated(files: &[(&str, &str)]) -> Vec<(String, u64, u64)> {
     let dir = Dir::with(files);
-    let line = [
-        "lint",
-        ".",
-        "--select",
-        "metadata/repeated-object",
-        "-f",
-        "json",
-    ];
+    let line = ["lint", ".", "--select", "metadata/repeated-object", "-f", "json"];
     let ran = dir.run(&line);
     let output: Value =
         serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
@@ -64,16 +57,10 @@ fn all_but_the_last_definition_are_reported() {
         profile("a", "1.31.9"),
     ];
     let reported = |line| ("x.yaml".to_owned(), line, 18);
-    assert_eq!(
-        repeated(&[("x.yaml", &three.join("---\n"))]),
-        [reported(3), reported(13)]
-    );
+    assert_eq!(repeated(&[("x.yaml", &three.join("---\n"))]), [reported(3), reported(13)]);
     let items = [profile("a", "1.33.1"), profile("a", "1.32.5")].map(|text| item(&text));
     let list = format!("apiVersion: v1\nkind: List\nitems:\n{}\n", items.join("\n"));
-    assert_eq!(
-        repeated(&[("x.yaml", &list)]),
-        [("x.yaml".to_owned(), 6, 10)]
-    );
+    assert_eq!(repeated(&[("x.yaml", &list)]), [("x.yaml".to_owned(), 6, 10)]);
     // Objects without a namespace are in the same namespace.
     let same = [child(""), child("")].join("---\n");
     assert_eq!(repeated(&[("x.yaml", &same)]).len(), 1);
@@ -85,18 +72,11 @@ fn distinct_or_templated_objects_are_not_duplicates() {
     let other = profile("a", "1.32.5");
     // Landscapes may use the same names.
     assert!(repeated(&[("x/a.yaml", &one), ("y/a.yaml", &other)]).is_empty());
-    let apart = [
-        child(", namespace: garden-x"),
-        child(", namespace: garden-y"),
-    ]
-    .join("---\n");
+    let apart = [child(", namespace: garden-x"), child(", namespace: garden-y")].join("---\n");
     let kinds = [one.clone(), child("")].join("---\n");
     // Templated and empty names cannot be compared.
-    let templates = [
-        profile("'{{ .a }}'", "1.33.1"),
-        profile("'{{ .a }}'", "1.32.5"),
-    ]
-    .join("---\n");
+    let templates =
+        [profile("'{{ .a }}'", "1.33.1"), profile("'{{ .a }}'", "1.32.5")].join("---\n");
     let nameless = [profile("''", "1.33.1"), profile("''", "1.32.5")].join("---\n");
     // A template may render only one of them. Helm also evaluates directives in comments.
     let choice = |mark: &str| {
@@ -108,16 +88,7 @@ fn distinct_or_templated_objects_are_not_duplicates() {
     // A numeric name and a syntax error are both rejected.
     let numbers = [profile("1", "1.33.1"), profile("1", "1.32.5")].join("---\n");
     let half = format!("{one}---\n{other}x: [\n");
-    for text in [
-        apart,
-        kinds,
-        templates,
-        nameless,
-        chosen,
-        in_comments,
-        numbers,
-        half,
-    ] {
+    for text in [apart, kinds, templates, nameless, chosen, in_comments, numbers, half] {
         assert!(repeated(&[("x.yaml", &text)]).is_empty(), "{text}");
     }
     // Several patches can target the same object.
@@ -173,10 +144,7 @@ pub fn shorter() -> String {
 
 /// The Shoot, referencing the NamespacedCloudProfile.
 pub fn shoot_on_child() -> String {
-    SHOOT.replace(
-        "kind: CloudProfile, name: example",
-        "kind: NamespacedCloudProfile, name: own",
-    )
+    SHOOT.replace("kind: CloudProfile, name: example", "kind: NamespacedCloudProfile, name: own")
 }
 
 /// Combines two objects as documents and as a `List`. Each variant is paired with a control in
@@ -212,18 +180,11 @@ fn assert_same_result(files: &[(&str, &str)], texts: &[String; 2], line: &[&str]
             reported = format!("{:#?}", rest.collect::<Vec<_>>());
         }
         let written = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
-        let tail = written
-            .rsplit("apiVersion: core")
-            .next()
-            .unwrap()
-            .to_owned();
+        let tail = written.rsplit("apiVersion: core").next().unwrap().to_owned();
         (ran.exit, reported, tail)
     });
     assert_eq!(output[0], output[1], "{line:?}\n{}", texts[0]);
-    assert!(
-        output[0].0 != Exit::Failure || line[0] == "add",
-        "{line:?}: {output:?}"
-    );
+    assert!(output[0].0 != Exit::Failure || line[0] == "add", "{line:?}: {output:?}");
 }
 
 const LINT: [&str; 5] = ["lint", "-f", "json", "--level", "note"];
@@ -243,51 +204,17 @@ fn the_last_profile_wins() {
                 &["table", "x.yaml"],
                 &["uses", "x.yaml", "s.yaml"],
                 &["uses", "x.yaml", "--with", "s.yaml", "--unused"],
-                &[
-                    "retire",
-                    "kubernetes",
-                    "1.33.1",
-                    "-p",
-                    "x.yaml",
-                    "--with",
-                    "s.yaml",
-                    "--write",
-                ],
-                &[
-                    "add",
-                    "kubernetes",
-                    "1.33.2",
-                    "--like",
-                    "1.33.1",
-                    "-p",
-                    "x.yaml",
-                    "--write",
-                ],
-                &[
-                    "add",
-                    "kubernetes",
-                    "1.32.6",
-                    "--like",
-                    "1.32.5",
-                    "-p",
-                    "x.yaml",
-                ],
+                &["retire", "kubernetes", "1.33.1", "-p", "x.yaml", "--with", "s.yaml", "--write"],
+                &["add", "kubernetes", "1.33.2", "--like", "1.33.1", "-p", "x.yaml", "--write"],
+                &["add", "kubernetes", "1.32.6", "--like", "1.32.5", "-p", "x.yaml"],
                 &["diff", "p.yaml", "x.yaml", "--with", "s.yaml"],
                 &["diff", "x.yaml", "p.yaml", "--with", "s.yaml"],
                 &["diff", "q.yaml", "x.yaml", "--with", "s.yaml"],
                 &["diff", "x.yaml", "q.yaml", "--with", "s.yaml"],
                 &[&LINT[..], &["x.yaml", "s.yaml"]].concat(),
                 &[&LINT[..], &["s.yaml", "--with", "x.yaml"]].concat(),
-                &[
-                    &LINT[..],
-                    &["x.yaml", "--old", "p.yaml", "--with", "s.yaml"],
-                ]
-                .concat(),
-                &[
-                    &LINT[..],
-                    &["q.yaml", "--old", "x.yaml", "--with", "s.yaml"],
-                ]
-                .concat(),
+                &[&LINT[..], &["x.yaml", "--old", "p.yaml", "--with", "s.yaml"]].concat(),
+                &[&LINT[..], &["q.yaml", "--old", "x.yaml", "--with", "s.yaml"]].concat(),
             ] {
                 assert_same_result(&with_shoot, &texts, line);
             }
@@ -299,11 +226,7 @@ fn the_last_profile_wins() {
 fn the_last_shoot_and_child_win() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let older = SHOOT.to_owned();
-    let files = [
-        ("p.yaml", PROFILE),
-        ("old.yaml", &*newer),
-        ("q.yaml", &shorter()),
-    ];
+    let files = [("p.yaml", PROFILE), ("old.yaml", &*newer), ("q.yaml", &shorter())];
     for (first, last) in [(&newer, &older), (&older, &newer)] {
         for texts in with_controls(first, last) {
             for line in [
@@ -313,30 +236,10 @@ fn the_last_shoot_and_child_win() {
                 &["diff", "old.yaml", "x.yaml", "--with", "p.yaml"],
                 &["diff", "x.yaml", "old.yaml", "--with", "p.yaml"],
                 &["diff", "p.yaml", "q.yaml", "--with", "x.yaml"],
-                &[
-                    "retire",
-                    "kubernetes",
-                    "1.32.5",
-                    "-p",
-                    "p.yaml",
-                    "--with",
-                    "x.yaml",
-                ],
-                &[
-                    &LINT[..],
-                    &["x.yaml", "--old", "old.yaml", "--with", "p.yaml"],
-                ]
-                .concat(),
-                &[
-                    &LINT[..],
-                    &["old.yaml", "--old", "x.yaml", "--with", "p.yaml"],
-                ]
-                .concat(),
-                &[
-                    &LINT[..],
-                    &["q.yaml", "--old", "p.yaml", "--with", "x.yaml"],
-                ]
-                .concat(),
+                &["retire", "kubernetes", "1.32.5", "-p", "p.yaml", "--with", "x.yaml"],
+                &[&LINT[..], &["x.yaml", "--old", "old.yaml", "--with", "p.yaml"]].concat(),
+                &[&LINT[..], &["old.yaml", "--old", "x.yaml", "--with", "p.yaml"]].concat(),
+                &[&LINT[..], &["q.yaml", "--old", "p.yaml", "--with", "x.yaml"]].concat(),
             ] {
                 assert_same_result(&files, &texts, line);
             }
@@ -344,11 +247,7 @@ fn the_last_shoot_and_child_win() {
     }
     let other = CHILD.replace("large", "huge").replace("2027-12", "2028-01");
     let child_part = shoot_on_child().replace("type: small", "type: large");
-    let files = [
-        ("p.yaml", PROFILE),
-        ("s.yaml", &*child_part),
-        ("old.yaml", CHILD),
-    ];
+    let files = [("p.yaml", PROFILE), ("s.yaml", &*child_part), ("old.yaml", CHILD)];
     for (first, last) in [(CHILD, &*other), (&*other, CHILD)] {
         for texts in with_controls(first, last) {
             for line in [
@@ -356,12 +255,8 @@ fn the_last_shoot_and_child_win() {
                 &["uses", "p.yaml", "x.yaml", "s.yaml"],
                 &["table", "x.yaml", "--with", "p.yaml"],
                 &["render", "x.yaml", "--with", "p.yaml"],
-                &[
-                    "diff", "old.yaml", "x.yaml", "--with", "p.yaml", "--with", "s.yaml",
-                ],
-                &[
-                    "diff", "x.yaml", "old.yaml", "--with", "p.yaml", "--with", "s.yaml",
-                ],
+                &["diff", "old.yaml", "x.yaml", "--with", "p.yaml", "--with", "s.yaml"],
+                &["diff", "x.yaml", "old.yaml", "--with", "p.yaml", "--with", "s.yaml"],
                 &[&LINT[..], &["s.yaml", "x.yaml", "p.yaml"]].concat(),
             ] {
                 assert_same_result(&files, &texts, line);
@@ -379,12 +274,8 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
     let broken = PROFILE.replace("type: example", "type: [example");
     let templated = PROFILE.replace("type: example", "type: '{{ .type }}'");
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
-    let files = [
-        ("s.yaml", SHOOT),
-        ("w.yaml", &*newer),
-        ("p.yaml", PROFILE),
-        ("q.yaml", &shorter()),
-    ];
+    let files =
+        [("s.yaml", SHOOT), ("w.yaml", &*newer), ("p.yaml", PROFILE), ("q.yaml", &shorter())];
     for odd in [&faulty, &numbered, &broken, &templated] {
         for text in [format!("{whole}---\n{odd}"), format!("{odd}---\n{whole}")] {
             let dir = Dir::with(&files);
@@ -395,26 +286,8 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                 &["match", "-p", "x.yaml", "--machine-type", "small"],
                 &["table", "x.yaml"],
                 &["uses", "x.yaml", "s.yaml"],
-                &[
-                    "retire",
-                    "kubernetes",
-                    "1.32.5",
-                    "-p",
-                    "x.yaml",
-                    "--with",
-                    "s.yaml",
-                    "--write",
-                ],
-                &[
-                    "add",
-                    "kubernetes",
-                    "1.32.6",
-                    "--like",
-                    "1.32.5",
-                    "-p",
-                    "x.yaml",
-                    "--write",
-                ],
+                &["retire", "kubernetes", "1.32.5", "-p", "x.yaml", "--with", "s.yaml", "--write"],
+                &["add", "kubernetes", "1.32.6", "--like", "1.32.5", "-p", "x.yaml", "--write"],
                 &["diff", "p.yaml", "x.yaml", "--with", "s.yaml"],
                 &["diff", "x.yaml", "q.yaml", "--with", "s.yaml"],
                 &["diff", "s.yaml", "w.yaml", "--with", "x.yaml"],
@@ -428,15 +301,9 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
                     }
                     _ => ran.exit == Exit::Failure,
                 };
-                assert!(
-                    is_reported && output.contains("x.yaml"),
-                    "{line:?}: {output}\n{text}"
-                );
+                assert!(is_reported && output.contains("x.yaml"), "{line:?}: {output}\n{text}");
                 assert!(!output.contains("directory"), "{line:?}: {output}");
-                assert!(
-                    !output.contains("The API server would accept"),
-                    "{line:?}: {output}"
-                );
+                assert!(!output.contains("The API server would accept"), "{line:?}: {output}");
                 assert!(!output.contains("--profile-name"), "{line:?}: {output}");
             }
             let kept = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
@@ -483,19 +350,11 @@ fn a_duplicate_in_the_same_directory_is_not_an_addition() {
             output.contains("n/web-copy.yaml") && output.contains("is ambiguous"),
             "{line:?}: {output}"
         );
-        assert!(
-            !output.contains("added") && !output.contains("removed"),
-            "{line:?}: {output}"
-        );
+        assert!(!output.contains("added") && !output.contains("removed"), "{line:?}: {output}");
     }
     for (old, new) in [("o", "same"), ("same", "o"), ("same", "same")] {
         let ran = dir.run(&["diff", old, new, "--with", "p.yaml"]);
-        assert_eq!(
-            (ran.exit, &*ran.stdout),
-            (Exit::Success, "✓ No changes\n"),
-            "{}",
-            ran.stderr
-        );
+        assert_eq!((ran.exit, &*ran.stdout), (Exit::Success, "✓ No changes\n"), "{}", ran.stderr);
     }
     let ran = dir.run(&["diff", "o", "apart", "--with", "p.yaml"]);
     assert!(
@@ -563,18 +422,12 @@ fn a_superseded_duplicate_is_validated_alone() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let removed = "    - version: 1.32.5\n      expirationDate: '2020-01-01T00:00:00Z'\n";
     let expired = PROFILE.replace("    - version: 1.32.5\n", removed);
-    let files = [
-        ("p.yaml", &*expired),
-        ("newer.yaml", &*newer),
-        ("older.yaml", SHOOT),
-    ];
+    let files = [("p.yaml", &*expired), ("newer.yaml", &*newer), ("older.yaml", SHOOT)];
     for [text, _] in with_controls(SHOOT, &newer) {
         let dir = Dir::with(&files);
         dir.write("x.yaml", &text);
         for (old, number) in [("newer.yaml", 1), ("older.yaml", 1)] {
-            let line = [
-                "lint", "x.yaml", "--old", old, "--with", "p.yaml", "-f", "json",
-            ];
+            let line = ["lint", "x.yaml", "--old", old, "--with", "p.yaml", "-f", "json"];
             let output: Value = serde_json::from_str(&dir.run(&line).stdout).unwrap();
             let all = output["findings"].as_array().unwrap();
             assert_eq!(all.len(), number, "{old}: {output:#}");
@@ -589,19 +442,9 @@ fn a_superseded_duplicate_is_validated_alone() {
 
 #[test]
 fn versions_of_a_superseded_duplicate_are_unavailable() {
-    let dir = Dir::with(&[
-        ("s.yaml", SHOOT),
-        ("x.yaml", &with_controls(PROFILE, &shorter())[0][0]),
-    ]);
-    let line = [
-        "retire",
-        "kubernetes",
-        "1.32.5",
-        "-p",
-        "x.yaml",
-        "--with",
-        "s.yaml",
-    ];
+    let dir =
+        Dir::with(&[("s.yaml", SHOOT), ("x.yaml", &with_controls(PROFILE, &shorter())[0][0])]);
+    let line = ["retire", "kubernetes", "1.32.5", "-p", "x.yaml", "--with", "s.yaml"];
     let output = dir.run(&line).stderr;
     assert!(output.contains("available versions: `1.33.1`"), "{output}");
 }

@@ -25,12 +25,7 @@ fn two() -> Dir {
 fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String> {
     let with: Vec<&str> = with.iter().flat_map(|path| ["--with", *path]).collect();
     let run = |line: &[&str]| -> Value {
-        let ran = run_in(
-            &dir.path().join(at),
-            &[line, &with, &["-f", "json"]].concat(),
-            "",
-            &[],
-        );
+        let ran = run_in(&dir.path().join(at), &[line, &with, &["-f", "json"]].concat(), "", &[]);
         serde_json::from_str(&ran.stdout)
             .unwrap_or_else(|_| panic!("{line:?}: {}{}", ran.stdout, ran.stderr))
     };
@@ -62,25 +57,14 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
         .first()
         .map(|finding| shoots(&finding["related"], "/place/file"))
         .unwrap_or_default();
-    let lint = run(&[
-        "lint",
-        new,
-        "--old",
-        old,
-        "--select",
-        "change/removed-in-use",
-    ]);
+    let lint = run(&["lint", new, "--old", old, "--select", "change/removed-in-use"]);
     let for_lint = lint["findings"]
         .as_array()
         .unwrap()
         .first()
         .map(|finding| shoots(&finding["related"], "/file"))
         .unwrap_or_default();
-    assert_eq!(
-        (&reported, &for_diff),
-        (&for_lint, &for_lint),
-        "{old} {new} {with:?}: {diff:#}"
-    );
+    assert_eq!((&reported, &for_diff), (&for_lint, &for_lint), "{old} {new} {with:?}: {diff:#}");
     reported
 }
 
@@ -93,23 +77,13 @@ fn path_spelling_does_not_affect_the_verdict() {
     let answers: Vec<(u8, String)> = ["aws.yaml", "./aws.yaml", &full]
         .into_iter()
         .map(|new| {
-            let ran = dir.run(&[
-                "diff",
-                "all/dev/aws.yaml",
-                new,
-                "--with",
-                "all/live",
-                "-f",
-                "json",
-            ]);
+            let ran =
+                dir.run(&["diff", "all/dev/aws.yaml", new, "--with", "all/live", "-f", "json"]);
             let report: Value = serde_json::from_str(&ran.stdout).unwrap();
             (ran.exit.code(), report["verdict"].to_string())
         })
         .collect();
-    assert!(
-        answers.iter().all(|answer| *answer == answers[0]),
-        "{answers:?}"
-    );
+    assert!(answers.iter().all(|answer| *answer == answers[0]), "{answers:?}");
 }
 
 #[test]
@@ -117,26 +91,12 @@ fn the_nearest_profile_is_used_for_any_arguments() {
     let dir = two();
     let root = dir.path().display().to_string();
     let full = |path: &str| format!("{root}/{path}");
-    let (all, aws, draft) = (
-        full("all"),
-        full("all/dev/aws.yaml"),
-        full("all/dev/draft.yaml"),
-    );
+    let (all, aws, draft) = (full("all"), full("all/dev/aws.yaml"), full("all/dev/draft.yaml"));
     for (at, old, new, with) in [
         // Both revisions are in the landscape.
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all"][..]),
-        (
-            "",
-            "all/dev/aws.yaml",
-            "all/dev/draft.yaml",
-            &["all/dev", "all/live"],
-        ),
-        (
-            "",
-            "all/dev/aws.yaml",
-            "all/dev/draft.yaml",
-            &["all/dev/web.yaml", "all/live"],
-        ),
+        ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all/dev", "all/live"]),
+        ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all/dev/web.yaml", "all/live"]),
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all/*"]),
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &[&all]),
         ("", &aws, "all/dev/draft.yaml", &["all"]),
@@ -144,31 +104,18 @@ fn the_nearest_profile_is_used_for_any_arguments() {
         ("all/live", "../dev/aws.yaml", "../dev/draft.yaml", &[".."]),
         ("all/dev", "aws.yaml", "draft.yaml", &["..", "../live"]),
     ] {
-        assert_eq!(
-            users(&dir, at, old, new, with),
-            ["web"],
-            "{at} {old} {new} {with:?}"
-        );
+        assert_eq!(users(&dir, at, old, new, with), ["web"], "{at} {old} {new} {with:?}");
     }
     // One revision is outside it.
     std::fs::remove_file(dir.path().join("all/dev/draft.yaml")).unwrap();
     for (at, old, new, with) in [
         ("", "all/dev/aws.yaml", "new.yaml", &["all"][..]),
         ("", "all/dev/aws.yaml", "away/draft.yaml", &["all"]),
-        (
-            "",
-            "all/dev/aws.yaml",
-            "away/draft.yaml",
-            &["all/dev", "all/live"],
-        ),
+        ("", "all/dev/aws.yaml", "away/draft.yaml", &["all/dev", "all/live"]),
         ("", &aws, "away/draft.yaml", &["all/dev/web.yaml", &all]),
         ("all/dev", "aws.yaml", "../../new.yaml", &[".", "../live"]),
     ] {
-        assert_eq!(
-            users(&dir, at, old, new, with),
-            ["web"],
-            "{at} {old} {new} {with:?}"
-        );
+        assert_eq!(users(&dir, at, old, new, with), ["web"], "{at} {old} {new} {with:?}");
     }
     // The copy matches both landscapes, so it belongs to neither.
     assert!(users(&dir, "", "old.yaml", "new.yaml", &["all"]).is_empty());
@@ -180,18 +127,10 @@ fn a_copy_replaces_only_the_identical_profile() {
     dir.write("all/live/aws.yaml", added());
     std::fs::remove_file(dir.path().join("all/dev/draft.yaml")).unwrap();
     assert_eq!(users(&dir, "", "old.yaml", "new.yaml", &["all"]), ["web"]);
-    assert_eq!(
-        users(&dir, "", "old.yaml", "new.yaml", &["all/dev"]),
-        ["web"]
-    );
+    assert_eq!(users(&dir, "", "old.yaml", "new.yaml", &["all/dev"]), ["web"]);
     let unused: [&str; 0] = [];
-    assert_eq!(
-        users(&dir, "", "old.yaml", "new.yaml", &["all/live"]),
-        unused
-    );
-    let ran = dir.run(&[
-        "diff", "old.yaml", "new.yaml", "--with", "all/live", "-f", "json",
-    ]);
+    assert_eq!(users(&dir, "", "old.yaml", "new.yaml", &["all/live"]), unused);
+    let ran = dir.run(&["diff", "old.yaml", "new.yaml", "--with", "all/live", "-f", "json"]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(
         (&report["verdict"], &report["notKnown"][0]["reason"]),
@@ -219,9 +158,7 @@ fn depth_selects_only_a_profile_in_the_directory_of_the_shoot_or_above() {
         ("tied", "warning", "tied/a/aws.yaml"),
     ] {
         let rule = "shoot/ambiguous-profile";
-        let ran = dir.run(&[
-            "lint", at, "--select", rule, "--level", "note", "-f", "json",
-        ]);
+        let ran = dir.run(&["lint", at, "--select", rule, "--level", "note", "-f", "json"]);
         let output: Value = serde_json::from_str(&ran.stdout).unwrap();
         let finding = &output["findings"][0];
         assert_eq!(finding["severity"], severity, "{finding:#}");

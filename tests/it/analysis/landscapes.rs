@@ -7,11 +7,8 @@ use crate::common::{Dir, formats, formats_but, recorded};
 use serde_json::Value;
 
 /// The files of a landscape.
-const PARTS: [(&str, &str); 3] = [
-    ("profiles/aws.yaml", PROFILE),
-    ("shoots/web.yaml", SHOOT),
-    ("shoots/shop.yaml", CHILD),
-];
+const PARTS: [(&str, &str); 3] =
+    [("profiles/aws.yaml", PROFILE), ("shoots/web.yaml", SHOOT), ("shoots/shop.yaml", CHILD)];
 
 /// A profile without a version that its Shoot uses.
 pub fn removed() -> String {
@@ -20,10 +17,7 @@ pub fn removed() -> String {
 
 /// A profile with an additional version.
 pub fn added() -> String {
-    PROFILE.replace(
-        "    - version: 1.33.1\n",
-        "    - version: 1.33.2\n    - version: 1.33.1\n",
-    )
+    PROFILE.replace("    - version: 1.33.1\n", "    - version: 1.33.2\n    - version: 1.33.1\n")
 }
 
 pub type Files = Vec<(String, String)>;
@@ -32,10 +26,7 @@ pub fn landscape(name: &str, profile: &str) -> Files {
     PARTS
         .iter()
         .map(|(at, text)| {
-            (
-                format!("{name}/{at}"),
-                if *at == PARTS[0].0 { profile } else { text }.to_owned(),
-            )
+            (format!("{name}/{at}"), if *at == PARTS[0].0 { profile } else { text }.to_owned())
         })
         .collect()
 }
@@ -45,14 +36,8 @@ pub fn both(dev: &str, live: &str) -> Files {
 }
 
 fn git(dir: &Dir, args: &[&str]) {
-    let subject = [
-        "-c",
-        "user.name=a",
-        "-c",
-        "user.email=a@example.org",
-        "-c",
-        "commit.gpgsign=false",
-    ];
+    let subject =
+        ["-c", "user.name=a", "-c", "user.email=a@example.org", "-c", "commit.gpgsign=false"];
     assert!(
         Command::new("git")
             .args(subject)
@@ -83,9 +68,7 @@ impl Change {
                 plain.write(&format!("{side}/{at}"), text);
             }
             for (dir, commits) in [(&repository, true), (&work_tree, side == "old")] {
-                let top = std::fs::read_dir(dir.path())
-                    .unwrap()
-                    .map(|entry| entry.unwrap().path());
+                let top = std::fs::read_dir(dir.path()).unwrap().map(|entry| entry.unwrap().path());
                 top.filter(|path| !path.ends_with(".git"))
                     .for_each(|path| std::fs::remove_dir_all(path).unwrap());
                 for (at, text) in files {
@@ -97,20 +80,14 @@ impl Change {
                 }
             }
         }
-        Self {
-            plain,
-            repository,
-            work_tree,
-        }
+        Self { plain, repository, work_tree }
     }
 
     /// The verdict of `diff`. Asserts that it is the same for every way to compare, and in the
     /// default format or, with all cases, every format.
     pub fn verdict(&self, paths: &[&str], args: &[&str]) -> (String, i32, Value) {
-        let git = self.verdict_of(
-            &self.repository,
-            &[&["--git", "HEAD~1..HEAD"], paths, args].concat(),
-        );
+        let git =
+            self.verdict_of(&self.repository, &[&["--git", "HEAD~1..HEAD"], paths, args].concat());
         for (dir, base) in [(&self.repository, "HEAD~1"), (&self.work_tree, "HEAD")] {
             let ran = dir.run(&[&["diff", "-f", "json", "--git", base], paths, args].concat());
             let report: Value = serde_json::from_str(&ran.stdout).unwrap();
@@ -122,11 +99,7 @@ impl Change {
         }
         if paths.is_empty() {
             let plain = self.verdict_of(&self.plain, &[&["old", "new"], args].concat());
-            assert_eq!(
-                (&plain.0, plain.1),
-                (&git.0, git.1),
-                "directories and revisions"
-            );
+            assert_eq!((&plain.0, plain.1), (&git.0, git.1), "directories and revisions");
         }
         git
     }
@@ -136,15 +109,9 @@ impl Change {
         let json = run_diff("json");
         let report: Value = serde_json::from_str(&json.stdout)
             .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
-        let (verdict, code) = (
-            report["verdict"].as_str().unwrap().to_owned(),
-            json.exit.code(),
-        );
+        let (verdict, code) = (report["verdict"].as_str().unwrap().to_owned(), json.exit.code());
         assert_eq!(report["exitCode"].as_u64(), Some(code as u64));
-        for format in formats_but("diff", &["json"])
-            .into_iter()
-            .step_by(recorded::step(8))
-        {
+        for format in formats_but("diff", &["json"]).into_iter().step_by(recorded::step(8)) {
             let ran = run_diff(&format);
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;
@@ -183,9 +150,8 @@ fn rejected_files(report: &Value) -> Vec<String> {
         .unwrap()
         .iter()
         .map(|finding| finding["place"]["file"].as_str().unwrap().to_owned());
-    let mut files: Vec<String> = files
-        .map(|file| file.trim_start_matches("new/").to_owned())
-        .collect();
+    let mut files: Vec<String> =
+        files.map(|file| file.trim_start_matches("new/").to_owned()).collect();
     files.sort();
     files
 }
@@ -198,24 +164,9 @@ fn each_landscape_is_compared_with_itself() {
         (PROFILE, PROFILE, "accepted", &[][..]),
         (added.as_str(), PROFILE, "accepted", &[]),
         (PROFILE, added.as_str(), "accepted", &[]),
-        (
-            removed.as_str(),
-            PROFILE,
-            "refused",
-            &["dev/profiles/aws.yaml"],
-        ),
-        (
-            PROFILE,
-            removed.as_str(),
-            "refused",
-            &["live/profiles/aws.yaml"],
-        ),
-        (
-            added.as_str(),
-            removed.as_str(),
-            "refused",
-            &["live/profiles/aws.yaml"],
-        ),
+        (removed.as_str(), PROFILE, "refused", &["dev/profiles/aws.yaml"]),
+        (PROFILE, removed.as_str(), "refused", &["live/profiles/aws.yaml"]),
+        (added.as_str(), removed.as_str(), "refused", &["live/profiles/aws.yaml"]),
         (
             removed.as_str(),
             removed.as_str(),
@@ -251,12 +202,7 @@ fn each_landscape_is_compared_with_itself() {
             .collect();
         files.sort_unstable();
         assert_eq!(files, in_files, "{}", lint.stdout);
-        assert_eq!(
-            lint.exit.code(),
-            u8::from(verdict == "refused"),
-            "{}",
-            lint.stderr
-        );
+        assert_eq!(lint.exit.code(), u8::from(verdict == "refused"), "{}", lint.stderr);
     }
 }
 
@@ -296,31 +242,18 @@ fn paths_choose_what_is_compared_and_the_rest_is_context() {
     for (paths, in_files) in [
         (&["dev/profiles"][..], &["dev/profiles/aws.yaml"][..]),
         (&["live/profiles/aws.yaml"], &["live/profiles/aws.yaml"]),
-        (
-            &["dev", "live/profiles"],
-            &["dev/profiles/aws.yaml", "live/profiles/aws.yaml"],
-        ),
+        (&["dev", "live/profiles"], &["dev/profiles/aws.yaml", "live/profiles/aws.yaml"]),
     ] {
         let (verdict, _, report) = change.verdict(paths, &[]);
         assert_eq!(
             (verdict.as_str(), rejected_files(&report)),
-            (
-                "refused",
-                in_files.iter().map(|file| (*file).to_owned()).collect()
-            ),
+            ("refused", in_files.iter().map(|file| (*file).to_owned()).collect()),
             "{paths:?}"
         );
     }
     let (verdict, code, report) = change.verdict(&["dev/shoots"], &[]);
-    assert!(
-        report["objects"].as_array().unwrap().is_empty(),
-        "{report:#}"
-    );
-    assert_eq!(
-        (verdict.as_str(), code),
-        ("accepted", 0),
-        "nothing of it changes"
-    );
+    assert!(report["objects"].as_array().unwrap().is_empty(), "{report:#}");
+    assert_eq!((verdict.as_str(), code), ("accepted", 0), "nothing of it changes");
 }
 
 #[test]
@@ -334,51 +267,33 @@ fn moved_files_are_matched_unless_ambiguous() {
         files
     };
     let old = both(PROFILE, PROFILE);
-    let change = Change::new(
-        &old,
-        &moved(
-            "live/profiles/aws.yaml",
-            "live/aws/profile.yaml",
-            &removed(),
-        ),
-    );
+    let change =
+        Change::new(&old, &moved("live/profiles/aws.yaml", "live/aws/profile.yaml", &removed()));
     let (verdict, _, report) = change.verdict(&[], &[]);
     assert_eq!(
         (verdict.as_str(), rejected_files(&report)),
         ("refused", vec!["live/aws/profile.yaml".to_owned()]),
         "{report:#}"
     );
-    let change = Change::new(
-        &old,
-        &moved("live/profiles/aws.yaml", "live/aws/profile.yaml", PROFILE),
-    );
+    let change =
+        Change::new(&old, &moved("live/profiles/aws.yaml", "live/aws/profile.yaml", PROFILE));
     let (verdict, code, report) = change.verdict(&[], &[]);
-    assert!(
-        report["objects"].as_array().unwrap().is_empty(),
-        "{report:#}"
-    );
+    assert!(report["objects"].as_array().unwrap().is_empty(), "{report:#}");
     assert_eq!((verdict.as_str(), code), ("accepted", 0));
     // Two files that both moved and changed cannot be matched.
     let mut new = both(&added(), &removed());
-    new.iter_mut()
-        .for_each(|(at, _)| *at = at.replace("profiles/aws.yaml", "aws/profile.yaml"));
+    new.iter_mut().for_each(|(at, _)| *at = at.replace("profiles/aws.yaml", "aws/profile.yaml"));
     let change = Change::new(&old, &new);
     let (verdict, code, report) = change.verdict(&[], &[]);
     assert_eq!((verdict.as_str(), code), ("notKnown", 2), "{report:#}");
     let open = &report["notKnown"][0];
     assert_eq!(
-        (
-            open["reason"].as_str(),
-            open["places"].as_array().unwrap().len()
-        ),
+        (open["reason"].as_str(), open["places"].as_array().unwrap().len()),
         (Some("ambiguousPairing"), 4)
     );
     let lint = change.plain.run(&["lint", "new", "--old", "old"]);
     assert!(
-        lint.exit.code() == 2
-            && lint
-                .stderr
-                .contains("cannot determine which old definition"),
+        lint.exit.code() == 2 && lint.stderr.contains("cannot determine which old definition"),
         "{}",
         lint.stderr
     );
@@ -417,30 +332,15 @@ fn missing_objects_make_the_verdict_unknown() {
     let missing = SHOOT.replace("1592.9.0", "1.2.3");
     for (old, new, reason) in [
         (profiles(PROFILE), profiles(&removed()), "noShoots"),
-        (
-            profiles(PROFILE),
-            profiles(&without(PROFILE, "  - {name: m4", "  regions:")),
-            "noShoots",
-        ),
+        (profiles(PROFILE), profiles(&without(PROFILE, "  - {name: m4", "  regions:")), "noShoots"),
         (profiles(PROFILE), profiles(&added()), ""),
-        (
-            shoots(SHOOT.to_owned()),
-            shoots(missing.clone()),
-            "unchecked",
-        ),
+        (shoots(SHOOT.to_owned()), shoots(missing.clone()), "unchecked"),
     ] {
         let change = Change::new(&old, &new);
         let (verdict, code, report) = change.verdict(&[], &[]);
         assert_eq!(
             (verdict.as_str(), code),
-            (
-                if reason.is_empty() {
-                    "accepted"
-                } else {
-                    "notKnown"
-                },
-                0
-            ),
+            (if reason.is_empty() { "accepted" } else { "notKnown" }, 0),
             "{report:#}"
         );
         let (_, denied, report) = change.verdict(&[], &["--deny-unchecked"]);
@@ -461,17 +361,11 @@ fn ambiguous_profiles_make_the_verdict_unknown() {
             ("profiles/live/aws.yaml", PROFILE),
             ("shoots/web.yaml", SHOOT),
         ];
-        all.iter()
-            .map(|(at, text)| ((*at).to_owned(), (*text).to_owned()))
-            .collect()
+        all.iter().map(|(at, text)| ((*at).to_owned(), (*text).to_owned())).collect()
     };
     let (verdict, code, report) = Change::new(&files(PROFILE), &files(&added())).verdict(&[], &[]);
     assert_eq!(
-        (
-            verdict.as_str(),
-            code,
-            report["notKnown"][0]["reason"].as_str()
-        ),
+        (verdict.as_str(), code, report["notKnown"][0]["reason"].as_str()),
         ("notKnown", 0, Some("ambiguousReference")),
         "{report:#}"
     );
@@ -483,10 +377,7 @@ fn verbs_prints_the_file_for_duplicate_names() {
     for (at, text) in both(PROFILE, PROFILE) {
         dir.write(&format!("old/{at}"), &text);
         let text = if at == "live/shoots/shop.yaml" {
-            text.replace(
-                "machineImages",
-                "kubernetes: {versions: []}\n  machineImages",
-            )
+            text.replace("machineImages", "kubernetes: {versions: []}\n  machineImages")
         } else {
             text
         };
@@ -494,17 +385,14 @@ fn verbs_prints_the_file_for_duplicate_names() {
     }
     let ran = dir.run(&["verbs", "new", "--old", "old"]);
     assert!(
-        ran.stdout
-            .contains("garden-shop/shop (new/dev/shoots/shop.yaml)")
+        ran.stdout.contains("garden-shop/shop (new/dev/shoots/shop.yaml)")
             && ran.stdout.contains("(new/live/shoots/shop.yaml)"),
         "{}",
         ran.stdout
     );
-    let reported: Value = serde_json::from_str(
-        &dir.run(&["verbs", "new", "--old", "old", "-f", "json"])
-            .stdout,
-    )
-    .unwrap();
+    let reported: Value =
+        serde_json::from_str(&dir.run(&["verbs", "new", "--old", "old", "-f", "json"]).stdout)
+            .unwrap();
     assert!(
         reported["objects"]
             .as_array()
@@ -554,19 +442,9 @@ fn landscapes_are_checked_independently() {
         let (a, b) = (side("dev"), side("live"));
         let [left, right] = [&a, &b].map(|(old, new)| Change::new(old, new).verdict(&[], &[]));
         let union = Change::new(&[a.0, b.0].concat(), &[a.1, b.1].concat()).verdict(&[], &[]);
-        assert_eq!(
-            rank(&union.0),
-            rank(&left.0).max(rank(&right.0)),
-            "{:#}",
-            union.2
-        );
+        assert_eq!(rank(&union.0), rank(&left.0).max(rank(&right.0)), "{:#}", union.2);
         let number = |report: &Value| report["refused"].as_array().unwrap().len();
-        assert_eq!(
-            number(&union.2),
-            number(&left.2) + number(&right.2),
-            "{:#}",
-            union.2
-        );
+        assert_eq!(number(&union.2), number(&left.2) + number(&right.2), "{:#}", union.2);
         let counts = |report: &Value| {
             report["objects"]
                 .as_array()
@@ -575,33 +453,19 @@ fn landscapes_are_checked_independently() {
                 .map(|object| object["impacts"].as_array().unwrap().len())
                 .sum::<usize>()
         };
-        assert_eq!(
-            counts(&union.2),
-            counts(&left.2) + counts(&right.2),
-            "{:#}",
-            union.2
-        );
+        assert_eq!(counts(&union.2), counts(&left.2) + counts(&right.2), "{:#}", union.2);
     }
 }
 
 #[test]
 fn prefixes_resolve_against_the_old_profile() {
-    let profile = PROFILE.replace(
-        "- version: 1.32.5\n",
-        "- {version: 1.32.5, classification: supported}\n",
-    );
+    let profile =
+        PROFILE.replace("- version: 1.32.5\n", "- {version: 1.32.5, classification: supported}\n");
     let shoot = SHOOT
-        .replace(
-            "kubernetes: {version: 1.32.5}",
-            "kubernetes: {version: \"1.32\"}",
-        )
+        .replace("kubernetes: {version: 1.32.5}", "kubernetes: {version: \"1.32\"}")
         .replace("version: 1592.9.0", "version: \"1592\"");
     let removed = profile.replace("    - {version: 1.32.5, classification: supported}\n", "");
-    let image = without(
-        &profile,
-        "    - version: 1592.9.0\n      cri",
-        "  machineTypes:",
-    );
+    let image = without(&profile, "    - version: 1592.9.0\n      cri", "  machineTypes:");
     for (new, versions) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
         let files = |profile: &str| -> Files {
             vec![
@@ -618,10 +482,7 @@ fn prefixes_resolve_against_the_old_profile() {
             .iter()
             .find(|finding| finding["rule"] == "change/removed-in-use")
             .unwrap();
-        let output = format!(
-            "`{}` resolves to `{}` in the old profile",
-            versions[0], versions[1]
-        );
+        let output = format!("`{}` resolves to `{}` in the old profile", versions[0], versions[1]);
         assert!(
             rejection["related"]
                 .as_array()
@@ -630,9 +491,7 @@ fn prefixes_resolve_against_the_old_profile() {
                 .any(|label| label["text"].as_str().unwrap().contains(&output)),
             "{rejection:#}"
         );
-        let lint = change
-            .plain
-            .run(&["lint", "new", "--old", "old", "--select", "change"]);
+        let lint = change.plain.run(&["lint", "new", "--old", "old", "--select", "change"]);
         assert!(
             lint.exit.code() == 1 && lint.stdout.contains(&output),
             "{}{}",
@@ -642,15 +501,9 @@ fn prefixes_resolve_against_the_old_profile() {
         let unused = change.plain.run(&["uses", "old", "--unused", "-f", "json"]);
         let unused: Value = serde_json::from_str(&unused.stdout).unwrap();
         let entries = unused["profiles"][0]["entries"].as_array().unwrap();
-        assert!(
-            entries.iter().all(|entry| entry["name"] != versions[1]),
-            "{unused:#}"
-        );
+        assert!(entries.iter().all(|entry| entry["name"] != versions[1]), "{unused:#}");
         let used = change.plain.run(&["uses", "old"]).stdout;
-        assert!(
-            used.contains(&format!("resolved from {}", versions[0])),
-            "{used}"
-        );
+        assert!(used.contains(&format!("resolved from {}", versions[0])), "{used}");
         let csv = change.plain.run(&["uses", "old", "-f", "csv"]).stdout;
         let row = |line: &&str| line.contains(&format!(",{},listed,", versions[1]));
         let row = csv.lines().find(row).unwrap();
@@ -662,14 +515,9 @@ fn prefixes_resolve_against_the_old_profile() {
 /// Admission compares capabilities on every update, for which it needs the machine type.
 #[test]
 fn removing_a_machine_type_in_use_fails() {
-    let line = PROFILE
-        .lines()
-        .find(|line| line.contains("name: m5.large"))
-        .unwrap();
+    let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
     let removed = PROFILE.replace(&format!("{line}\n"), "");
-    let moved = SHOOT
-        .replace("m5.large", "m4.large")
-        .replace("1877.2.0", "1592.9.0");
+    let moved = SHOOT.replace("m5.large", "m4.large").replace("1877.2.0", "1592.9.0");
     let files = |profile: &str, shoot: &str| -> Files {
         vec![
             ("dev/aws.yaml".to_owned(), profile.to_owned()),
@@ -699,11 +547,7 @@ fn removing_a_machine_type_in_use_fails() {
     );
     let (verdict, code, report) = change.verdict(&[], &[]);
     assert_eq!(
-        (
-            verdict.as_str(),
-            code,
-            report["refused"].as_array().unwrap().len()
-        ),
+        (verdict.as_str(), code, report["refused"].as_array().unwrap().len()),
         ("refused", 1, 0),
         "{report:#}"
     );
@@ -719,17 +563,11 @@ fn removing_a_machine_type_in_use_fails() {
             &format!("{flavors}        boot: [uefi]\n      - architecture: [amd64]\n"),
             flavors,
         )
-        .replace(
-            &format!("{flavors}        boot: [bios]\n"),
-            "      architectures: [amd64]\n",
-        )
+        .replace(&format!("{flavors}        boot: [bios]\n"), "      architectures: [amd64]\n")
         .replace(", capabilities: {architecture: [amd64]}", "")
         .replace(", capabilities: {architecture: [amd64], boot: [bios]}", "")
     };
-    let change = Change::new(
-        &files(&legacy(PROFILE), SHOOT),
-        &files(&legacy(&removed), SHOOT),
-    );
+    let change = Change::new(&files(&legacy(PROFILE), SHOOT), &files(&legacy(&removed), SHOOT));
     assert_eq!(lint(&change), (0, String::new()));
 }
 
@@ -745,25 +583,16 @@ fn kustomize_patches_are_not_compared_as_objects() {
         |more: &str| format!("resources: [../base]\npatches: [{{path: ./patch.yaml}}]{more}\n");
     for directory in ["over", "eu:west/over"] {
         let side = |parts: &[(&str, String)]| -> Files {
-            let parts = parts
-                .iter()
-                .map(|(name, text)| (format!("{directory}/{name}"), text.clone()));
-            parts
-                .chain([("base/profile.yaml".to_owned(), PROFILE.to_owned())])
-                .collect()
+            let parts =
+                parts.iter().map(|(name, text)| (format!("{directory}/{name}"), text.clone()));
+            parts.chain([("base/profile.yaml".to_owned(), PROFILE.to_owned())]).collect()
         };
-        let (before, after) = (
-            ("kustomization.yaml", list("")),
-            ("kustomization.yaml", list(" # changed")),
-        );
+        let (before, after) =
+            (("kustomization.yaml", list("")), ("kustomization.yaml", list(" # changed")));
         let (patched, changed) = (("patch.yaml", patch(5)), ("patch.yaml", patch(6)));
         let both = side(&[before.clone(), patched.clone()]);
         for (label, old, new) in [
-            (
-                "the list changes",
-                &both,
-                side(&[after.clone(), patched.clone()]),
-            ),
+            ("the list changes", &both, side(&[after.clone(), patched.clone()])),
             ("the patch changes", &both, side(&[before, changed.clone()])),
             ("both change", &both, side(&[after, changed])),
             ("both go", &both, side(&[])),
@@ -772,14 +601,7 @@ fn kustomize_patches_are_not_compared_as_objects() {
             let (verdict, code, report) = Change::new(old, &new).verdict(&[], &[]);
             assert_eq!(
                 (verdict.as_str(), code),
-                (
-                    if label == "the list changes" {
-                        "accepted"
-                    } else {
-                        "notKnown"
-                    },
-                    0
-                ),
+                (if label == "the list changes" { "accepted" } else { "notKnown" }, 0),
                 "{directory}: {label}: {report:#}"
             );
             assert!(
@@ -810,19 +632,15 @@ fn newly_shadowed_entries_are_reported_per_landscape() {
                 .for_each(|(_, text)| text.clone_from(&own));
             files
         };
-        let change = Change::new(
-            &side(PROFILE, &with(PROFILE)),
-            &side(&with(PROFILE), &with(&added())),
-        );
+        let change =
+            Change::new(&side(PROFILE, &with(PROFILE)), &side(&with(PROFILE), &with(&added())));
         let report = change.verdict(&[], &[]).2;
         let notes = report["notes"]
             .as_array()
             .unwrap()
             .iter()
             .filter(|note| note["rule"] == "namespaced/shadowed-entry");
-        let files: Vec<&str> = notes
-            .map(|note| note["place"]["file"].as_str().unwrap())
-            .collect();
+        let files: Vec<&str> = notes.map(|note| note["place"]["file"].as_str().unwrap()).collect();
         assert_eq!(files, [format!("{late}/shoots/shop.yaml")], "{report:#}");
     }
 }
@@ -830,51 +648,28 @@ fn newly_shadowed_entries_are_reported_per_landscape() {
 #[test]
 fn superseded_list_items_are_not_compared() {
     let list = |items: &[&str]| -> Files {
-        let items = items
-            .iter()
-            .map(|item| format!("- {}\n", item.trim_end().replace('\n', "\n  ")));
+        let items =
+            items.iter().map(|item| format!("- {}\n", item.trim_end().replace('\n', "\n  ")));
         vec![(
             "all/all.yaml".to_owned(),
-            format!(
-                "apiVersion: v1\nkind: List\nitems:\n{}",
-                items.collect::<String>()
-            ),
+            format!("apiVersion: v1\nkind: List\nitems:\n{}", items.collect::<String>()),
         )]
     };
-    let wrong = PROFILE.replace(
-        "  regions:\n  - name: eu\n    zones: [{name: eu-a}]\n",
-        "  regions: []\n",
-    );
+    let wrong =
+        PROFILE.replace("  regions:\n  - name: eu\n    zones: [{name: eu-a}]\n", "  regions: []\n");
     let changed = added();
     for (old, new, number) in [
-        (
-            [wrong.as_str(), PROFILE],
-            [wrong.as_str(), changed.as_str()],
-            1,
-        ),
+        ([wrong.as_str(), PROFILE], [wrong.as_str(), changed.as_str()], 1),
         ([wrong.as_str(), &changed], [PROFILE, &changed], 0),
     ] {
         let report = Change::new(&list(&old), &list(&new)).verdict(&[], &[]).2;
-        assert_eq!(
-            report["objects"].as_array().unwrap().len(),
-            number,
-            "{report:#}"
-        );
+        assert_eq!(report["objects"].as_array().unwrap().len(), number, "{report:#}");
         let for_twin =
             |finding: &&Value| finding["field"].as_str().unwrap().starts_with("items[0]");
-        assert_eq!(
-            report["refused"].as_array().unwrap().iter().find(for_twin),
-            None,
-            "{report:#}"
-        );
+        assert_eq!(report["refused"].as_array().unwrap().iter().find(for_twin), None, "{report:#}");
     }
-    let both = Change::new(&list(&[PROFILE]), &list(&[&wrong]))
-        .verdict(&[], &[])
-        .2;
-    assert!(
-        !both["refused"].as_array().unwrap().is_empty(),
-        "the one that changes is: {both:#}"
-    );
+    let both = Change::new(&list(&[PROFILE]), &list(&[&wrong])).verdict(&[], &[]).2;
+    assert!(!both["refused"].as_array().unwrap().is_empty(), "the one that changes is: {both:#}");
 }
 
 #[test]
@@ -885,16 +680,10 @@ fn unpaired_parents_are_not_missing() {
             .iter()
             .zip(versions)
             .map(|(name, version)| (format!("all/{name}.yaml"), profile(version)));
-        parents
-            .chain([("all/child.yaml".to_owned(), child.to_owned())])
-            .collect()
+        parents.chain([("all/child.yaml".to_owned(), child.to_owned())]).collect()
     };
     let old = side(["a", "b"], ["1.33.1", "1.33.2"], CHILD);
-    let new = side(
-        ["c", "d"],
-        ["1.33.3", "1.33.4"],
-        &CHILD.replace("4152.2.3", "4152.2.4"),
-    );
+    let new = side(["c", "d"], ["1.33.3", "1.33.4"], &CHILD.replace("4152.2.3", "4152.2.4"));
     let (_, code, report) = Change::new(&old, &new).verdict(&[], &[]);
     assert_eq!(
         (code, report["notKnown"][0]["reason"].as_str()),
@@ -902,11 +691,7 @@ fn unpaired_parents_are_not_missing() {
         "{report:#}"
     );
     let missing = |finding: &&Value| finding["rule"] == "namespaced/unknown-parent";
-    assert_eq!(
-        report["unchecked"].as_array().unwrap().iter().find(missing),
-        None,
-        "{report:#}"
-    );
+    assert_eq!(report["unchecked"].as_array().unwrap().iter().find(missing), None, "{report:#}");
 }
 
 /// An unchanged unreadable profile cannot hide a change, but a changed one can.
@@ -918,11 +703,7 @@ fn unchanged_unreadable_documents_do_not_count() {
     let broken = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
         {name: own}\nspec: [\n";
     let with = |files: Files, text: &str| -> Files {
-        [
-            files,
-            vec![("charts/templates/profile.yaml".to_owned(), text.to_owned())],
-        ]
-        .concat()
+        [files, vec![("charts/templates/profile.yaml".to_owned(), text.to_owned())]].concat()
     };
     for text in [template, broken] {
         let side = |profile: &str| with(landscape("dev", profile), text);
@@ -937,10 +718,7 @@ fn unchanged_unreadable_documents_do_not_count() {
                 (verdict, i32::from(verdict == "refused")),
                 "{report:#}"
             );
-            assert!(
-                report["unreadable"].as_array().unwrap().is_empty(),
-                "{report:#}"
-            );
+            assert!(report["unreadable"].as_array().unwrap().is_empty(), "{report:#}");
         }
         let mut missing = side(PROFILE);
         missing.retain(|(at, _)| at != PARTS[0].0 && !at.ends_with("aws.yaml"));
@@ -954,10 +732,7 @@ fn unchanged_unreadable_documents_do_not_count() {
             Change::new(&side(PROFILE), &side(&added())).verdict(&["dev"], &[]);
         assert_eq!(output, "accepted", "as context of one path: {report:#}");
         for (old, new) in [
-            (
-                side(PROFILE),
-                with(landscape("dev", &added()), &format!("{text}# more\n")),
-            ),
+            (side(PROFILE), with(landscape("dev", &added()), &format!("{text}# more\n"))),
             (landscape("dev", PROFILE), side(&added())),
             (side(PROFILE), landscape("dev", &added())),
         ] {
@@ -982,17 +757,11 @@ fn objects_with_the_same_name_are_matched_by_content() {
             ("all/profile.yaml".to_owned(), PROFILE.to_owned()),
         ]
     };
-    let report = Change::new(
-        &shoots(&mut (10..150), 500),
-        &shoots(&mut (10..150).rev(), 501),
-    )
-    .verdict(&[], &[])
-    .2;
+    let report = Change::new(&shoots(&mut (10..150), 500), &shoots(&mut (10..150).rev(), 501))
+        .verdict(&[], &[])
+        .2;
     assert_eq!(report["objects"].as_array().unwrap().len(), 1, "{report:#}");
-    assert!(
-        report["notKnown"].as_array().unwrap().is_empty(),
-        "{report:#}"
-    );
+    assert!(report["notKnown"].as_array().unwrap().is_empty(), "{report:#}");
 }
 
 #[test]
@@ -1000,29 +769,20 @@ fn every_format_reports_unpaired_objects() {
     let dir = Dir::new();
     for (side, versions) in [("old", ["1.33.1", "1.33.2"]), ("new", ["1.33.3", "1.33.4"])] {
         for (at, version) in versions.iter().enumerate() {
-            let profile = PROFILE.replace(
-                "    - version: 1.33.1\n",
-                &format!("    - version: {version}\n"),
-            );
+            let profile =
+                PROFILE.replace("    - version: 1.33.1\n", &format!("    - version: {version}\n"));
             dir.write(&format!("{side}/{side}-{at}/aws.yaml"), profile);
         }
     }
     for format in formats("lint") {
         let ran = dir.run(&["lint", "new", "--old", "old", "-f", &format]);
-        assert!(
-            ran.stdout.contains("change/ambiguous-object"),
-            "{format}: {}",
-            ran.stdout
-        );
+        assert!(ran.stdout.contains("change/ambiguous-object"), "{format}: {}", ran.stdout);
         assert_eq!(ran.exit.code(), 2, "{format}");
     }
     for format in formats("diff") {
         let ran = dir.run(&["diff", "old", "new", "-f", &format]);
         let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(
-            output.contains("cannot determine which old definition"),
-            "{format}: {output}"
-        );
+        assert!(output.contains("cannot determine which old definition"), "{format}: {output}");
         assert_eq!(ran.exit.code(), 2, "{format}");
     }
 }

@@ -54,10 +54,7 @@ spec:
 
 /// The profile without a version.
 fn without(version: &str) -> String {
-    let is_it = |line: &&str| {
-        line.trim_start()
-            .starts_with(&format!("- {{version: {version},"))
-    };
+    let is_it = |line: &&str| line.trim_start().starts_with(&format!("- {{version: {version},"));
     assert_eq!(PROFILE.lines().filter(is_it).count(), 1, "{version}");
     let rest = PROFILE.lines().filter(|line| !is_it(line));
     rest.map(|line| format!("{line}\n")).collect()
@@ -113,15 +110,7 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
         let (verdict, may) = check_removal(&shoot, version);
         assert_eq!((&*verdict, may), expected, "{written}: {version}");
         let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoot.yaml", &shoot)]);
-        let line = [
-            "retire",
-            "kubernetes",
-            version,
-            "-p",
-            ".",
-            "--now",
-            "2026-12-01",
-        ];
+        let line = ["retire", "kubernetes", version, "-p", ".", "--now", "2026-12-01"];
         let reported = dir.run(&line).stdout;
         let is_reported =
             reported.contains("Shoots with an omitted or partial version may also use it");
@@ -133,16 +122,11 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
 fn a_shoot_may_be_newer_than_its_prefix_resolves_to() {
     let shoot = shoot("version: '1.32'", ", version: 2.0.1");
     let deprecate = |profile: &str| {
-        profile.replace(
-            "1.32.9, classification: supported",
-            "1.32.9, classification: deprecated",
-        )
+        profile.replace("1.32.9, classification: supported", "1.32.9, classification: deprecated")
     };
     let support = |profile: &str| {
-        deprecate(profile).replace(
-            "1.32.5, classification: deprecated",
-            "1.32.5, classification: supported",
-        )
+        deprecate(profile)
+            .replace("1.32.5, classification: deprecated", "1.32.5, classification: supported")
     };
     // The prefix resolves to an older version, or to none.
     for edit in [&support as &dyn Fn(&str) -> String, &deprecate] {

@@ -71,21 +71,9 @@ fn api() -> String {
 /// The entries to remove: the arguments of `retire`, the name in `uses`, and the line in the
 /// profile.
 const REMOVALS: [(&[&str], &str, &str); 3] = [
-    (
-        &["kubernetes", "1.32.5"],
-        "1.32.5",
-        "    - version: 1.32.5\n",
-    ),
-    (
-        &["image", "gl", "1.0.0"],
-        "gl 1.0.0",
-        "    - version: 1.0.0\n",
-    ),
-    (
-        &["machine-type", "small"],
-        "small",
-        "  - {name: small, cpu: '2', gpu: '0', memory: 8Gi}\n",
-    ),
+    (&["kubernetes", "1.32.5"], "1.32.5", "    - version: 1.32.5\n"),
+    (&["image", "gl", "1.0.0"], "gl 1.0.0", "    - version: 1.0.0\n"),
+    (&["machine-type", "small"], "small", "  - {name: small, cpu: '2', gpu: '0', memory: 8Gi}\n"),
 ];
 
 /// The relevant fields for each removal: its index, the original text and an unreadable
@@ -106,11 +94,7 @@ fn relevant_fields() -> Vec<(usize, &'static str, &'static str)> {
         (0, "    version: 1.32.5", "    Version: 1.32.5"),
         (0, "    version: 1.32.5", "    verson: 1.32.5"),
         (1, "version: 1.0.0", "version: \"${V}\""),
-        (
-            1,
-            "{name: gl, version: 1.0.0}",
-            "{name: \"${V}\", version: 1.0.0}",
-        ),
+        (1, "{name: gl, version: 1.0.0}", "{name: \"${V}\", version: 1.0.0}"),
         (1, "image: {name: gl, version: 1.0.0}", "image: ${V}"),
         (2, "type: small", "type: \"{{ .Values.type }}\""),
         (2, "type: small", "type: [small]"),
@@ -152,24 +136,12 @@ fn dir(removal: usize, with: &str) -> Dir {
 
 fn verdict(ran: &Ran) -> (String, i64) {
     let reported: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap_or_default();
-    let output = reported["verdict"]
-        .as_str()
-        .unwrap_or(&ran.stderr)
-        .to_owned();
+    let output = reported["verdict"].as_str().unwrap_or(&ran.stderr).to_owned();
     (output, i64::from(ran.exit.code()))
 }
 
 fn diff(dir: &Dir, old: &str, new: &str, with: &str) -> (String, i64) {
-    let args = [
-        "diff",
-        "-f",
-        "json",
-        "--deny-unchecked",
-        old,
-        new,
-        "--with",
-        with,
-    ];
+    let args = ["diff", "-f", "json", "--deny-unchecked", old, new, "--with", with];
     verdict(&dir.run(&args))
 }
 
@@ -182,14 +154,9 @@ fn is_unused(dir: &Dir, removal: usize) -> [bool; 2] {
     let uses = dir.run(&["uses", "--unused", "-f", "json", "p.yaml", "with.yaml"]);
     let reported: serde_json::Value = serde_json::from_str(&uses.stdout).unwrap();
     let profiles = reported["profiles"].as_array().unwrap();
-    let profile = profiles
-        .iter()
-        .find(|profile| profile["name"] == "example")
-        .unwrap();
+    let profile = profiles.iter().find(|profile| profile["name"] == "example").unwrap();
     let entry = profile["entries"].as_array().unwrap().iter().find(|entry| {
-        let image = entry["image"]
-            .as_str()
-            .map_or(String::new(), |image| format!("{image} "));
+        let image = entry["image"].as_str().map_or(String::new(), |image| format!("{image} "));
         format!("{image}{}", entry["name"].as_str().unwrap()) == name
     });
     let unused = entry.is_some_and(|entry| {
@@ -245,20 +212,14 @@ fn an_unreadable_profile_makes_usage_unknown() {
     for child in [&parent, &lists] {
         // The child's unreadable version may be the removed one.
         let shoot = if child == &lists { api() } else { own.clone() };
-        let dir = dir(
-            0,
-            &both(child, &both(&api(), &shoot.replace("name: api", "name: b"))),
-        );
+        let dir = dir(0, &both(child, &both(&api(), &shoot.replace("name: api", "name: b"))));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("notKnown", 1), "{child}");
         assert_eq!(is_unused(&dir, 0), [false; 2], "{child}");
     }
     // The profile's own list is unreadable.
     let dir = dir(0, WEB);
-    dir.write(
-        "hidden.yaml",
-        PROFILE.replace("version: 1.32.5", "version: ${V}"),
-    );
+    dir.write("hidden.yaml", PROFILE.replace("version: 1.32.5", "version: ${V}"));
     dir.write("new.yaml", WEB.replace("1.32.5", "1.33.1"));
     for (old, new, with) in [
         ("p.yaml", "hidden.yaml", "with.yaml"),
@@ -275,10 +236,8 @@ fn irrelevant_unreadable_fields_are_ignored() {
     let other = WEB.replace("name: example", "name: other");
     let with =
         |from: &str, to: &str| unreadable(&api().replace("name: api", "name: web"), from, to);
-    let annotated = with(
-        "namespace: garden-a}",
-        "namespace: garden-a, annotations: {a: \"${A}\"}}",
-    );
+    let annotated =
+        with("namespace: garden-a}", "namespace: garden-a, annotations: {a: \"${A}\"}}");
     let known = [
         (0, with("zones: [a]", "zones: [\"${Z}\"]")),
         (1, with("zones: [a]", "zones: ${Z}")),
@@ -296,18 +255,8 @@ fn irrelevant_unreadable_fields_are_ignored() {
     for (removal, text) in known {
         let dir = dir(removal, &both(&api(), &text));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
-        assert_eq!(
-            (output.as_str(), code),
-            ("accepted", 0),
-            "{:?}: {text}",
-            REMOVALS[removal].0
-        );
-        assert_eq!(
-            is_unused(&dir, removal),
-            [true; 2],
-            "{:?}: {text}",
-            REMOVALS[removal].0
-        );
+        assert_eq!((output.as_str(), code), ("accepted", 0), "{:?}: {text}", REMOVALS[removal].0);
+        assert_eq!(is_unused(&dir, removal), [true; 2], "{:?}: {text}", REMOVALS[removal].0);
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
         assert_eq!((lint.exit.code(), lint.stderr.as_str()), (0, ""), "{text}");
     }
@@ -317,10 +266,8 @@ fn irrelevant_unreadable_fields_are_ignored() {
         "- version: 1.32.5",
         "- {version: 1.32.5, expirationDate: '2028-01-01T00:00:00Z'}",
     );
-    let more = PROFILE.replace(
-        "    - version: 1.33.1\n",
-        "    - version: 1.33.2\n    - version: 1.33.1\n",
-    );
+    let more = PROFILE
+        .replace("    - version: 1.33.1\n", "    - version: 1.33.2\n    - version: 1.33.1\n");
     let class = "- {version: 1.33.1, classification: \"${C}\"}";
     let dated = PROFILE.replace("- version: 1.33.1", class);
     for (name, text) in [("expires", &expires), ("more", &more)] {
@@ -331,20 +278,14 @@ fn irrelevant_unreadable_fields_are_ignored() {
     // An unchanged template expression is ignored, even if the list around it changes.
     let moved = dated.replace("    - version: 1.32.5\n", "");
     dir.write("dated.yaml", &dated);
-    dir.write(
-        "moved.yaml",
-        moved.replace("large, cpu: '4'", "large, cpu: '8'"),
-    );
+    dir.write("moved.yaml", moved.replace("large, cpu: '4'", "large, cpu: '8'"));
     dir.write("with.yaml", api());
     let (output, code) = diff(&dir, "dated.yaml", "moved.yaml", "with.yaml");
     assert_eq!((output.as_str(), code), ("accepted", 0));
     // The same applies to the templated zones of an updated Shoot.
     let zones = unreadable(WEB, "zones: [a]", "zones: [\"${Z}\"]");
     dir.write("old.yaml", &zones);
-    dir.write(
-        "new.yaml",
-        zones.replace("version: 1.0.0", "version: 2.0.0"),
-    );
+    dir.write("new.yaml", zones.replace("version: 1.0.0", "version: 2.0.0"));
     let (output, code) = diff(&dir, "old.yaml", "new.yaml", "p.yaml");
     assert_eq!((output.as_str(), code), ("accepted", 0));
 }
@@ -365,20 +306,14 @@ fn unrecognised() -> Vec<String> {
         WEB.replace(kind, "kind: [Shoot]\n"),
         WEB.replace(api_version, "apiVersion: ${GROUP}/v1beta1\n"),
         WEB.replace(api_version, "apiVersion: core.gardner.cloud/v1beta1\n"),
-        list(
-            "apiVersion: v1\nkind: List\nitems:",
-            "- apiVersion: v1\n  kind: List\n  items:",
-        ),
+        list("apiVersion: v1\nkind: List\nitems:", "- apiVersion: v1\n  kind: List\n  items:"),
         list("apiVersion: v1\nkind: list\nitems:", ""),
         list("apiVersion: v1\nitems:", ""),
         list("kind: List\nitems:", ""),
         list("apiVersion: v1\nkind: List\nItems:", ""),
         "apiVersion: v1\nkind: List\nitems:\n- ${SHOOT}\n".to_owned(),
         list("apiVersion: v1\nkind: ShootList\nitems:", ""),
-        list(
-            "apiVersion: garden.sapcloud.io/v1beta1\nkind: ShootList\nitems:",
-            "",
-        ),
+        list("apiVersion: garden.sapcloud.io/v1beta1\nkind: ShootList\nitems:", ""),
         list("apiVersion: v1\nkind: ${K}\nitems:", ""),
         list("apiVersion: v1\nkind: Lists\nitems:", ""),
         list("apiVersion: v1\nkind: List\nitems:\nItems:", ""),
@@ -414,20 +349,9 @@ fn templates_of_other_kinds_contain_no_users() {
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{other}");
         dir.write("with.yaml", api());
-        let line = [
-            "retire",
-            "kubernetes",
-            "1.32.5",
-            "-p",
-            "p.yaml",
-            "--with",
-            "all",
-        ];
+        let line = ["retire", "kubernetes", "1.32.5", "-p", "p.yaml", "--with", "all"];
         let reported = dir.run(&line).stdout;
-        assert!(
-            reported.contains("so it can be removed"),
-            "{other}{reported}"
-        );
+        assert!(reported.contains("so it can be removed"), "{other}{reported}");
         let ran = dir.run(&["lint", "all"]);
         assert_eq!(ran.exit.code(), 0, "{other}{}{}", ran.stdout, ran.stderr);
         // A manifest that follows without `---` makes the verdict unknown.
@@ -450,11 +374,7 @@ fn an_unrecognised_object_may_be_a_user() {
             assert_eq!((output.as_str(), code), ("notKnown", 2), "{text}");
             assert_eq!(is_unused(&dir, 0), [false; 2], "{text}");
             let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
-            assert!(
-                lint.stderr.contains("may affect this object"),
-                "{text}{}",
-                lint.stderr
-            );
+            assert!(lint.stderr.contains("may affect this object"), "{text}{}", lint.stderr);
         }
         // It is reported as neither added nor removed.
         dir.write("web.yaml", WEB);
@@ -469,19 +389,15 @@ fn an_unrecognised_object_may_be_a_user() {
             );
         }
         // It is irrelevant if nothing is removed.
-        let more = PROFILE.replace(
-            "    - version: 1.33.1\n",
-            "    - version: 1.33.2\n    - version: 1.33.1\n",
-        );
+        let more = PROFILE
+            .replace("    - version: 1.33.1\n", "    - version: 1.33.2\n    - version: 1.33.1\n");
         dir.write("more.yaml", more);
         dir.write("with.yaml", both(&api(), &text));
         let (output, code) = diff(&dir, "p.yaml", "more.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{text}");
     }
     // Other Gardener kinds are not users.
-    let seed = WEB
-        .replace("kind: Shoot", "kind: Seed")
-        .replace("v1beta1", "v1alpha1");
+    let seed = WEB.replace("kind: Shoot", "kind: Seed").replace("v1beta1", "v1alpha1");
     let dir = dir(0, &both(&api(), &seed));
     let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
     assert_eq!((output.as_str(), code), ("accepted", 0));
@@ -494,24 +410,12 @@ fn a_missing_value_is_not_called_unreadable() {
     let reference = "  cloudProfile:\n    kind: CloudProfile\n    name: example\n";
     for (removal, (from, to), path) in [
         (0, (reference, ""), "spec.cloudProfile"),
-        (
-            0,
-            ("version: 1.32.5", "version: latest"),
-            "spec.kubernetes.version",
-        ),
-        (
-            2,
-            ("        type: small\n", ""),
-            "spec.provider.workers[0].machine.type",
-        ),
+        (0, ("version: 1.32.5", "version: latest"), "spec.kubernetes.version"),
+        (2, ("        type: small\n", ""), "spec.provider.workers[0].machine.type"),
     ] {
         let dir = dir(removal, &both(&api(), &WEB.replace(from, to)));
         assert_eq!(is_unused(&dir, removal), [false; 2], "{path}");
-        let retire = [
-            &["retire"],
-            REMOVALS[removal].0,
-            &["-p", "p.yaml", "--with", "with.yaml"],
-        ];
+        let retire = [&["retire"], REMOVALS[removal].0, &["-p", "p.yaml", "--with", "with.yaml"]];
         for args in [
             &["diff", "p.yaml", "q.yaml", "--with", "with.yaml"][..],
             &["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"],
@@ -520,13 +424,9 @@ fn a_missing_value_is_not_called_unreadable() {
             let ran = dir.run(args);
             let output = format!("{} {}", ran.stdout, ran.stderr);
             let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
-            let is_named = output
-                .to_lowercase()
-                .contains(&format!("{path} of shoot").to_lowercase());
-            assert!(
-                is_named && output.contains("with.yaml:"),
-                "{args:?}: {output}"
-            );
+            let is_named =
+                output.to_lowercase().contains(&format!("{path} of shoot").to_lowercase());
+            assert!(is_named && output.contains("with.yaml:"), "{args:?}: {output}");
             for wrong in ["cannot read", "cannot be read", "could not read"] {
                 assert!(!output.contains(wrong), "{args:?}: {output}");
             }
@@ -540,22 +440,11 @@ fn patches_may_omit_the_api_version() {
     let dir = dir(0, &api());
     let base = "kind: Kustomization\npatches: [{path: p.yaml, target: {kind: Shoot}}]\n";
     dir.write("all/kustomization.yaml", base);
-    dir.write(
-        "all/p.yaml",
-        "kind: Shoot\nmetadata: {name: any}\nspec: {maintenance: {}}\n",
-    );
+    dir.write("all/p.yaml", "kind: Shoot\nmetadata: {name: any}\nspec: {maintenance: {}}\n");
     dir.write("all/api.yaml", api());
     let (output, code) = diff(&dir, "p.yaml", "q.yaml", "all");
     assert_eq!((output.as_str(), code), ("accepted", 0));
-    let line = [
-        "retire",
-        "kubernetes",
-        "1.32.5",
-        "-p",
-        "p.yaml",
-        "--with",
-        "all",
-    ];
+    let line = ["retire", "kubernetes", "1.32.5", "-p", "p.yaml", "--with", "all"];
     let reported = dir.run(&line).stdout;
     assert!(reported.contains("so it can be removed"), "{reported}");
     assert_eq!(dir.run(&["lint", "all"]).exit.code(), 0);
@@ -587,11 +476,7 @@ fn a_missing_separator_makes_every_result_unknown() {
         let (output, code) = diff(&dir, "web.yaml", "with.yaml", "p.yaml");
         assert_eq!((output.as_str(), code), ("notKnown", 2), "{form}");
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "with.yaml"]);
-        assert!(
-            lint.stderr.contains("may affect this object"),
-            "{form}: {}",
-            lint.stderr
-        );
+        assert!(lint.stderr.contains("may affect this object"), "{form}: {}", lint.stderr);
         for command in [
             "retire kubernetes 1.32.5 -p p.yaml --with with.yaml",
             "uses p.yaml with.yaml",
@@ -603,18 +488,11 @@ fn a_missing_separator_makes_every_result_unknown() {
             let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
             assert_eq!(ran.exit.code(), 2, "{form}: {command}: {}", ran.stderr);
             let reported = "missing `---` before this manifest";
-            assert!(
-                ran.stderr.contains(reported),
-                "{form}: {command}: {}",
-                ran.stderr
-            );
+            assert!(ran.stderr.contains(reported), "{form}: {command}: {}", ran.stderr);
         }
     }
     // Two profiles in one file.
-    let two = format!(
-        "{PROFILE}...\n{}",
-        PROFILE.replace("name: example", "name: b")
-    );
+    let two = format!("{PROFILE}...\n{}", PROFILE.replace("name: example", "name: b"));
     let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml"]);
     assert_eq!(ran.exit.code(), 2, "{}{}", ran.stdout, ran.stderr);
     // Trailing content that is not a manifest is harmless.
@@ -635,9 +513,7 @@ fn an_unreadable_change_has_no_derived_impact() {
             serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
         let objects = output["objects"].as_array().unwrap().iter();
         let impacts = objects.flat_map(|object| object["impacts"].as_array().unwrap());
-        impacts
-            .map(|impact| impact["kind"].as_str().unwrap().to_owned())
-            .collect()
+        impacts.map(|impact| impact["kind"].as_str().unwrap().to_owned()).collect()
     };
     for (value, unread) in [
         ("version: 1.32.5", "version: ${V}"),
@@ -651,10 +527,7 @@ fn an_unreadable_change_has_no_derived_impact() {
         assert_ne!(half, WEB);
         for (old, new) in [(WEB, &*half), (&*half, WEB)] {
             let kinds = kinds(old, new);
-            assert!(
-                kinds.iter().all(|kind| kind == "changed"),
-                "{unread}: {kinds:?}"
-            );
+            assert!(kinds.iter().all(|kind| kind == "changed"), "{unread}: {kinds:?}");
         }
     }
     let begin = WEB.find("    workers:").unwrap();
@@ -665,11 +538,7 @@ fn an_unreadable_change_has_no_derived_impact() {
     }
     // A readable value does have an impact.
     let rejected = WEB.replace("type: small", "type: huge");
-    assert!(
-        kinds(WEB, &rejected)
-            .iter()
-            .any(|kind| kind == "impossible")
-    );
+    assert!(kinds(WEB, &rejected).iter().any(|kind| kind == "impossible"));
 }
 
 #[test]
@@ -696,18 +565,9 @@ fn a_placeholder_may_be_any_version() {
         let ran = dir.run(&line);
         assert_eq!(ran.exit.code(), 1, "{written}: {}", ran.stdout);
         assert!(ran.stdout.contains("Unknown:"), "{}", ran.stdout);
-        let line = [
-            &["retire", "-p", "p.yaml"],
-            &with[..],
-            &["kubernetes", "1.32.5"],
-        ]
-        .concat();
+        let line = [&["retire", "-p", "p.yaml"], &with[..], &["kubernetes", "1.32.5"]].concat();
         let ran = dir.run(&line);
-        assert!(
-            !ran.stdout.contains("so it can be removed"),
-            "{written}: {}",
-            ran.stdout
-        );
+        assert!(!ran.stdout.contains("so it can be removed"), "{written}: {}", ran.stdout);
     }
 }
 
@@ -728,20 +588,8 @@ fn templated_annotations_do_not_disable_update_checks() {
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "s.yaml"]);
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);
         let ran = dir.run(&["lint", "--old", "o.yaml", "n.yaml", "--with", "s.yaml"]);
-        assert!(
-            ran.stdout.contains("change/removed-in-use"),
-            "{}",
-            ran.stdout
-        );
-        let ran = dir.run(&[
-            "retire",
-            "-p",
-            "o.yaml",
-            "--with",
-            "s.yaml",
-            "kubernetes",
-            "1.32.5",
-        ]);
+        assert!(ran.stdout.contains("change/removed-in-use"), "{}", ran.stdout);
+        let ran = dir.run(&["retire", "-p", "o.yaml", "--with", "s.yaml", "kubernetes", "1.32.5"]);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
     }
     // A downgraded Shoot, and a child whose parent has a templated annotation.
@@ -755,9 +603,5 @@ fn templated_annotations_do_not_disable_update_checks() {
     let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "p.yaml"]);
     assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);
     let ran = dir.run(&["lint", "c.yaml", "--with", "p.yaml"]);
-    assert!(
-        ran.stdout.contains("namespaced/unknown-kubernetes-version"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("namespaced/unknown-kubernetes-version"), "{}", ran.stdout);
 }

@@ -57,31 +57,19 @@ fn scenarios() -> Vec<Scenario> {
     };
     let by_file = &["extra.yaml"];
     vec![
-        extra(
-            "Syntax error",
-            other.replace("region: eu", "region: @eu"),
-            by_file,
-            &[],
-        ),
+        extra("Syntax error", other.replace("region: eu", "region: @eu"), by_file, &[]),
         extra(
             "Missing `---`",
             other.clone() + &other.replace("name: api", "name: db"),
             &["extra.yaml:17:"],
             &[],
         ),
-        extra(
-            "Unknown kind",
-            other.replace("kind: Shoot", "kind: Shot"),
-            by_file,
-            &[],
-        ),
+        extra("Unknown kind", other.replace("kind: Shoot", "kind: Shot"), by_file, &[]),
         extra(
             "Duplicate",
             format!("{other}---\n{other}  purpose: [1]\n"),
             &["extra.yaml:3", "extra.yaml:20"],
-            &[
-                "lint", "uses", "resolve", "maintain", "table", "add", "retire", "migrate",
-            ],
+            &["lint", "uses", "resolve", "maintain", "table", "add", "retire", "migrate"],
         ),
         extra(
             "Ambiguous profile",
@@ -121,20 +109,14 @@ fn revisions(name: &str, contents: &str) -> Dir {
     let files = ["profile.yaml", "child.yaml", "shoot.yaml"].map(|name| (name, fixture(name)));
     for (name, text) in files.into_iter().chain([(name, contents.to_owned())]) {
         dir.write(&format!("old/{name}"), &text);
-        dir.write(
-            &format!("new/{name}"),
-            text.replace("    - version: 1.32.5\n", ""),
-        );
+        dir.write(&format!("new/{name}"), text.replace("    - version: 1.32.5\n", ""));
     }
     dir
 }
 
 /// Returns the exit code and both output streams, with line wrapping removed.
 fn run(dir: &Dir, (command, arguments): (&str, &str)) -> (u8, String) {
-    let args: Vec<&str> = command
-        .split(' ')
-        .chain(arguments.split_whitespace())
-        .collect();
+    let args: Vec<&str> = command.split(' ').chain(arguments.split_whitespace()).collect();
     let result = dir.run(&args);
     let code = match result.exit {
         Exit::Success => 0,
@@ -142,10 +124,7 @@ fn run(dir: &Dir, (command, arguments): (&str, &str)) -> (u8, String) {
         Exit::Failure => 2,
     };
     let output = result.stdout + &result.stderr;
-    (
-        code,
-        output.split_whitespace().collect::<Vec<_>>().join(" "),
-    )
+    (code, output.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 #[test]
@@ -153,11 +132,8 @@ fn run(dir: &Dir, (command, arguments): (&str, &str)) -> (u8, String) {
 fn every_command_handles_every_uncertainty_as_documented() {
     let scenarios = scenarios();
     let names: Vec<&str> = scenarios.iter().map(|scenario| scenario.name).collect();
-    let mut table = format!(
-        "| Command | {} |\n|{}\n",
-        names.join(" | "),
-        " --- |".repeat(names.len() + 1)
-    );
+    let mut table =
+        format!("| Command | {} |\n|{}\n", names.join(" | "), " --- |".repeat(names.len() + 1));
     for command @ (name, _) in COMMANDS {
         let (code, clean) = run(&revisions("shoot.yaml", &fixture("shoot.yaml")), command);
         assert_eq!(code, 0, "{name}: {clean}");
@@ -170,16 +146,8 @@ fn every_command_handles_every_uncertainty_as_documented() {
                 .any(|text| output.matches(text).count() > clean.matches(text).count());
             let is_required =
                 code != 0 || scenario.required.is_empty() || scenario.required.contains(&name);
-            assert!(
-                is_mentioned || !is_required,
-                "{name} ignores {}: {output}",
-                scenario.name
-            );
-            let cell = if is_mentioned {
-                code.to_string()
-            } else {
-                "–".to_owned()
-            };
+            assert!(is_mentioned || !is_required, "{name} ignores {}: {output}", scenario.name);
+            let cell = if is_mentioned { code.to_string() } else { "–".to_owned() };
             write!(table, " {cell} |").unwrap();
         }
         table.push('\n');
@@ -192,10 +160,7 @@ fn every_command_handles_every_uncertainty_as_documented() {
 
 #[test]
 fn a_pool_with_a_version_prefix_is_a_possible_user() {
-    let shoot = format!(
-        "{}      kubernetes: {{version: '1.32'}}\n",
-        fixture("shoot.yaml")
-    );
+    let shoot = format!("{}      kubernetes: {{version: '1.32'}}\n", fixture("shoot.yaml"));
     let dir = revisions("shoot.yaml", &shoot);
     for command in [("diff", "old new"), ("lint --old", "old new")] {
         let (_, output) = run(&dir, command);
@@ -206,15 +171,9 @@ fn a_pool_with_a_version_prefix_is_a_possible_user() {
 #[test]
 fn usage_commands_agree_on_pools_with_their_own_kubernetes_version() {
     for (version, evidence) in [("1.32.5", "blue"), ("\"{{ .version }}\"", "shoot.yaml:1")] {
-        let shoot = format!(
-            "{}      kubernetes: {{version: {version}}}\n",
-            fixture("shoot.yaml")
-        );
+        let shoot = format!("{}      kubernetes: {{version: {version}}}\n", fixture("shoot.yaml"));
         let dir = revisions("shoot.yaml", &shoot);
-        for command in COMMANDS
-            .into_iter()
-            .filter(|(name, _)| USAGE_COMMANDS.contains(name))
-        {
+        for command in COMMANDS.into_iter().filter(|(name, _)| USAGE_COMMANDS.contains(name)) {
             let (code, output) = run(&dir, command);
             assert_eq!(code, 0, "{command:?}: {output}");
             assert!(

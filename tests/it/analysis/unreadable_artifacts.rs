@@ -61,35 +61,18 @@ fn run(dir: &Dir, line: &str) -> Ran {
 
 #[test]
 fn an_unreadable_image_reference_is_not_missing() {
-    let missing = PROFILE.replace(
-        "    - name: gl\n      versions:",
-        "    - name: x\n      versions:",
-    );
+    let missing =
+        PROFILE.replace("    - name: gl\n      versions:", "    - name: x\n      versions:");
     let dir = Dir::with(&[("p.yaml", PROFILE), ("m.yaml", &missing), ("s.yaml", SHOOT)]);
+    assert!(run(&dir, "resolve s.yaml -p m.yaml").stdout.contains("the image is missing from"));
     assert!(
-        run(&dir, "resolve s.yaml -p m.yaml")
-            .stdout
-            .contains("the image is missing from")
-    );
-    assert!(
-        run(&dir, "diff p.yaml m.yaml --with s.yaml")
-            .stdout
-            .contains("provider image is missing")
+        run(&dir, "diff p.yaml m.yaml --with s.yaml").stdout.contains("provider image is missing")
     );
     for (value, unread) in [
-        (
-            "    - name: gl\n      versions:",
-            "    - name: \"${X}\"\n      versions:",
-        ),
+        ("    - name: gl\n      versions:", "    - name: \"${X}\"\n      versions:"),
         ("      - version: 2.0.0\n", "      - version: \"${V}\"\n"),
-        (
-            "        - {name: eu, ami: ami-1}",
-            "        - {name: \"${R}\", ami: ami-1}",
-        ),
-        (
-            "        regions:\n        - {name: eu, ami: ami-1}",
-            "        regions: ${R}",
-        ),
+        ("        - {name: eu, ami: ami-1}", "        - {name: \"${R}\", ami: ami-1}"),
+        ("        regions:\n        - {name: eu, ami: ami-1}", "        regions: ${R}"),
     ] {
         let half = PROFILE.replace(value, unread);
         assert_ne!(half, PROFILE);
@@ -97,11 +80,7 @@ fn an_unreadable_image_reference_is_not_missing() {
         for line in ["resolve s.yaml -p n.yaml", "maintain s.yaml -p n.yaml"] {
             let ran = run(&dir, line);
             for output in ["is missing from", "none:"] {
-                assert!(
-                    !ran.stdout.contains(output),
-                    "{line}, {unread}: {}",
-                    ran.stdout
-                );
+                assert!(!ran.stdout.contains(output), "{line}, {unread}: {}", ran.stdout);
             }
         }
         let ran = run(&dir, "diff --deny-unchecked p.yaml n.yaml --with s.yaml");
@@ -143,32 +122,16 @@ fn an_unreadable_file_may_contain_users() {
         let dir = Dir::with(&[("p.yaml", PROFILE), ("s.yaml", SHOOT), ("x.yaml", text)]);
         let line = "retire kubernetes 1.32.5 -p p.yaml --with s.yaml --with x.yaml";
         let ran = run(&dir, line);
-        assert!(
-            !ran.stdout.contains("so it can be removed"),
-            "{text}: {}",
-            ran.stdout
-        );
+        assert!(!ran.stdout.contains("so it can be removed"), "{text}: {}", ran.stdout);
         let ran = run(&dir, "uses --unused p.yaml s.yaml x.yaml");
-        assert!(
-            !ran.stdout.contains("Not used in"),
-            "{text}: {}",
-            ran.stdout
-        );
+        assert!(!ran.stdout.contains("Not used in"), "{text}: {}", ran.stdout);
     }
     // A broken non-Gardener file in a searched directory contains no users.
     let dir = Dir::with(&[
         ("all/p.yaml", PROFILE),
         ("all/s.yaml", SHOOT),
-        (
-            "all/x.yaml",
-            "apiVersion: v1\nkind: ConfigMap\ndata: {{ .x }}\n  y: [\n",
-        ),
+        ("all/x.yaml", "apiVersion: v1\nkind: ConfigMap\ndata: {{ .x }}\n  y: [\n"),
     ]);
     let ran = run(&dir, "retire kubernetes 1.32.5 -p all/p.yaml --with all");
-    assert!(
-        ran.stdout.contains("so it can be removed"),
-        "{}{}",
-        ran.stdout,
-        ran.stderr
-    );
+    assert!(ran.stdout.contains("so it can be removed"), "{}{}", ran.stdout, ran.stderr);
 }

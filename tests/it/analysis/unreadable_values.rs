@@ -80,13 +80,8 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
         for case in recorded::cases(&name) {
             let (area, expect) = (case["area"].as_str().unwrap(), &case["expect"]);
             let empty = |name: &str| expect[name].as_array().is_none_or(Vec::is_empty);
-            let wanted = matches!(
-                area,
-                "provider-cloudprofile" | "provider-namespaced" | "shoot"
-            );
-            let rejected = ["errors", "static", "admission"]
-                .iter()
-                .any(|name| !empty(name))
+            let wanted = matches!(area, "provider-cloudprofile" | "provider-namespaced" | "shoot");
+            let rejected = ["errors", "static", "admission"].iter().any(|name| !empty(name))
                 || ["refused", "mutation", "admissionError"]
                     .iter()
                     .any(|name| !expect[*name].is_null());
@@ -107,11 +102,7 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
                 }
             }
             let args = args.split(' ').map(str::to_owned).collect();
-            all.push(Example {
-                name: case["id"].as_str().unwrap().to_owned(),
-                files,
-                args,
-            });
+            all.push(Example { name: case["id"].as_str().unwrap().to_owned(), files, args });
         }
     }
 }
@@ -119,42 +110,23 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
 fn examples() -> Vec<Example> {
     let read =
         |name: &str| fs::read_to_string(crate::common::root().join("testdata").join(name)).unwrap();
-    let (profile, child) = (
-        read("examples/valid.yaml"),
-        read("examples/namespaced.yaml"),
-    );
+    let (profile, child) = (read("examples/valid.yaml"), read("examples/namespaced.yaml"));
     let (aws, shoot) = (read("artifacts/profile.yaml"), read("artifacts/shoot.yaml"));
     let mut all = vec![
         Example::new("profile", &[("a.yaml", &profile)], "lint a.yaml"),
-        Example::new(
-            "profile, create",
-            &[("a.yaml", &profile)],
-            "lint a.yaml --operation create",
-        ),
+        Example::new("profile, create", &[("a.yaml", &profile)], "lint a.yaml --operation create"),
         Example::new(
             "profile, update",
             &[("a.yaml", &profile), ("old.yaml", &profile)],
             "lint a.yaml --old old.yaml",
         ),
-        Example::new(
-            "child",
-            &[("a.yaml", &child), ("p.yaml", &profile)],
-            "lint a.yaml p.yaml",
-        ),
+        Example::new("child", &[("a.yaml", &child), ("p.yaml", &profile)], "lint a.yaml p.yaml"),
         Example::new(
             "child, update",
-            &[
-                ("a.yaml", &child),
-                ("p.yaml", &profile),
-                ("old.yaml", &child),
-            ],
+            &[("a.yaml", &child), ("p.yaml", &profile), ("old.yaml", &child)],
             "lint a.yaml --with p.yaml --old old.yaml",
         ),
-        Example::new(
-            "shoot",
-            &[("s.yaml", &shoot), ("p.yaml", &aws)],
-            "lint s.yaml p.yaml",
-        ),
+        Example::new("shoot", &[("s.yaml", &shoot), ("p.yaml", &aws)], "lint s.yaml p.yaml"),
         Example::new(
             "shoot, update",
             &[
@@ -187,12 +159,7 @@ fn collect_replacements(
     id: NodeId,
     all: &mut Vec<(std::ops::Range<usize>, &'static str)>,
 ) {
-    for child in tree
-        .items(id)
-        .iter()
-        .copied()
-        .chain(tree.entries(id).map(|entry| entry.value))
-    {
+    for child in tree.items(id).iter().copied().chain(tree.entries(id).map(|entry| entry.value)) {
         let span = tree.span(child).range();
         if span.is_empty() {
             continue;
@@ -236,29 +203,22 @@ fn lint(dir: &Dir, cli: &Cli) -> Vec<FindingKey> {
     let at = |finding: &serde_json::Value, end: &str| {
         finding["span"][end]["byte"].as_u64().unwrap_or_default()
     };
-    let reported = outcome["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|finding| {
-            (
-                text(finding, "rule"),
-                text(finding, "severity"),
-                text(finding, "file"),
-                at(finding, "start"),
-                at(finding, "end"),
-            )
-        });
+    let reported = outcome["findings"].as_array().unwrap().iter().map(|finding| {
+        (
+            text(finding, "rule"),
+            text(finding, "severity"),
+            text(finding, "file"),
+            at(finding, "start"),
+            at(finding, "end"),
+        )
+    });
     reported.collect()
 }
 
 /// The number of replacements, and the findings that they cause at other locations.
 fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(String, String)>) {
-    let files: Vec<(&str, &str)> = example
-        .files
-        .iter()
-        .map(|(name, text)| (name.as_str(), text.as_str()))
-        .collect();
+    let files: Vec<(&str, &str)> =
+        example.files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     let dir = Dir::with(&files);
     let mut args: Vec<&str> = example.args.iter().map(String::as_str).collect();
     args.extend(["--format", "json"]);
@@ -278,39 +238,22 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                 continue;
             }
             made += 1;
-            dir.write(
-                name,
-                [&text[..span.start], with, &text[span.end..]].concat(),
-            );
+            dir.write(name, [&text[..span.start], with, &text[span.end..]].concat());
             let (start, end) = (span.start as u64, (span.start + with.len()) as u64);
             // Maps an offset in the original to the modified text.
             let moved = |at: u64| {
-                if at >= span.end as u64 {
-                    at + end - span.end as u64
-                } else {
-                    at
-                }
+                if at >= span.end as u64 { at + end - span.end as u64 } else { at }
             };
             // The inverse mapping.
             let unmoved = |at: u64| {
-                if at >= end {
-                    at + span.end as u64 - end
-                } else {
-                    at
-                }
+                if at >= end { at + span.end as u64 - end } else { at }
             };
             let mut known: Vec<FindingKey> = base
                 .iter()
                 .cloned()
                 .map(|reported| {
                     if reported.2 == name {
-                        (
-                            reported.0,
-                            reported.1,
-                            reported.2,
-                            moved(reported.3),
-                            moved(reported.4),
-                        )
+                        (reported.0, reported.1, reported.2, moved(reported.3), moved(reported.4))
                     } else {
                         reported
                     }
@@ -331,9 +274,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                 let replaced =
                     |other: &FindingKey| other.2 == name && other.3 <= end && other.4 >= start;
                 let position = |predicate: &dyn Fn(&FindingKey) -> bool| {
-                    known
-                        .iter()
-                        .position(|other| same(&other) && predicate(other))
+                    known.iter().position(|other| same(&other) && predicate(other))
                 };
                 match position(&|other| (&other.2, other.3) == (&reported.2, reported.3))
                     .or_else(|| position(&replaced))
@@ -396,12 +337,7 @@ fn an_unreadable_value_is_not_missing() {
             format!(
                 "{rule}: {}\n  {}",
                 texts.len(),
-                texts
-                    .iter()
-                    .take(8)
-                    .copied()
-                    .collect::<Vec<_>>()
-                    .join("\n  ")
+                texts.iter().take(8).copied().collect::<Vec<_>>().join("\n  ")
             )
         })
         .collect();
@@ -440,20 +376,11 @@ spec:
     type: example
     workers: [{name: w, minimum: 1, maximum: 1, zones: [z], machine: {type: m, image: {name: i, version: 1.0.0}}}]
 ";
-const UNREADABLE: [&str; 5] = [
-    "*nowhere",
-    "{{ .Values.x }}",
-    "\"{{ .Values.x }}\"",
-    "7",
-    ".nan",
-];
+const UNREADABLE: [&str; 5] = ["*nowhere", "{{ .Values.x }}", "\"{{ .Values.x }}\"", "7", ".nan"];
 
 /// Replaces the value of a key.
 fn with(text: &str, key: &str, value: &str) -> String {
-    let line = text
-        .lines()
-        .find(|line| line.trim_start().starts_with(&format!("{key}:")))
-        .unwrap();
+    let line = text.lines().find(|line| line.trim_start().starts_with(&format!("{key}:"))).unwrap();
     let indent = line.len() - line.trim_start().len();
     text.replace(line, &format!("{}{key}: {value}", &line[..indent]))
 }
@@ -465,14 +392,8 @@ fn commands_draw_no_conclusions_from_unreadable_fields() {
         let ran = dir.run(&args.split(' ').collect::<Vec<_>>());
         (ran.exit.code(), format!("{}{}", ran.stdout, ran.stderr))
     };
-    let commands = [
-        "resolve s.yaml --with p.yaml",
-        "maintain s.yaml --profile p.yaml",
-    ];
-    let profile_part = [
-        "match --profile p.yaml --machine-type m --image i",
-        "table p.yaml",
-    ];
+    let commands = ["resolve s.yaml --with p.yaml", "maintain s.yaml --profile p.yaml"];
+    let profile_part = ["match --profile p.yaml --machine-type m --image i", "table p.yaml"];
     for command in commands.iter().chain(&profile_part) {
         assert_eq!(
             run(PROFILE, SHOOT, command).0,
@@ -517,17 +438,9 @@ fn commands_draw_no_conclusions_from_unreadable_fields() {
 #[test]
 fn null_is_absent_and_not_unknown() {
     let dir = Dir::with(&[("p.yaml", &with(PROFILE, "machineTypes", "null"))]);
-    assert!(
-        dir.run(&["lint", "p.yaml"])
-            .stdout
-            .contains("cloudprofile/missing-machine-types")
-    );
+    assert!(dir.run(&["lint", "p.yaml"]).stdout.contains("cloudprofile/missing-machine-types"));
     dir.write("p.yaml", with(PROFILE, "machineTypes", "*nowhere"));
-    assert!(
-        !dir.run(&["lint", "p.yaml"])
-            .stdout
-            .contains("cloudprofile/missing-machine-types")
-    );
+    assert!(!dir.run(&["lint", "p.yaml"]).stdout.contains("cloudprofile/missing-machine-types"));
 }
 
 #[test]
@@ -536,10 +449,7 @@ fn an_unquoted_number_is_read_as_the_intended_string() {
     let reported = |machine: &str| {
         let dir = Dir::with(&[
             ("p.yaml", &profile),
-            (
-                "s.yaml",
-                &SHOOT.replace("{type: m,", &format!("{{type: \"{machine}\",")),
-            ),
+            ("s.yaml", &SHOOT.replace("{type: m,", &format!("{{type: \"{machine}\","))),
         ]);
         dir.run(&["lint", "p.yaml", "s.yaml"]).stdout
     };
@@ -549,18 +459,12 @@ fn an_unquoted_number_is_read_as_the_intended_string() {
         "{}",
         reported("5")
     );
-    assert!(
-        reported("6").contains("shoot/unknown-machine-type"),
-        "{}",
-        reported("6")
-    );
+    assert!(reported("6").contains("shoot/unknown-machine-type"), "{}", reported("6"));
 }
 
 #[test]
 fn updates_compare_values_and_ignore_positions() {
-    let page = cpcap::check::rules::find("provider/changed-setting")
-        .unwrap()
-        .docs;
+    let page = cpcap::check::rules::find("provider/changed-setting").unwrap().docs;
     let good = page
         .split("## Good")
         .nth(1)

@@ -53,11 +53,7 @@ const POOL: &str = "machine: {type: large, image: {name: gl, version: 2.1.0}}";
 /// A directory with the profile before and after a removal, and a Shoot.
 fn dir(removed: &str, shoot: &str) -> Dir {
     assert!(PROFILE.contains(removed), "{removed}");
-    Dir::with(&[
-        ("p.yaml", PROFILE),
-        ("q.yaml", &PROFILE.replace(removed, "")),
-        ("s.yaml", shoot),
-    ])
+    Dir::with(&[("p.yaml", PROFILE), ("q.yaml", &PROFILE.replace(removed, "")), ("s.yaml", shoot)])
 }
 
 fn json(dir: &Dir, args: &[&str]) -> Value {
@@ -103,20 +99,13 @@ fn a_pool_without_an_image_name_uses_the_default_image() {
         assert!(resolved.contains("1.4.0"), "{resolved}");
         assert_eq!(verdict(&dir), "refused", "{image}");
         let lint = dir.run(&["lint", "--old", "p.yaml", "q.yaml", "--with", "s.yaml"]);
-        assert!(
-            lint.stdout.contains("change/removed-in-use"),
-            "{}",
-            lint.stdout
-        );
+        assert!(lint.stdout.contains("change/removed-in-use"), "{}", lint.stdout);
         let plan = retire(&dir, &["image", "gl", "1.4.0"]);
         assert_eq!(plan["shoots"][0]["maintenance"]["name"], "web", "{plan}");
         let all = entries(&dir, &["p.yaml", "--with", "s.yaml"]);
         let entry = all.iter().find(|entry| entry["name"] == "1.4.0").unwrap();
         assert_eq!(entry["users"][0]["workerPool"], "w", "{entry}");
-        assert!(
-            all.iter().all(|entry| entry["presence"] == "listed"),
-            "{all:?}"
-        );
+        assert!(all.iter().all(|entry| entry["presence"] == "listed"), "{all:?}");
     }
 }
 
@@ -178,10 +167,7 @@ fn a_pool_uses_its_own_kubernetes_version() {
         assert_eq!(verdict(&dir), expected, "{own}");
         let report = json(&dir, &["diff", "p.yaml", "q.yaml", "--with", "s.yaml"]);
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        let removed = impacts
-            .iter()
-            .find(|impact| impact["kind"] == "removed")
-            .unwrap();
+        let removed = impacts.iter().find(|impact| impact["kind"] == "removed").unwrap();
         let users = removed["pools"].as_array().unwrap();
         assert_eq!(users.len(), 1, "{removed}");
     }
@@ -230,23 +216,12 @@ fn orphaned_shoots_affect_only_possible_parents() {
     let dir = dir("    - {version: 1.32.5}\n", &unlisted.join("---\n"));
     let all = entries(&dir, &["p.yaml", "--with", "s.yaml"]);
     let entry = all.iter().find(|entry| entry["name"] == "1.30.0").unwrap();
-    assert_eq!(
-        (&entry["presence"], &entry["mayBeUsed"]),
-        (&json!("missing"), &Value::Null)
-    );
+    assert_eq!((&entry["presence"], &entry["mayBeUsed"]), (&json!("missing"), &Value::Null));
     // A profile in a different landscape is not affected.
-    let land = Dir::with(&[
-        ("a/p.yaml", PROFILE),
-        ("a/s.yaml", &orphan),
-        ("b/p.yaml", PROFILE),
-    ]);
+    let land = Dir::with(&[("a/p.yaml", PROFILE), ("a/s.yaml", &orphan), ("b/p.yaml", PROFILE)]);
     for (place, may) in [("a/p.yaml", true), ("b/p.yaml", false)] {
         let listed = entries(&land, &[place, "--with", "."]);
-        assert_eq!(
-            listed.iter().any(|entry| entry["mayBeUsed"] == true),
-            may,
-            "{place}"
-        );
+        assert_eq!(listed.iter().any(|entry| entry["mayBeUsed"] == true), may, "{place}");
         let args = ["retire", "kubernetes", "1.32.5", "-p", place, "--with", "."];
         let dangling = json(&land, &args)["dangling"].as_array().unwrap().len();
         assert_eq!(dangling, usize::from(may), "{place}");
@@ -256,9 +231,7 @@ fn orphaned_shoots_affect_only_possible_parents() {
 #[test]
 fn retire_reports_both_unreadable_fields_and_documents() {
     let own = shoot(OWN, "1.33.1", POOL);
-    let marked = own
-        .replace("name: web", "name: marked")
-        .replace("1.33.1", "{{ .v }}");
+    let marked = own.replace("name: web", "name: marked").replace("1.33.1", "{{ .v }}");
     let broken = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nspec: [\n";
     let (value, text) = (
         "Cannot determine spec.kubernetes.version of Shoot garden-a/marked (s.yaml:",
@@ -272,10 +245,6 @@ fn retire_reports_both_unreadable_fields_and_documents() {
         let texts: Vec<&str> = texts.iter().map(|text| text.as_str()).collect();
         let dir = dir("    - {version: 1.32.5}\n", &texts.join("---\n"));
         let output = retire_text(&dir, &["kubernetes", "1.32.5"]);
-        assert_eq!(
-            [output.contains(value), output.contains(text)],
-            expected,
-            "{output}"
-        );
+        assert_eq!([output.contains(value), output.contains(text)], expected, "{output}");
     }
 }

@@ -8,19 +8,13 @@ use serde_json::Value;
 
 /// The commands, in the column order of `EXPECTED`.
 const COMMANDS: &[(&str, &[&str])] = &[
-    (
-        "lint --old",
-        &["lint", "new", "--old", "old", "--select", "change"],
-    ),
+    ("lint --old", &["lint", "new", "--old", "old", "--select", "change"]),
     ("uses", &["uses", "new"]),
     ("resolve", &["resolve", "new"]),
     ("table", &["table", "new"]),
     ("match", &["match", "-m", "m4.large", "-p", "new"]),
     ("verbs --old", &["verbs", "new", "--old", "old"]),
-    (
-        "render --old",
-        &["render", "new", "--old", "old", "--provider-rules", "off"],
-    ),
+    ("render --old", &["render", "new", "--old", "old", "--provider-rules", "off"]),
 ];
 
 /// A name and the old and new files.
@@ -29,43 +23,27 @@ type Case = (&'static str, Files, Files);
 fn cases() -> Vec<Case> {
     let all = || both(PROFILE, PROFILE);
     let only = |files: Files, keep: &str| -> Files {
-        files
-            .into_iter()
-            .filter(|(at, _)| at.contains(keep))
-            .collect()
+        files.into_iter().filter(|(at, _)| at.contains(keep)).collect()
     };
     let moved = |to: &str, profile: &str| -> Files {
         let mut files = all();
-        let file = files
-            .iter_mut()
-            .find(|(at, _)| at == "live/profiles/aws.yaml")
-            .unwrap();
+        let file = files.iter_mut().find(|(at, _)| at == "live/profiles/aws.yaml").unwrap();
         *file = (to.to_owned(), profile.to_owned());
         files
     };
     let with = |from: &str, to: &str, mut files: Files| -> Files {
-        files
-            .iter_mut()
-            .for_each(|(_, text)| *text = text.replace(from, to));
+        files.iter_mut().for_each(|(_, text)| *text = text.replace(from, to));
         files
     };
-    let partial = |profile: &str| {
-        with(
-            "{version: 1.32.5}",
-            "{version: \"1.32\"}",
-            both(profile, PROFILE),
-        )
-    };
+    let partial =
+        |profile: &str| with("{version: 1.32.5}", "{version: \"1.32\"}", both(profile, PROFILE));
     let missing = without(PROFILE, "  - {name: m5.large", "  - {name: m4.large");
     let twins = |a: &str, b: &str| -> Files {
         let at = |name: &str, version: &str| {
             let profile = PROFILE.replace("version: 1.33.1", &format!("version: {version}"));
             (name.to_owned(), profile)
         };
-        vec![
-            at(&format!("{a}/aws.yaml"), a),
-            at(&format!("{b}/aws.yaml"), b),
-        ]
+        vec![at(&format!("{a}/aws.yaml"), a), at(&format!("{b}/aws.yaml"), b)]
     };
     let (removed, added) = (removed(), added());
     vec![
@@ -75,26 +53,10 @@ fn cases() -> Vec<Case> {
         ("one removes", all(), both(&removed, PROFILE)),
         ("both remove", all(), both(&removed, &removed)),
         ("one adds, one removes", all(), both(&added, &removed)),
-        (
-            "a file moves",
-            all(),
-            moved("live/aws/profile.yaml", PROFILE),
-        ),
-        (
-            "a file moves and removes",
-            all(),
-            moved("live/aws/profile.yaml", &removed),
-        ),
-        (
-            "a version in part is removed",
-            partial(PROFILE),
-            partial(&removed),
-        ),
-        (
-            "a machine type goes under a pool",
-            all(),
-            both(&missing, PROFILE),
-        ),
+        ("a file moves", all(), moved("live/aws/profile.yaml", PROFILE)),
+        ("a file moves and removes", all(), moved("live/aws/profile.yaml", &removed)),
+        ("a version in part is removed", partial(PROFILE), partial(&removed)),
+        ("a machine type goes under a pool", all(), both(&missing, PROFILE)),
         (
             "no Shoots in either landscape",
             only(all(), "profiles"),
@@ -102,32 +64,16 @@ fn cases() -> Vec<Case> {
         ),
         (
             "no Shoots in the one that removes",
-            [
-                only(landscape("dev", PROFILE), "profiles"),
-                landscape("live", PROFILE),
-            ]
-            .concat(),
-            [
-                only(landscape("dev", &removed), "profiles"),
-                landscape("live", PROFILE),
-            ]
-            .concat(),
+            [only(landscape("dev", PROFILE), "profiles"), landscape("live", PROFILE)].concat(),
+            [only(landscape("dev", &removed), "profiles"), landscape("live", PROFILE)].concat(),
         ),
         (
             "no profiles",
             only(all(), "shoots/web"),
             with("1592.9.0", "1877.2.0", only(all(), "shoots/web")),
         ),
-        (
-            "no pairs",
-            twins("1.33.1", "1.33.2"),
-            twins("1.33.3", "1.33.4"),
-        ),
-        (
-            "a region goes under pools",
-            all(),
-            both(&elsewhere(), PROFILE),
-        ),
+        ("no pairs", twins("1.33.1", "1.33.2"), twins("1.33.3", "1.33.4")),
+        ("a region goes under pools", all(), both(&elsewhere(), PROFILE)),
         (
             "a version goes with all Shoots",
             all(),
@@ -172,69 +118,19 @@ const EXPECTED: &[(&str, &str, [i32; 2], [u8; 7])] = &[
     ("both add", "accepted", [0, 0], [0, 0, 0, 0, 0, 0, 0]),
     ("one removes", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
     ("both remove", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
-    (
-        "one adds, one removes",
-        "refused",
-        [1, 1],
-        [1, 0, 1, 0, 0, 0, 0],
-    ),
+    ("one adds, one removes", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
     ("a file moves", "accepted", [0, 0], [0, 0, 0, 0, 0, 0, 0]),
-    (
-        "a file moves and removes",
-        "refused",
-        [1, 1],
-        [1, 0, 1, 0, 0, 0, 0],
-    ),
-    (
-        "a version in part is removed",
-        "refused",
-        [1, 1],
-        [1, 0, 1, 0, 0, 0, 0],
-    ),
-    (
-        "a machine type goes under a pool",
-        "refused",
-        [1, 1],
-        [1, 0, 1, 0, 0, 0, 0],
-    ),
-    (
-        "no Shoots in either landscape",
-        "notKnown",
-        [0, 1],
-        [0, 0, 2, 0, 0, 2, 2],
-    ),
-    (
-        "no Shoots in the one that removes",
-        "notKnown",
-        [0, 1],
-        [0, 0, 0, 0, 0, 0, 0],
-    ),
+    ("a file moves and removes", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
+    ("a version in part is removed", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
+    ("a machine type goes under a pool", "refused", [1, 1], [1, 0, 1, 0, 0, 0, 0]),
+    ("no Shoots in either landscape", "notKnown", [0, 1], [0, 0, 2, 0, 0, 2, 2]),
+    ("no Shoots in the one that removes", "notKnown", [0, 1], [0, 0, 0, 0, 0, 0, 0]),
     ("no profiles", "notKnown", [0, 1], [0, 2, 2, 2, 2, 2, 2]),
     ("no pairs", "notKnown", [2, 2], [2, 0, 2, 0, 0, 2, 2]),
-    (
-        "a region goes under pools",
-        "accepted",
-        [0, 0],
-        [0, 0, 1, 0, 0, 0, 0],
-    ),
-    (
-        "a version goes with all Shoots",
-        "notKnown",
-        [0, 1],
-        [0, 0, 0, 0, 0, 0, 0],
-    ),
-    (
-        "a Shoot changes where nobody looks",
-        "accepted",
-        [0, 0],
-        [0, 0, 0, 0, 0, 0, 0],
-    ),
-    (
-        "a pool asks for what is not there",
-        "refused",
-        [1, 1],
-        [0, 0, 1, 0, 0, 0, 0],
-    ),
+    ("a region goes under pools", "accepted", [0, 0], [0, 0, 1, 0, 0, 0, 0]),
+    ("a version goes with all Shoots", "notKnown", [0, 1], [0, 0, 0, 0, 0, 0, 0]),
+    ("a Shoot changes where nobody looks", "accepted", [0, 0], [0, 0, 0, 0, 0, 0, 0]),
+    ("a pool asks for what is not there", "refused", [1, 1], [0, 0, 1, 0, 0, 0, 0]),
 ];
 
 #[test]
@@ -248,17 +144,10 @@ fn exit_codes_agree_across_formats() {
         let (_, denied, _) = change.verdict(&[], &["--deny-unchecked"]);
         let codes = COMMANDS.iter().map(|(command, args)| {
             let code = |format: &String| {
-                change
-                    .plain
-                    .run(&[args, &["--format", format][..]].concat())
-                    .exit
-                    .code()
+                change.plain.run(&[args, &["--format", format][..]].concat()).exit.code()
             };
             let codes: Vec<u8> = formats(args[0]).iter().map(code).collect();
-            assert!(
-                codes.iter().all(|code| *code == codes[0]),
-                "{name}: {command}: {codes:?}"
-            );
+            assert!(codes.iter().all(|code| *code == codes[0]), "{name}: {command}: {codes:?}");
             codes[0]
         });
         reported.push((*name, verdict, [code, denied], codes.collect::<Vec<u8>>()));
@@ -286,11 +175,7 @@ fn paths_limit_the_scope_of_the_verdict() {
         (&["dev/profiles", "live/shoots"], "accepted", 0),
     ] {
         let (output, found, report) = change.verdict(paths, &[]);
-        assert_eq!(
-            (output.as_str(), found),
-            (verdict, code),
-            "{paths:?}: {report:#}"
-        );
+        assert_eq!((output.as_str(), found), (verdict, code), "{paths:?}: {report:#}");
     }
     // A single Shoot is validated with its profile as context.
     let worse = SHOOT.replace("1592.9.0", "1.2.3");
@@ -333,26 +218,15 @@ fn the_first_migration_is_reported_consistently() {
     let at = |text: String| vec![("dev/aws.yaml".to_owned(), text)];
     let change = Change::new(&at(old), &at(format!("{new}{with_flavors}")));
     for (rules, rejected) in [(&[][..], false), (&["--provider-rules", "off"], true)] {
-        let diff = change
-            .plain
-            .run(&[&["diff", "old", "new"], rules].concat())
-            .stdout;
+        let diff = change.plain.run(&[&["diff", "old", "new"], rules].concat()).stdout;
         let diff = diff.split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(
             diff.contains("the profile from this file would fail because flavors are missing"),
             rejected,
             "{diff}"
         );
-        let only = [
-            "lint",
-            "new",
-            "--old",
-            "old",
-            "--select",
-            "change/first-migration",
-            "-f",
-            "compact",
-        ];
+        let only =
+            ["lint", "new", "--old", "old", "--select", "change/first-migration", "-f", "compact"];
         let lint = change.plain.run(&[&only[..], rules].concat()).stdout;
         assert_eq!(
             lint.contains("the profile from this file would fail because flavors are missing"),
@@ -384,26 +258,15 @@ fn a_removal_in_use_is_reported_once() {
     let zoned = SHOOT.to_owned();
     let profile = PROFILE
         .replace("[{name: eu-a}]", "[{name: eu-a}, {name: eu-b}]")
-        .replace(
-            "  regions:\n",
-            "  - {name: io1, class: premium}\n  regions:\n",
-        );
+        .replace("  regions:\n", "  - {name: io1, class: premium}\n  regions:\n");
     let region = "  - name: us\n    zones: [{name: us-a}]\n";
     for (list, name, new, code) in [
         ("zones", "eu eu-a", profile.replace("{name: eu-a}, ", ""), 0),
-        (
-            "volumeType",
-            "gp3",
-            profile.replace("  - {name: gp3, class: standard}\n", ""),
-            0,
-        ),
+        ("volumeType", "gp3", profile.replace("  - {name: gp3, class: standard}\n", ""), 0),
         (
             "region",
             "eu",
-            profile.replace(
-                "  - name: eu\n    zones: [{name: eu-a}, {name: eu-b}]\n",
-                region,
-            ),
+            profile.replace("  - name: eu\n    zones: [{name: eu-a}, {name: eu-b}]\n", region),
             0,
         ),
         (
@@ -480,11 +343,7 @@ fn unchecked_shoot_fields_are_listed() {
             "providerConfig: {apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1, kind: WorkerConfig}\n      kubernetes: {kubelet: {maxPods: 9, kubeReserved: {cpu: 10m}}}\n      minimum: 2",
             &[],
         ),
-        (
-            "minimum: 2",
-            "kubernetes: {kubelet: {kubeReserved: {cpu: 10m}}}\n      minimum: 2",
-            &[],
-        ),
+        ("minimum: 2", "kubernetes: {kubelet: {kubeReserved: {cpu: 10m}}}\n      minimum: 2", &[]),
         ("{version: 1.32.5}", "{version: 1.33.1}", &[]),
         ("name: web,", "name: web, labels: {a: b},", &[]),
     ] {
@@ -492,11 +351,8 @@ fn unchecked_shoot_fields_are_listed() {
         let (verdict, _, report) = change.verdict(&[], &[]);
         assert_eq!(verdict, "accepted", "{report:#}");
         let named = report["objects"][0]["notJudged"].as_array();
-        let named: Vec<&str> = named
-            .into_iter()
-            .flatten()
-            .map(|field| field.as_str().unwrap())
-            .collect();
+        let named: Vec<&str> =
+            named.into_iter().flatten().map(|field| field.as_str().unwrap()).collect();
         assert_eq!(named, fields, "{report:#}");
         for output in reports(&change, &[]) {
             assert!(
@@ -541,10 +397,8 @@ fn a_rejected_pool_has_no_flavor_change() {
         let (verdict, _, report) = change.verdict(&[], &[]);
         assert_eq!(verdict, "refused", "{report:#}");
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        let kinds: Vec<&str> = impacts
-            .iter()
-            .map(|impact| impact["kind"].as_str().unwrap())
-            .collect();
+        let kinds: Vec<&str> =
+            impacts.iter().map(|impact| impact["kind"].as_str().unwrap()).collect();
         assert_eq!(kinds, ["changed", "impossible"], "{report:#}");
         assert_eq!(impacts[1]["refuses"], "change", "{report:#}");
     }
@@ -556,16 +410,10 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     let change = Change::new(&both(PROFILE, PROFILE), &both(&flavors, &flavors));
     let (_, _, report) = change.verdict(&[], &[]);
     let objects = report["objects"].as_array().unwrap();
-    let files: Vec<&str> = objects
-        .iter()
-        .map(|object| object["file"].as_str().unwrap())
-        .collect();
+    let files: Vec<&str> = objects.iter().map(|object| object["file"].as_str().unwrap()).collect();
     assert_eq!(files, ["dev/profiles/aws.yaml", "live/profiles/aws.yaml"]);
     assert_eq!(
-        (
-            &report["concerned"]["shoots"],
-            &report["concerned"]["workerPools"]
-        ),
+        (&report["concerned"]["shoots"], &report["concerned"]["workerPools"]),
         (&Value::from(2), &Value::from(2)),
         "{report:#}"
     );
@@ -573,34 +421,25 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
         let pools = object["impacts"].as_array().unwrap().iter();
         let mut pools = pools.flat_map(|impact| impact["pools"].as_array().unwrap());
         let file = format!("{name}/shoots/web.yaml");
-        assert!(
-            pools.all(|pool| pool["file"] == file.as_str()),
-            "{report:#}"
-        );
+        assert!(pools.all(|pool| pool["file"] == file.as_str()), "{report:#}");
     }
     for output in reports(&change, &[]) {
         for name in ["dev", "live"] {
             let title = format!("CloudProfile aws (new/{name}/profiles/aws.yaml)");
             assert!(output.contains(&title), "{output}");
         }
-        assert!(
-            output.contains("2 Shoots affected (2 worker pools)"),
-            "{output}"
-        );
+        assert!(output.contains("2 Shoots affected (2 worker pools)"), "{output}");
     }
     // One profile for both landscapes.
     let shared = |profile: &str| -> Files {
-        let mut files: Files = both(PROFILE, PROFILE)
-            .into_iter()
-            .filter(|(at, _)| at.ends_with("web.yaml"))
-            .collect();
+        let mut files: Files =
+            both(PROFILE, PROFILE).into_iter().filter(|(at, _)| at.ends_with("web.yaml")).collect();
         files.push(("all/aws.yaml".to_owned(), profile.to_owned()));
         files
     };
     let change = Change::new(&shared(PROFILE), &shared(&removed()));
-    let lint = change.plain.run(&[
-        "lint", "new", "--old", "old", "--select", "change", "-f", "compact",
-    ]);
+    let lint =
+        change.plain.run(&["lint", "new", "--old", "old", "--select", "change", "-f", "compact"]);
     let output = reports(&change, &[]);
     for output in output.iter().chain([&lint.stdout]) {
         assert!(
@@ -613,10 +452,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     }
     let uses = |format: &str| change.plain.run(&["uses", "old", "-f", format]).stdout;
     for format in ["table", "markdown"] {
-        let output = uses(format)
-            .split_whitespace()
-            .collect::<Vec<_>>()
-            .join(" ");
+        let output = uses(format).split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
             output.contains(
                 "garden-shop/web (old/dev/shoots/web.yaml; blue), garden-shop/web \
@@ -642,10 +478,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
             "{output}"
         );
     }
-    let none: Files = shared(PROFILE)
-        .into_iter()
-        .filter(|(at, _)| at != "all/aws.yaml")
-        .collect();
+    let none: Files = shared(PROFILE).into_iter().filter(|(at, _)| at != "all/aws.yaml").collect();
     let change = Change::new(&shared(PROFILE), &none);
     for output in reports(&change, &[]) {
         assert!(
@@ -659,28 +492,13 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
 fn unknown_verdicts_give_the_right_reason() {
     let cases = cases();
     for (name, message, not) in [
-        (
-            "a version goes with all Shoots",
-            "must be deleted first",
-            "input has no Shoots",
-        ),
-        (
-            "no pairs",
-            "there are several definitions of",
-            "could not be read",
-        ),
-        (
-            "no Shoots in either landscape",
-            "the input has no Shoots for",
-            "must be deleted first",
-        ),
+        ("a version goes with all Shoots", "must be deleted first", "input has no Shoots"),
+        ("no pairs", "there are several definitions of", "could not be read"),
+        ("no Shoots in either landscape", "the input has no Shoots for", "must be deleted first"),
     ] {
         let (_, old, new) = cases.iter().find(|(case, ..)| *case == name).unwrap();
         for output in reports(&Change::new(old, new), &[]) {
-            assert!(
-                output.contains(message) && !output.contains(not),
-                "{name}: {output}"
-            );
+            assert!(output.contains(message) && !output.contains(not), "{name}: {output}");
         }
     }
 }
@@ -692,9 +510,7 @@ fn without_unused_version() -> String {
 
 /// The landscape `dev` with more files.
 fn dev(profile: &str, more: &[(&str, &str)]) -> Files {
-    let more = more
-        .iter()
-        .map(|(at, text)| ((*at).to_owned(), (*text).to_owned()));
+    let more = more.iter().map(|(at, text)| ((*at).to_owned(), (*text).to_owned()));
     landscape("dev", profile).into_iter().chain(more).collect()
 }
 
@@ -731,11 +547,7 @@ fn an_unreadable_user_makes_the_verdict_unknown() {
         }
         for (args, expected) in [(&[][..], 0), (&["--deny-unchecked"], 1)] {
             let (output, code, report) = change.verdict(&["dev/profiles"], args);
-            assert_eq!(
-                (output.as_str(), code),
-                ("notKnown", expected),
-                "{report:#}"
-            );
+            assert_eq!((output.as_str(), code), ("notKnown", expected), "{report:#}");
             assert_eq!(report["unchecked"].as_array().unwrap().len(), 1);
         }
         for new in [PROFILE.to_owned(), added()] {
@@ -757,10 +569,9 @@ fn an_unreadable_user_makes_the_verdict_unknown() {
 #[ignore = "slow sweep"]
 fn an_orphaned_shoot_makes_the_verdict_unknown() {
     let referencing = |kind: &str| {
-        SHOOT.replace("name: web,", "name: lost,").replace(
-            "kind: CloudProfile, name: aws",
-            &format!("kind: {kind}, name: own"),
-        )
+        SHOOT
+            .replace("name: web,", "name: lost,")
+            .replace("kind: CloudProfile, name: aws", &format!("kind: {kind}, name: own"))
     };
     let child = referencing("NamespacedCloudProfile");
     let both = |profile: &str| dev(profile, &[("dev/shoots/lost.yaml", &child)]);
@@ -775,12 +586,7 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
     };
     let (child_part, profile_part) = (alone(&child), alone(&referencing("CloudProfile")));
     for (before, after, more, expected) in [
-        (
-            both(PROFILE),
-            both(&without_unused_version()),
-            both(&added()),
-            &["missingProfiles"][..],
-        ),
+        (both(PROFILE), both(&without_unused_version()), both(&added()), &["missingProfiles"][..]),
         (
             child_part(PROFILE),
             child_part(&without_unused_version()),
@@ -828,21 +634,13 @@ fn blocking_all_shoot_updates_fails_the_run() {
             old.replacen("    - version: 1592.9.0\n", constraint, 1),
             Some("garden-shop/web (pool blue)"),
         ),
-        (
-            "size",
-            sized(", minSize: 60Gi"),
-            Some("(pools blue, green)"),
-        ),
+        ("size", sized(", minSize: 60Gi"), Some("(pools blue, green)")),
         (
             "type",
             old.replacen("  type: aws\n", "  type: gcp\n", 1),
             Some("the profile has a different provider type (new/dev/aws.yaml:6:9)"),
         ),
-        (
-            "usable",
-            old.replace("name: m5.large, cpu", "name: m5.large, usable: false, cpu"),
-            None,
-        ),
+        ("usable", old.replace("name: m5.large, cpu", "name: m5.large, usable: false, cpu"), None),
     ] {
         let files = |profile: &str| -> Files {
             vec![
@@ -853,11 +651,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
         let change = Change::new(&files(&old), &files(&new));
         let args = ["--provider-rules", "off"];
         let (output, code, report) = change.verdict(&[], &args);
-        let expected = if every.is_some() {
-            ("refused", 1)
-        } else {
-            ("accepted", 0)
-        };
+        let expected = if every.is_some() { ("refused", 1) } else { ("accepted", 0) };
         assert_eq!((output.as_str(), code), expected, "{name}: {report:#}");
         assert!(report["refused"].as_array().unwrap().is_empty());
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
@@ -866,11 +660,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
             .filter(|impact| impact["kind"] == "impossible")
             .map(|impact| impact["refuses"].as_str().unwrap())
             .collect();
-        let rejection = if every.is_some() {
-            "everyUpdate"
-        } else {
-            "newPools"
-        };
+        let rejection = if every.is_some() { "everyUpdate" } else { "newPools" };
         assert_eq!(rejects, [rejection], "{name}: {report:#}");
         for output in reports(&change, &args) {
             assert_eq!(
@@ -878,10 +668,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
                 every.is_some(),
                 "{name}: {output}"
             );
-            assert!(
-                every.is_none_or(|text| output.contains(text)),
-                "{name}: {output}"
-            );
+            assert!(every.is_none_or(|text| output.contains(text)), "{name}: {output}");
         }
     }
 }
@@ -895,11 +682,9 @@ fn removing_an_entry_together_with_its_users_is_reported() {
             .replace("name: web,", "name: other,")
             .replace("{version: 1.32.5}", &format!("{{version: {version}}}"))
     };
-    for (version, expected) in [
-        ("1.33.1", &["removedUsers"][..]),
-        ("\"1.33\"", &["removedUsers"]),
-        ("1.32.5", &[]),
-    ] {
+    for (version, expected) in
+        [("1.33.1", &["removedUsers"][..]), ("\"1.33\"", &["removedUsers"]), ("1.32.5", &[])]
+    {
         let old = dev(PROFILE, &[("dev/shoots/other.yaml", &other(version))]);
         let change = Change::new(&old, &dev(&without_unused_version(), &[]));
         for paths in [&[][..], &["dev/profiles"], &["dev/profiles", "dev/shoots"]] {
@@ -934,10 +719,7 @@ fn files_outside_both_landscapes_belong_to_neither() {
         change.plain.write(&format!("with/{at}"), &text);
     }
     for output in reports(&change, &["--with", "with"]) {
-        assert!(
-            output.contains("belong to a closer profile with the same name"),
-            "{output}"
-        );
+        assert!(output.contains("belong to a closer profile with the same name"), "{output}");
     }
     for output in reports(&change, &[]) {
         assert!(output.contains("; pass them with --stored"), "{output}");
@@ -947,17 +729,11 @@ fn files_outside_both_landscapes_belong_to_neither() {
 #[test]
 fn inherited_changes_are_not_called_parent_changes() {
     let shoot = SHOOT
-        .replace(
-            "kind: CloudProfile, name: aws",
-            "kind: NamespacedCloudProfile, name: shop",
-        )
+        .replace("kind: CloudProfile, name: aws", "kind: NamespacedCloudProfile, name: shop")
         .replace("1.32.5", "1.33.1");
     let side = |profile: &str| dev(profile, &[("dev/shoots/web.yaml", &shoot)]);
     for output in reports(&Change::new(&side(PROFILE), &side(&added())), &[]) {
-        assert!(
-            output.contains("Kubernetes 1.33.1 → 1.33.2 (automatic)"),
-            "{output}"
-        );
+        assert!(output.contains("Kubernetes 1.33.1 → 1.33.2 (automatic)"), "{output}");
         assert!(!output.contains("parent profile"), "{output}");
     }
 }

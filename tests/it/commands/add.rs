@@ -49,28 +49,12 @@ fn json(ran: &Ran) -> Value {
 }
 
 fn run(dir: &Dir, args: &[&str]) -> Ran {
-    let more: &[&str] = if args.contains(&"--now") {
-        &[]
-    } else {
-        &["--now", NOW]
-    };
+    let more: &[&str] = if args.contains(&"--now") { &[] } else { &["--now", NOW] };
     dir.run(&[args, more].concat())
 }
 
 fn add(dir: &Dir, args: &[&str]) -> Ran {
-    let all = [
-        &[
-            "add",
-            "image",
-            "linux",
-            "1.1.0",
-            "--like",
-            "1.0.0",
-            "-p",
-            "profile.yaml",
-        ],
-        args,
-    ];
+    let all = [&["add", "image", "linux", "1.1.0", "--like", "1.0.0", "-p", "profile.yaml"], args];
     run(dir, &all.concat())
 }
 
@@ -118,19 +102,12 @@ fn lint_reports_only_the_image_references_to_fill_in() {
             .iter()
             .map(|item| {
                 let number = |name: &str| item[name].as_u64().unwrap();
-                (
-                    item["path"].as_str().unwrap(),
-                    number("line"),
-                    number("column"),
-                )
+                (item["path"].as_str().unwrap(), number("line"), number("column"))
             })
             .collect();
         assert!(!places.is_empty(), "{profile}");
         let written = add(&dir, &["--write"]);
-        assert_eq!(
-            (i32::from(written.exit.code()), written.stdout.as_str()),
-            (0, "")
-        );
+        assert_eq!((i32::from(written.exit.code()), written.stdout.as_str()), (0, ""));
         // The other lines name the file, the edit, the result of `check` and the number of Shoots.
         assert_eq!(written.stderr.lines().count(), places.len() + 4);
         let text = text_of(&dir);
@@ -168,24 +145,9 @@ fn lint_reports_only_the_image_references_to_fill_in() {
 /// The file that `add` writes for a `local` profile with the given versions.
 fn written(versions: &str, provider_part: &str, like: &str, more: &[&str]) -> String {
     let dir = Dir::with(&[("profile.yaml", &profile(versions, provider_part))]);
-    let args = [
-        "add",
-        "image",
-        "linux",
-        "1.1.0",
-        "--like",
-        like,
-        "-p",
-        "profile.yaml",
-    ];
+    let args = ["add", "image", "linux", "1.1.0", "--like", like, "-p", "profile.yaml"];
     let ran = run(&dir, &[&args, more, &["--write"]].concat());
-    assert_eq!(
-        i32::from(ran.exit.code()),
-        0,
-        "{}{}",
-        ran.stdout,
-        ran.stderr
-    );
+    assert_eq!(i32::from(ran.exit.code()), 0, "{}{}", ran.stdout, ran.stderr);
     text_of(&dir)
 }
 
@@ -303,15 +265,10 @@ fn copies_have_the_style_of_the_list() {
         "1.0.0",
         &[],
     );
-    assert!(
-        text.ends_with("image: b\n      - version: 1.1.0\n        image: \"\""),
-        "{text}"
-    );
-    let windows = profile(
-        "\n    - version: 1.0.0\n",
-        "\n      - version: 1.0.0\n        image: b\n",
-    )
-    .replace('\n', "\r\n");
+    assert!(text.ends_with("image: b\n      - version: 1.1.0\n        image: \"\""), "{text}");
+    let windows =
+        profile("\n    - version: 1.0.0\n", "\n      - version: 1.0.0\n        image: b\n")
+            .replace('\n', "\r\n");
     let dir = Dir::with(&[("profile.yaml", &windows)]);
     assert_eq!(i32::from(add(&dir, &["--write"]).exit.code()), 0);
     assert!(
@@ -322,10 +279,7 @@ fn copies_have_the_style_of_the_list() {
 
 #[test]
 fn json_keeps_its_layout() {
-    let text = profile(
-        "\n    - version: 1.0.0\n",
-        "\n      - version: 1.0.0\n        image: b\n",
-    );
+    let text = profile("\n    - version: 1.0.0\n", "\n      - version: 1.0.0\n        image: b\n");
     let dir = Dir::with(&[("profile.yaml", &text)]);
     let tree: Value =
         serde_json::from_str(&dir.run(&["render", "profile.yaml", "-f", "json"]).stdout)
@@ -339,14 +293,8 @@ fn json_keeps_its_layout() {
     let ran = add(&dir, &["--write"]);
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let new: Value = serde_json::from_str(&text_of(&dir)).unwrap();
-    assert_eq!(
-        new["spec"]["machineImages"][0]["versions"][1]["version"],
-        "1.1.0"
-    );
-    assert_eq!(
-        new["spec"]["providerConfig"]["machineImages"][0]["versions"][1]["image"],
-        ""
-    );
+    assert_eq!(new["spec"]["machineImages"][0]["versions"][1]["version"], "1.1.0");
+    assert_eq!(new["spec"]["providerConfig"]["machineImages"][0]["versions"][1]["image"], "");
     assert_eq!(text_of(&dir), serde_json::to_string_pretty(&new).unwrap());
 }
 
@@ -370,22 +318,13 @@ fn does_not_copy_the_lifecycle() {
     );
     let supported = [&gate[..], &["--classification", "supported"]].concat();
     let text = written(stages, one, "1.0.0", &supported);
-    assert!(
-        text.contains("    - version: 1.1.0\n  providerConfig"),
-        "{text}"
-    );
+    assert!(text.contains("    - version: 1.1.0\n  providerConfig"), "{text}");
     let plain = "\n    - {version: 1.0.0, classification: deprecated, expirationDate: \
         \"2027-03-01T00:00:00Z\"}\n";
     let text = written(plain, one, "1.0.0", &[]);
-    assert!(
-        text.contains("- {version: 1.1.0, classification: supported}\n"),
-        "{text}"
-    );
+    assert!(text.contains("- {version: 1.1.0, classification: supported}\n"), "{text}");
     let text = written(plain, one, "1.0.0", &["--classification", "preview"]);
-    assert!(
-        text.contains("- {version: 1.1.0, classification: preview}\n"),
-        "{text}"
-    );
+    assert!(text.contains("- {version: 1.1.0, classification: preview}\n"), "{text}");
     let dir = Dir::with(&[("profile.yaml", &profile(plain, one))]);
     let report = json(&add(&dir, &["-f", "json"]));
     assert_eq!(
@@ -397,19 +336,8 @@ fn does_not_copy_the_lifecycle() {
     );
     // The same applies to Kubernetes versions.
     let dir = Dir::with(&[("profile.yaml", &profile(plain, one))]);
-    let args = [
-        "add",
-        "kubernetes",
-        "1.32.9",
-        "--like",
-        "1.32.4",
-        "-p",
-        "profile.yaml",
-    ];
-    assert_eq!(
-        i32::from(run(&dir, &[&args[..], &["--write"]].concat()).exit.code()),
-        0
-    );
+    let args = ["add", "kubernetes", "1.32.9", "--like", "1.32.4", "-p", "profile.yaml"];
+    assert_eq!(i32::from(run(&dir, &[&args[..], &["--write"]].concat()).exit.code()), 0);
     assert!(
         text_of(&dir).contains(
             "    - version: 1.33.2\n    - version: 1.32.9\n      classification: \
@@ -424,20 +352,15 @@ fn does_not_copy_the_lifecycle() {
 #[test]
 fn impact_matches_diff_and_maintain() {
     let profile = &profiles()[1];
-    let dir = Dir::with(&[
-        ("profile.yaml", profile),
-        ("old.yaml", profile),
-        ("shoots.yaml", SHOOTS),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", profile), ("old.yaml", profile), ("shoots.yaml", SHOOTS)]);
     let report = json(&add(&dir, &["--with", "shoots.yaml", "-f", "json"]));
     assert_eq!(i32::from(add(&dir, &["--write"]).exit.code()), 0);
     dir.write("profile.yaml", text_of(&dir).replace("\"\"", "\"other\""));
     let args = ["--with", "shoots.yaml", "-f", "json", "--against-now", NOW];
     let diff = json(&dir.run(&[&["diff", "old.yaml", "profile.yaml"], &args[..]].concat()));
     let without_files = |report: &Value| {
-        report["objects"][0]["impacts"]
-            .to_string()
-            .replace("old.yaml", "profile.yaml")
+        report["objects"][0]["impacts"].to_string().replace("old.yaml", "profile.yaml")
     };
     assert_eq!(without_files(&report["diff"]), without_files(&diff));
     let moved: BTreeSet<&str> = report["diff"]["objects"][0]["impacts"]
@@ -459,18 +382,12 @@ fn impact_matches_diff_and_maintain() {
         "--at",
         NOW,
     ]));
-    let versions = maintain["shoots"][0]["windows"][0]["versions"]
-        .as_array()
-        .unwrap();
-    let image_updates: Vec<&Value> = versions
-        .iter()
-        .filter(|item| item["what"] == "image")
-        .collect();
+    let versions = maintain["shoots"][0]["windows"][0]["versions"].as_array().unwrap();
+    let image_updates: Vec<&Value> =
+        versions.iter().filter(|item| item["what"] == "image").collect();
     assert_eq!(image_updates.len(), 2);
     assert!(
-        image_updates
-            .iter()
-            .all(|item| item["after"]["version"] == "1.1.0"),
+        image_updates.iter().all(|item| item["after"]["version"] == "1.1.0"),
         "{image_updates:?}"
     );
     // Each machine type gets the flavor that `match` selects.
@@ -498,17 +415,7 @@ fn impact_matches_diff_and_maintain() {
     // A preview version is neither a default nor a maintenance target.
     let preview = json(&{
         dir.write("profile.yaml", profile);
-        add(
-            &dir,
-            &[
-                "--with",
-                "shoots.yaml",
-                "-f",
-                "json",
-                "--classification",
-                "preview",
-            ],
-        )
+        add(&dir, &["--with", "shoots.yaml", "-f", "json", "--classification", "preview"])
     });
     let kinds: BTreeSet<&str> = preview["diff"]["objects"][0]["impacts"]
         .as_array()
@@ -547,31 +454,15 @@ spec:
           regions: [{name: eu, ami: ami-1}]
 ";
     let dir = Dir::with(&[("profile.yaml", child), ("parent.yaml", profile)]);
-    let args = [
-        "add",
-        "image",
-        "own",
-        "1.1.0",
-        "--like",
-        "1.0.0",
-        "-p",
-        "profile.yaml",
-    ];
+    let args = ["add", "image", "own", "1.1.0", "--like", "1.0.0", "-p", "profile.yaml"];
     let alone = run(&dir, &args);
     assert_eq!(i32::from(alone.exit.code()), 2);
-    assert!(
-        alone.stderr.contains("add its file with --with"),
-        "{}",
-        alone.stderr
-    );
+    assert!(alone.stderr.contains("add its file with --with"), "{}", alone.stderr);
     let with = [&args[..], &["--with", "parent.yaml"]].concat();
     let report = json(&run(&dir, &[&with[..], &["-f", "json"]].concat()));
     assert_eq!(report["errors"], Value::Array(Vec::new()));
     assert_eq!(report["artifacts"].as_array().unwrap().len(), 1, "{report}");
-    assert_eq!(
-        i32::from(run(&dir, &[&with[..], &["--write"]].concat()).exit.code()),
-        0
-    );
+    assert_eq!(i32::from(run(&dir, &[&with[..], &["--write"]].concat()).exit.code()), 0);
     dir.write("profile.yaml", text_of(&dir).replace("\"\"", "ami-2"));
     assert_eq!(errors(&dir, &["profile.yaml", "--with", "parent.yaml"]), []);
 }
@@ -579,23 +470,12 @@ spec:
 #[test]
 fn reports_invalid_requests() {
     let profiles = profiles();
-    let both = format!(
-        "{}---\n{}",
-        profiles[1],
-        profiles[1].replace("name: aws\n", "name: other\n")
-    );
+    let both =
+        format!("{}---\n{}", profiles[1], profiles[1].replace("name: aws\n", "name: other\n"));
     let dir = Dir::with(&[("profile.yaml", &profiles[1]), ("both.yaml", &both)]);
     for (args, output) in [
         (
-            &[
-                "image",
-                "linux",
-                "1.1.0",
-                "--like",
-                "1.0.1",
-                "-p",
-                "profile.yaml",
-            ][..],
+            &["image", "linux", "1.1.0", "--like", "1.0.1", "-p", "profile.yaml"][..],
             "available versions: `1.0.0`",
         ),
         (
@@ -603,38 +483,12 @@ fn reports_invalid_requests() {
             "cpcap add image NAME VERSION",
         ),
         (
-            &[
-                "kubernetes",
-                "a",
-                "b",
-                "--like",
-                "1.0.0",
-                "-p",
-                "profile.yaml",
-            ],
+            &["kubernetes", "a", "b", "--like", "1.0.0", "-p", "profile.yaml"],
             "is not a file or directory; specify one entry at a time",
         ),
+        (&["kubernetes", "1.31.4", "--like", "1.31.4", "-p", "profile.yaml"], "already"),
         (
-            &[
-                "kubernetes",
-                "1.31.4",
-                "--like",
-                "1.31.4",
-                "-p",
-                "profile.yaml",
-            ],
-            "already",
-        ),
-        (
-            &[
-                "image",
-                "linux",
-                "1.1.0",
-                "--like",
-                "1.0.0",
-                "-p",
-                "both.yaml",
-            ],
+            &["image", "linux", "1.1.0", "--like", "1.0.0", "-p", "both.yaml"],
             "select one with --profile-name",
         ),
         (
@@ -673,24 +527,11 @@ fn reports_invalid_requests() {
     let text = fs::read_to_string(dir.path().join("both.yaml")).unwrap();
     assert!(text.starts_with(&format!("{}---\n", profiles[1])), "{text}");
     // A change that the API server would reject is not written.
-    let rejected = [
-        "add",
-        "image",
-        "linux",
-        "one",
-        "--like",
-        "1.0.0",
-        "-p",
-        "profile.yaml",
-    ];
+    let rejected = ["add", "image", "linux", "one", "--like", "1.0.0", "-p", "profile.yaml"];
     for flag in ["--write", "--diff"] {
         let ran = run(&dir, &[&rejected[..], &[flag]].concat());
         assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-        assert!(
-            ran.stderr.contains("`one` is not a version number"),
-            "{}",
-            ran.stderr
-        );
+        assert!(ran.stderr.contains("`one` is not a version number"), "{}", ran.stderr);
     }
     assert_eq!(text_of(&dir), profiles[1]);
 }
@@ -733,18 +574,11 @@ fn damaged_files_lose_no_content() {
                     };
                     assert_eq!(others(&ran.stdout), others(&damaged), "{at}");
                     let date = "      expirationDate: \"2027-05-01T00:00:00Z\"";
-                    assert!(
-                        ran.stdout.lines().any(|line| line == date),
-                        "{at}: {}",
-                        ran.stdout
-                    );
+                    assert!(ran.stdout.lines().any(|line| line == date), "{at}: {}", ran.stdout);
                 }
                 kept[usize::from(is_add)] += 1;
             }
         }
     }
-    assert!(
-        kept.iter().all(|kept| *kept > 10) && left > 120,
-        "{kept:?} {left}"
-    );
+    assert!(kept.iter().all(|kept| *kept > 10) && left > 120, "{kept:?} {left}");
 }

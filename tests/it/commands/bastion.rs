@@ -29,20 +29,7 @@ fn code(ran: &Ran) -> i32 {
 fn match_bastion(profile: &str, more: &[&str]) -> (Value, i32) {
     let dir = Dir::with(&[("profile.yaml", profile)]);
     let ran = dir.run(
-        &[
-            &[
-                "match",
-                "--bastion",
-                "-p",
-                "profile.yaml",
-                "--now",
-                NOW,
-                "-f",
-                "json",
-            ],
-            more,
-        ]
-        .concat(),
+        &[&["match", "--bastion", "-p", "profile.yaml", "--now", NOW, "-f", "json"], more].concat(),
     );
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(report["fits"] == true, code(&ran) == 0, "{report}");
@@ -58,15 +45,10 @@ fn bastion_findings(files: &[(&str, &str)]) -> Vec<(String, String, String)> {
     let text =
         |finding: &Value, field: &str| finding[field].as_str().unwrap_or_default().to_owned();
     let item = |finding: &Value| {
-        (
-            text(finding, "severity"),
-            text(finding, "rule"),
-            text(finding, "field"),
-        )
+        (text(finding, "severity"), text(finding, "rule"), text(finding, "field"))
     };
     let all = report["findings"].as_array().unwrap().iter().map(item);
-    all.filter(|(_, rule, _)| rule.contains("bastion"))
-        .collect()
+    all.filter(|(_, rule, _)| rule.contains("bastion")).collect()
 }
 
 fn warning(rule: &str, field: &str) -> (String, String, String) {
@@ -83,22 +65,13 @@ fn each_selection_includes_its_reason() {
         (&bastion["machineType"], code),
         (&json!({"name": "m5.large", "by": "fewestCpus"}), 0)
     );
-    assert_eq!(
-        bastion["image"],
-        json!({"name": "gardenlinux", "by": "firstFitting"})
-    );
-    assert_eq!(
-        bastion["version"],
-        json!({"name": "1877.2.0", "by": "highest"})
-    );
+    assert_eq!(bastion["image"], json!({"name": "gardenlinux", "by": "firstFitting"}));
+    assert_eq!(bastion["version"], json!({"name": "1877.2.0", "by": "highest"}));
     assert_eq!(
         (&bastion["architecture"], &bastion["wantedArchitectures"]),
         (&json!("amd64"), &json!(["amd64"]))
     );
-    assert_eq!(
-        bastion["artifacts"][0]["artifact"],
-        json!({"ami": "ami-01"})
-    );
+    assert_eq!(bastion["artifacts"][0]["artifact"], json!({"ami": "ami-01"}));
     let (bastion, _) = match_bastion(&with(&[(PROVIDER, NAMED)]), &[]);
     assert_eq!(bastion["machineType"]["by"], "name");
     assert_eq!(bastion_findings(&[("profile.yaml", AWS)]), []);
@@ -113,22 +86,12 @@ fn regional_availability_depends_on_provider_images_and_zones() {
     )]);
     for profile in [&lacking, &unavailable] {
         for (region, code) in [("eu-1", 0), ("us-1", 1)] {
-            assert_eq!(
-                match_bastion(profile, &["--region", region]).1,
-                code,
-                "{region}"
-            );
+            assert_eq!(match_bastion(profile, &["--region", region]).1, code, "{region}");
         }
         assert_eq!(match_bastion(profile, &[]).1, 0, "one region is enough");
     }
-    assert_eq!(
-        match_bastion(&unavailable, &[]).0["unavailableIn"],
-        json!(["us-1"])
-    );
-    assert_eq!(
-        match_bastion(&unavailable, &["--region", "eu-1"]).0["unavailableIn"],
-        json!([])
-    );
+    assert_eq!(match_bastion(&unavailable, &[]).0["unavailableIn"], json!(["us-1"]));
+    assert_eq!(match_bastion(&unavailable, &["--region", "eu-1"]).0["unavailableIn"], json!([]));
     let rule = "selection/unavailable-bastion-machine-type";
     assert_eq!(
         bastion_findings(&[("p.yaml", &unavailable)]),
@@ -141,17 +104,11 @@ fn regional_availability_depends_on_provider_images_and_zones() {
         [warning(rule, "spec.bastion.machineType.name")]
     );
     // One zone is enough.
-    let some = named.replace(
-        "    - name: us-1a\n",
-        "    - name: us-1b\n    - name: us-1a\n",
-    );
+    let some = named.replace("    - name: us-1a\n", "    - name: us-1b\n    - name: us-1a\n");
     assert_eq!(bastion_findings(&[("p.yaml", &some)]), []);
     assert_eq!(
         bastion_findings(&[("p.yaml", &lacking)]),
-        [warning(
-            "provider/no-bastion-artifact",
-            "spec.machineImages[0].versions[0]"
-        )]
+        [warning("provider/no-bastion-artifact", "spec.machineImages[0].versions[0]")]
     );
 }
 
@@ -161,11 +118,7 @@ fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
     let (bastion, code) = match_bastion(&larger, &["--explain"]);
     assert_eq!(
         (&bastion["reason"], &bastion["machineType"], code),
-        (
-            &json!("noImage"),
-            &json!({"name": "m6g.xlarge", "by": "firstUsable"}),
-            1
-        )
+        (&json!("noImage"), &json!({"name": "m6g.xlarge", "by": "firstUsable"}), 1)
     );
     let reasons: Vec<&Value> = bastion["candidates"]["machineTypes"]
         .as_array()
@@ -173,14 +126,8 @@ fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
         .iter()
         .map(|machine| &machine["reason"])
         .collect();
-    assert_eq!(
-        reasons,
-        [&Value::Null, &json!("notWanted"), &json!("notSmaller")]
-    );
-    assert_eq!(
-        bastion["candidates"]["versions"][0]["reason"],
-        "incompatible"
-    );
+    assert_eq!(reasons, [&Value::Null, &json!("notWanted"), &json!("notSmaller")]);
+    assert_eq!(bastion["candidates"]["versions"][0]["reason"], "incompatible");
     assert_eq!(
         bastion_findings(&[("p.yaml", &larger)]),
         [warning("selection/bastion-fails", "spec.machineTypes[0]")]
@@ -190,15 +137,10 @@ fn keeps_the_first_machine_type_if_no_smaller_one_is_compatible() {
 #[test]
 fn without_a_supported_version_there_is_no_bastion() {
     for classification in ["preview", "deprecated"] {
-        let none = with(&[(
-            "classification: supported",
-            &format!("classification: {classification}"),
-        )]);
+        let none =
+            with(&[("classification: supported", &format!("classification: {classification}"))]);
         assert_eq!(
-            (
-                match_bastion(&none, &[]).0["reason"].clone(),
-                match_bastion(&none, &[]).1
-            ),
+            (match_bastion(&none, &[]).0["reason"].clone(), match_bastion(&none, &[]).1),
             (json!("noImage"), 1)
         );
         assert_eq!(
@@ -221,10 +163,7 @@ fn an_unusable_machine_type_is_chosen_only_by_name() {
     assert_eq!(match_bastion(&unusable, &[]).0["reason"], "noImage");
     let named = unusable.replace(PROVIDER, NAMED);
     assert_eq!(
-        (
-            match_bastion(&named, &[]).0["works"].clone(),
-            match_bastion(&named, &[]).1
-        ),
+        (match_bastion(&named, &[]).0["works"].clone(), match_bastion(&named, &[]).1),
         (json!(true), 0)
     );
     let note = (
@@ -246,18 +185,12 @@ fn each_api_server_error_is_reported_once() {
     for (named, reason) in [
         ("machineType: {name: m9}", "unknownMachineType"),
         ("machineImage: {name: ubuntu}", "unknownImage"),
-        (
-            "machineImage: {name: gardenlinux, version: 1.2.3}",
-            "unknownVersion",
-        ),
+        ("machineImage: {name: gardenlinux, version: 1.2.3}", "unknownVersion"),
     ] {
         let profile = with(&[(PROVIDER, &format!("  bastion:\n    {named}\n{PROVIDER}"))]);
         assert_eq!(match_bastion(&profile, &[]).0["reason"], reason);
         let findings = bastion_findings(&[("p.yaml", &profile)]);
-        assert!(
-            findings.len() == 1 && findings[0].0 == "error",
-            "{named}: {findings:?}"
-        );
+        assert!(findings.len() == 1 && findings[0].0 == "error", "{named}: {findings:?}");
     }
     let deprecated = with(&[("classification: supported", "classification: deprecated")]);
     let deprecated = deprecated.replace(
@@ -265,10 +198,7 @@ fn each_api_server_error_is_reported_once() {
         &format!("  bastion:\n    machineImage: {{name: gardenlinux}}\n{PROVIDER}"),
     );
     let findings = bastion_findings(&[("p.yaml", &deprecated)]);
-    assert!(
-        findings.len() == 1 && findings[0].0 == "error",
-        "{findings:?}"
-    );
+    assert!(findings.len() == 1 && findings[0].0 == "error", "{findings:?}");
 }
 
 #[test]
@@ -280,14 +210,8 @@ fn follow_on_errors_are_not_reported() {
             "    capabilities:\n      architecture: [arm64]\n",
             "    capabilities:\n      architecture: [ARM]\n",
         ),
-        (
-            "      - architecture: [amd64]\n",
-            "      - architecture: [arm-64]\n",
-        ),
-        (
-            "classification: supported\n      capa",
-            "classification: suported\n      capa",
-        ),
+        ("      - architecture: [amd64]\n", "      - architecture: [arm-64]\n"),
+        ("classification: supported\n      capa", "classification: suported\n      capa"),
     ] {
         let profile = larger.replacen(from, to, 1);
         assert!(profile != larger, "{from}");
@@ -299,10 +223,8 @@ fn follow_on_errors_are_not_reported() {
     }
     // The selected machine type is incompatible only because of an undefined capability value.
     let smallest = "architecture: [amd64]\n      machineHostType: [virtual]\n  regions";
-    let misspelt = with(&[(
-        smallest,
-        "architecture: [amd64]\n      machineHostType: [virtuall]\n  regions",
-    )]);
+    let misspelt =
+        with(&[(smallest, "architecture: [amd64]\n      machineHostType: [virtuall]\n  regions")]);
     assert_eq!(match_bastion(&misspelt, &[]).0["reason"], "noImage");
     assert_eq!(bastion_findings(&[("p.yaml", &misspelt)]), []);
 }
@@ -317,10 +239,10 @@ fn an_explicit_version_may_be_incompatible() {
         (&bastion["fits"], &bastion["artifacts"][0]["reason"], code),
         (&json!(false), &json!("incompatible"), 1)
     );
-    assert!(bastion_findings(&[("p.yaml", &profile)]).contains(&warning(
-        "selection/bastion-fails",
-        "spec.bastion.machineImage.version"
-    )));
+    assert!(
+        bastion_findings(&[("p.yaml", &profile)])
+            .contains(&warning("selection/bastion-fails", "spec.bastion.machineImage.version"))
+    );
 }
 
 #[test]
@@ -330,19 +252,12 @@ fn versions_are_looked_up_in_their_canonical_form() {
         let (bastion, code) = match_bastion(&profile, &[]);
         let canonical = if short == "18" { "18.0.0" } else { "18.4.0" };
         assert_eq!(
-            (
-                &bastion["version"]["name"],
-                &bastion["canonicalVersion"],
-                code
-            ),
+            (&bastion["version"]["name"], &bastion["canonicalVersion"], code),
             (&json!(short), &json!(canonical), 1)
         );
         assert_eq!(
             bastion_findings(&[("p.yaml", &profile)]),
-            [warning(
-                "provider/no-bastion-artifact",
-                "spec.machineImages[0].versions[0]"
-            )],
+            [warning("provider/no-bastion-artifact", "spec.machineImages[0].versions[0]")],
             "{short}"
         );
     }
@@ -369,10 +284,7 @@ fn a_child_is_merged_and_reports_only_the_problems_it_causes() {
     let other = CHILD.replace("machineHostType: [virtual]", "machineHostType: [metal]");
     assert_eq!(
         files(&other),
-        [warning(
-            "selection/bastion-fails",
-            "status.cloudProfileSpec.machineTypes[3]"
-        )]
+        [warning("selection/bastion-fails", "status.cloudProfileSpec.machineTypes[3]")]
     );
     // Problems caused by the parent are reported only there.
     let lacking = with(&[("          - {name: us-1, ami: ami-02}\n", "")]);
@@ -399,10 +311,7 @@ fn unreadable_values_cause_no_bastion_findings() {
 #[test]
 fn human_and_json_output_agree() {
     let unavailable = with(&[
-        (
-            "    - name: us-1a\n",
-            "    - name: us-1a\n      unavailableMachineTypes: [m5.large]\n",
-        ),
+        ("    - name: us-1a\n", "    - name: us-1a\n      unavailableMachineTypes: [m5.large]\n"),
         ("1877.2.0", "\"18.4\""),
     ]);
     let larger = with(&[("cpu: \"2\"", "cpu: \"8\"")]);
@@ -412,37 +321,16 @@ fn human_and_json_output_agree() {
         ("larger.yaml", &larger),
     ]);
     let mut text = String::new();
-    for (file, explain) in [
-        ("bastion.yaml", true),
-        ("unavailable.yaml", false),
-        ("larger.yaml", true),
-    ] {
+    for (file, explain) in
+        [("bastion.yaml", true), ("unavailable.yaml", false), ("larger.yaml", true)]
+    {
         let args = ["match", "--bastion", "-p", file, "--now", NOW];
-        let args = if explain {
-            [&args[..], &["--explain"]].concat()
-        } else {
-            args.to_vec()
-        };
+        let args = if explain { [&args[..], &["--explain"]].concat() } else { args.to_vec() };
         text += &format!("$ cpcap {}\n{}\n", args.join(" "), dir.run(&args).stdout);
     }
     golden("testdata/golden/match/bastion.txt", &text);
-    let args = [
-        "match",
-        "--bastion",
-        "-p",
-        "bastion.yaml",
-        "-p",
-        "larger.yaml",
-        "--now",
-        NOW,
-        "--quiet",
-    ];
-    assert_eq!(
-        dir.run(&args).stdout,
-        "example:bastion.yaml m5.large gardenlinux 1877.2.0\n"
-    );
-    assert_eq!(
-        code(&dir.run(&["match", "--bastion", "-m", "m5.large", "-p", "bastion.yaml"])),
-        2
-    );
+    let args =
+        ["match", "--bastion", "-p", "bastion.yaml", "-p", "larger.yaml", "--now", NOW, "--quiet"];
+    assert_eq!(dir.run(&args).stdout, "example:bastion.yaml m5.large gardenlinux 1877.2.0\n");
+    assert_eq!(code(&dir.run(&["match", "--bastion", "-m", "m5.large", "-p", "bastion.yaml"])), 2);
 }

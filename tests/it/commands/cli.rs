@@ -16,72 +16,32 @@ fn exit_codes() {
     let dir = Dir::with(&[("valid.yaml", VALID), ("wrong.yaml", WRONG)]);
     assert_eq!(dir.run(&["lint", "valid.yaml"]).exit.code(), 0);
     assert_eq!(dir.run(&["lint", "wrong.yaml"]).exit.code(), 1);
+    assert_eq!(dir.run(&["lint", "wrong.yaml", "--format", "json"]).exit.code(), 1);
     assert_eq!(
-        dir.run(&["lint", "wrong.yaml", "--format", "json"])
-            .exit
-            .code(),
+        dir.run(&["lint", "wrong.yaml", "--select", "cloudprofile/missing-type"]).exit.code(),
         1
     );
+    assert_eq!(dir.run(&["lint", "wrong.yaml", "--severity", "all=note"]).exit.code(), 0);
     assert_eq!(
-        dir.run(&[
-            "lint",
-            "wrong.yaml",
-            "--select",
-            "cloudprofile/missing-type"
-        ])
-        .exit
-        .code(),
+        dir.run(&["lint", "wrong.yaml", "--severity", "all=note", "--deny", "note"]).exit.code(),
         1
     );
-    assert_eq!(
-        dir.run(&["lint", "wrong.yaml", "--severity", "all=note"])
-            .exit
-            .code(),
-        0
-    );
-    assert_eq!(
-        dir.run(&[
-            "lint",
-            "wrong.yaml",
-            "--severity",
-            "all=note",
-            "--deny",
-            "note"
-        ])
-        .exit
-        .code(),
-        1
-    );
-    assert_eq!(
-        dir.run(&["lint", "wrong.yaml", "--ignore", "all"])
-            .exit
-            .code(),
-        0
-    );
+    assert_eq!(dir.run(&["lint", "wrong.yaml", "--ignore", "all"]).exit.code(), 0);
 }
 
 #[test]
 fn an_unreadable_file_hides_no_findings() {
     let dir = Dir::with(&[("wrong.yaml", WRONG)]);
-    let ran = dir.run(&[
-        "lint",
-        "missing.yaml",
-        "wrong.yaml",
-        "no-*.yaml",
-        "--format",
-        "compact",
-    ]);
+    let ran = dir.run(&["lint", "missing.yaml", "wrong.yaml", "no-*.yaml", "--format", "compact"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(ran.stdout.contains("wrong.yaml:"), "{}", ran.stdout);
     assert!(
-        ran.stderr
-            .contains("cannot read missing.yaml: no such file or directory"),
+        ran.stderr.contains("cannot read missing.yaml: no such file or directory"),
         "{}",
         ran.stderr
     );
     assert!(
-        ran.stderr
-            .contains("cannot read no-*.yaml: no file matches this glob"),
+        ran.stderr.contains("cannot read no-*.yaml: no file matches this glob"),
         "{}",
         ran.stderr
     );
@@ -92,48 +52,23 @@ fn searches_directories_and_globs_and_honours_gitignore() {
     let dir = Dir::with(&[
         ("a.yaml", VALID),
         ("sub/b.yml", VALID),
-        (
-            "sub/c.json",
-            "{\"apiVersion\": \"v1\", \"kind\": \"Secret\"}",
-        ),
+        ("sub/c.json", "{\"apiVersion\": \"v1\", \"kind\": \"Secret\"}"),
         ("sub/d.txt", "not read"),
         ("ignored/e.yaml", VALID),
         (".hidden/f.yaml", VALID),
         (".gitignore", "ignored/\n"),
         (".git/config", ""),
     ]);
-    let files = |args: &[&str]| {
-        json(&dir.run(args).stdout)["summary"]["files"]
-            .as_u64()
-            .unwrap()
-    };
+    let files = |args: &[&str]| json(&dir.run(args).stdout)["summary"]["files"].as_u64().unwrap();
     assert_eq!(files(&["lint", "--level=note", "-f", "json"]), 3);
     assert_eq!(files(&["lint", "--level=note", "-f", "json", "."]), 3);
+    assert_eq!(files(&["lint", "--level=note", "-f", "json", "--no-ignore", "."]), 5);
     assert_eq!(
-        files(&["lint", "--level=note", "-f", "json", "--no-ignore", "."]),
-        5
-    );
-    assert_eq!(
-        files(&[
-            "lint",
-            "--level=note",
-            "-f",
-            "json",
-            "sub/*.y*ml",
-            "a.yaml",
-            "./a.yaml"
-        ]),
+        files(&["lint", "--level=note", "-f", "json", "sub/*.y*ml", "a.yaml", "./a.yaml"]),
         2
     );
     assert_eq!(
-        files(&[
-            "lint",
-            "--level=note",
-            "-f",
-            "json",
-            "**/*.yaml",
-            "ignored/e.yaml"
-        ]),
+        files(&["lint", "--level=note", "-f", "json", "**/*.yaml", "ignored/e.yaml"]),
         3,
         "a glob means what it says"
     );
@@ -144,9 +79,7 @@ fn searches_directories_and_globs_and_honours_gitignore() {
     );
     let skipped = dir.run(&["lint", "sub", "--verbose"]);
     assert!(
-        skipped
-            .stderr
-            .contains("skipped: sub/c.json (document 0): Secret (v1)"),
+        skipped.stderr.contains("skipped: sub/c.json (document 0): Secret (v1)"),
         "{}",
         skipped.stderr
     );
@@ -161,19 +94,15 @@ fn the_order_of_arguments_does_not_matter() {
         assert_eq!(one.stdout, other.stdout);
         assert_eq!(
             one.stdout,
-            dir.run(&["lint", "-f", format, "a.yaml", "b.yaml", "c.yaml"])
-                .stdout
+            dir.run(&["lint", "-f", format, "a.yaml", "b.yaml", "c.yaml"]).stdout
         );
     }
 }
 
 #[test]
 fn lists_keep_their_paths_and_bytes() {
-    let item = WRONG
-        .lines()
-        .map(|line| format!("  {line}\n"))
-        .collect::<String>()
-        .replacen("  ", "- ", 1);
+    let item =
+        WRONG.lines().map(|line| format!("  {line}\n")).collect::<String>().replacen("  ", "- ", 1);
     let list =
         format!("apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n{item}");
     let own =
@@ -207,10 +136,7 @@ fn json_keeps_its_contract() {
         ("b.yaml", "a: b: c\n"),
         ("c.json", "{\"a\": 1, \"a\": 2}"),
     ]);
-    dir.write(
-        "d.yaml",
-        include_str!("../../../testdata/examples/profile.yaml"),
-    );
+    dir.write("d.yaml", include_str!("../../../testdata/examples/profile.yaml"));
     for (args, output) in [
         (vec!["lint", "--level=note", "-f", "json", "."], "lint"),
         (vec!["rules", "-f", "json"], "rules"),
@@ -236,24 +162,12 @@ fn colour_is_decided_once() {
     let escapes =
         |args: &[&str], env: &[(&str, &str)]| dir.run_with(args, "", env).stdout.contains('\u{1b}');
     assert!(!escapes(&["lint", "wrong.yaml"], &[]));
-    assert!(escapes(
-        &["lint", "wrong.yaml", "--color", "always"],
-        &[("NO_COLOR", "1")]
-    ));
+    assert!(escapes(&["lint", "wrong.yaml", "--color", "always"], &[("NO_COLOR", "1")]));
     assert!(escapes(&["lint", "wrong.yaml"], &[("CLICOLOR_FORCE", "1")]));
-    assert!(!escapes(
-        &["lint", "wrong.yaml"],
-        &[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]
-    ));
-    assert!(!escapes(
-        &["lint", "wrong.yaml", "-f", "json"],
-        &[("CLICOLOR_FORCE", "1")]
-    ));
+    assert!(!escapes(&["lint", "wrong.yaml"], &[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
+    assert!(!escapes(&["lint", "wrong.yaml", "-f", "json"], &[("CLICOLOR_FORCE", "1")]));
     // `CLICOLOR=0` has the same effect as writing to a pipe.
-    assert!(escapes(
-        &["lint", "wrong.yaml"],
-        &[("CLICOLOR_FORCE", "1"), ("CLICOLOR", "0")]
-    ));
+    assert!(escapes(&["lint", "wrong.yaml"], &[("CLICOLOR_FORCE", "1"), ("CLICOLOR", "0")]));
     assert!(!escapes(&["rules"], &[]));
     assert!(escapes(&["rules", "--color", "always"], &[]));
     assert!(!escapes(&["explain", "cloudprofile/missing-type"], &[]));
@@ -296,15 +210,10 @@ fn a_closed_pipe_changes_no_exit_code() {
     }
     let dir = Dir::with(&[("wrong.yaml", WRONG), ("valid.yaml", VALID)]);
     let formats = formats("table");
-    let tables: Vec<_> = formats
-        .iter()
-        .map(|format| ["table", "valid.yaml", "--format", format])
-        .collect();
+    let tables: Vec<_> =
+        formats.iter().map(|format| ["table", "valid.yaml", "--format", format]).collect();
     let others = [&["lint", "wrong.yaml"][..], &["rules"], &["--help"]];
-    for args in others
-        .into_iter()
-        .chain(tables.iter().map(|args| &args[..]))
-    {
+    for args in others.into_iter().chain(tables.iter().map(|args| &args[..])) {
         let now = cpcap::base::model::time::Time::from_unix(0);
         let (exit, _) = run_to(dir.path(), args, &mut Closed, now);
         assert_eq!(exit.code(), u8::from(args[0] == "lint"), "{args:?}");
@@ -317,10 +226,7 @@ fn crlf_and_bom_are_read() {
     let dir = Dir::with(&[("windows.yaml", &windows), ("unix.yaml", WRONG)]);
     let positions = |name: &str| {
         let ran = dir.run(&["lint", "-f", "compact", name]);
-        ran.stdout
-            .lines()
-            .map(|line| line.replacen(name, "", 1))
-            .collect::<Vec<_>>()
+        ran.stdout.lines().map(|line| line.replacen(name, "", 1)).collect::<Vec<_>>()
     };
     let (windows, unix) = (positions("windows.yaml"), positions("unix.yaml"));
     assert!(!windows.is_empty());
@@ -332,13 +238,7 @@ fn reported(spec: &str, args: &[&str]) -> Vec<String> {
     let head = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: \
         {name: x}\nspec:\n  type: example\n  regions: [{name: r}]\n";
     let dir = Dir::with(&[("profile.yaml", &format!("{head}{spec}"))]);
-    let ran = dir.run(
-        &[
-            &["lint", "--level=note", "-f", "json", "profile.yaml"],
-            args,
-        ]
-        .concat(),
-    );
+    let ran = dir.run(&[&["lint", "--level=note", "-f", "json", "profile.yaml"], args].concat());
     let found = json(&ran.stdout);
     let findings = found["findings"]
         .as_array()
@@ -347,11 +247,7 @@ fn reported(spec: &str, args: &[&str]) -> Vec<String> {
         .filter(|finding| finding["severity"] == "error");
     findings
         .map(|finding| {
-            format!(
-                "{} {}",
-                finding["rule"].as_str().unwrap(),
-                finding["field"].as_str().unwrap()
-            )
+            format!("{} {}", finding["rule"].as_str().unwrap(), finding["field"].as_str().unwrap())
         })
         .collect()
 }
@@ -442,10 +338,7 @@ fn an_input_is_never_overwritten() {
     let ran = dir.run(&["lint", "--output", "./a.yaml", "a.yaml"]);
     assert_eq!(
         (ran.exit.code(), ran.stderr.as_str()),
-        (
-            2,
-            "cpcap: --output would overwrite ./a.yaml, which is an input\n"
-        )
+        (2, "cpcap: --output would overwrite ./a.yaml, which is an input\n")
     );
     assert_eq!(dir.run(&["lint", "a.yaml"]).exit.code(), 0);
 }
@@ -458,9 +351,7 @@ fn changed(from: &str, to: &str) -> Vec<String> {
     let errors = ran.stdout.lines().filter(|line| line.contains(": error["));
     errors
         .map(|line| {
-            line[..line.find(']').unwrap() + 1]
-                .replace("a.yaml:", "")
-                .replace(": error", " ")
+            line[..line.find(']').unwrap() + 1].replace("a.yaml:", "").replace(": error", " ")
         })
         .collect()
 }
@@ -468,11 +359,7 @@ fn changed(from: &str, to: &str) -> Vec<String> {
 #[test]
 fn one_typo_produces_one_error() {
     for (from, to, expected) in [
-        (
-            "machineTypes:",
-            "machinetypes:",
-            "18:3 [schema/unknown-field]",
-        ),
+        ("machineTypes:", "machinetypes:", "18:3 [schema/unknown-field]"),
         ("spec:", "specs:", "6:1 [schema/unknown-field]"),
         (
             "  type: local\n  kubernetes:",
@@ -484,18 +371,10 @@ fn one_typo_produces_one_error() {
             "      - architecture: amd64\n",
             "48:23 [schema/wrong-type]",
         ),
-        (
-            "    - version: 1.36.0\n",
-            "    - version: 1.36\n",
-            "10:16 [schema/wrong-type]",
-        ),
+        ("    - version: 1.36.0\n", "    - version: 1.36\n", "10:16 [schema/wrong-type]"),
         ("    cpu:", "\tcpu:", "20:1 [yaml/syntax-error]"),
         ("    cpu:", "   \u{a0}cpu:", "20:4 [yaml/syntax-error]"),
-        (
-            "  machineTypes:",
-            "<<<<<<< HEAD\n  machineTypes:",
-            "18:1 [yaml/syntax-error]",
-        ),
+        ("  machineTypes:", "<<<<<<< HEAD\n  machineTypes:", "18:1 [yaml/syntax-error]"),
         (
             "    - version: 1.36.0\n",
             "    - version: 1.36.0\n       classification: supported\n",
@@ -528,10 +407,7 @@ fn terminal_escapes_in_the_input_are_neutralised() {
     ] {
         let ran = dir.run(args);
         for output in [ran.stdout, ran.stderr] {
-            assert!(
-                !output.contains(['\u{1b}', '\u{7}', '\u{202e}']),
-                "{args:?}: {output:?}"
-            );
+            assert!(!output.contains(['\u{1b}', '\u{7}', '\u{202e}']), "{args:?}: {output:?}");
         }
     }
 }
@@ -550,21 +426,13 @@ fn an_emptied_list_is_reported_once() {
         let about = ran.stdout.lines().filter(|line| {
             line.contains(": error[") && line.contains("] spec.kubernetes.versions: ")
         });
-        about
-            .map(|line| line.split(['[', ']']).nth(1).unwrap().to_owned())
-            .collect::<Vec<_>>()
+        about.map(|line| line.split(['[', ']']).nth(1).unwrap().to_owned()).collect::<Vec<_>>()
     };
-    assert_eq!(
-        errors(&["lint", "-f", "compact", "old.yaml"]),
-        ["lifecycle/dropped-on-create"]
-    );
+    assert_eq!(errors(&["lint", "-f", "compact", "old.yaml"]), ["lifecycle/dropped-on-create"]);
     let created = errors(&["lint", "-f", "compact", "--operation", "create", "old.yaml"]);
     assert_eq!(
         created,
-        [
-            "cloudprofile/missing-kubernetes-versions",
-            "cloudprofile/undetermined-latest-version"
-        ]
+        ["cloudprofile/missing-kubernetes-versions", "cloudprofile/undetermined-latest-version"]
     );
 }
 
@@ -586,23 +454,16 @@ fn a_misspelt_group_is_an_error() {
         "/v1beta1",
         "\"\"",
     ] {
-        for kind in [
-            "CloudProfile",
-            "NamespacedCloudProfile",
-            "Shoot",
-            "ShootList",
-        ] {
+        for kind in ["CloudProfile", "NamespacedCloudProfile", "Shoot", "ShootList"] {
             let ran = lint(version, kind);
             assert_eq!(ran.exit.code(), 1, "{version} {kind}");
             assert!(
-                ran.stdout
-                    .contains("error[schema/unknown-group] apiVersion"),
+                ran.stdout.contains("error[schema/unknown-group] apiVersion"),
                 "{}",
                 ran.stdout
             );
             assert!(
-                ran.stdout
-                    .contains("did you mean `core.gardener.cloud/v1beta1`?"),
+                ran.stdout.contains("did you mean `core.gardener.cloud/v1beta1`?"),
                 "{}",
                 ran.stdout
             );
@@ -621,10 +482,7 @@ fn a_misspelt_group_is_an_error() {
         );
     }
     let retired = lint("garden.sapcloud.io/v1beta1", "Shoot").stdout;
-    assert!(
-        retired.contains("retired-group") && !retired.contains("unknown-group"),
-        "{retired}"
-    );
+    assert!(retired.contains("retired-group") && !retired.contains("unknown-group"), "{retired}");
 }
 
 #[test]
@@ -633,28 +491,21 @@ fn skipped_documents_are_listed_in_every_format() {
     for format in ["human", "compact", "json", "github"] {
         let ran = dir.run(&["lint", "-v", "a.yaml", "-f", format]);
         assert!(
-            ran.stderr
-                .contains("skipped: a.yaml (document 0): Secret (v1)\n"),
+            ran.stderr.contains("skipped: a.yaml (document 0): Secret (v1)\n"),
             "{format}: {}",
             ran.stderr
         );
         assert!(
-            ran.stderr
-                .contains("skipped: a.yaml (document 1): not a Kubernetes object\n"),
+            ran.stderr.contains("skipped: a.yaml (document 1): not a Kubernetes object\n"),
             "{format}: {}",
             ran.stderr
         );
         assert!(
-            ran.stderr
-                .contains("read: YAML documents in one pass: 2, by the full parser: 0\n"),
+            ran.stderr.contains("read: YAML documents in one pass: 2, by the full parser: 0\n"),
             "{format}: {}",
             ran.stderr
         );
-        assert!(
-            !ran.stdout.contains("skipped: "),
-            "{format}: {}",
-            ran.stdout
-        );
+        assert!(!ran.stdout.contains("skipped: "), "{format}: {}", ran.stdout);
     }
     let skipped = &json(&dir.run(&["lint", "a.yaml", "-f", "json"]).stdout)["skipped"];
     assert_eq!(
@@ -668,26 +519,16 @@ fn a_binary_file_is_not_mistaken_for_a_template() {
     let dir = Dir::with(&[]);
     dir.write("a.yaml", b"\x7fELF\0\xff<%= x %>\n");
     let out = dir.run(&["lint", "a.yaml"]).stdout;
-    assert!(
-        out.contains("the file is not text") && !out.contains("template"),
-        "{out}"
-    );
+    assert!(out.contains("the file is not text") && !out.contains("template"), "{out}");
 }
 
 #[test]
 fn a_date_means_midnight_utc() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let lint = |now: &str| dir.run(&["lint", "valid.yaml", "-f", "json", "--now", now]);
-    assert_eq!(
-        lint("2027-01-01").stdout,
-        lint("2027-01-01T00:00:00Z").stdout
-    );
+    assert_eq!(lint("2027-01-01").stdout, lint("2027-01-01T00:00:00Z").stdout);
     let wrong = lint("2027-13-01");
-    assert!(
-        wrong.exit.code() == 2 && wrong.stderr.contains("2027-01-31"),
-        "{}",
-        wrong.stderr
-    );
+    assert!(wrong.exit.code() == 2 && wrong.stderr.contains("2027-01-31"), "{}", wrong.stderr);
 }
 
 /// A symlink's target is reported under its own name, and a broken symlink is an error.
@@ -704,22 +545,11 @@ fn links_are_followed() {
         "{}",
         ran.stdout
     );
-    assert!(
-        dir.run(&["lint", "-f", "compact", "a.yaml"])
-            .stdout
-            .starts_with("a.yaml:")
-    );
+    assert!(dir.run(&["lint", "-f", "compact", "a.yaml"]).stdout.starts_with("a.yaml:"));
     std::os::unix::fs::symlink("nowhere", dir.path().join("c.yaml")).unwrap();
     let ran = dir.run(&["lint", "-f", "compact"]);
-    assert_eq!(
-        (ran.exit.code(), ran.stdout.starts_with("b.yaml:")),
-        (2, true)
-    );
-    assert!(
-        ran.stderr.contains("cannot read c.yaml: broken symlink\n"),
-        "{}",
-        ran.stderr
-    );
+    assert_eq!((ran.exit.code(), ran.stdout.starts_with("b.yaml:")), (2, true));
+    assert!(ran.stderr.contains("cannot read c.yaml: broken symlink\n"), "{}", ran.stderr);
 }
 
 /// Help is as wide as the terminal; examples stay in one piece.
@@ -753,43 +583,22 @@ fn nothing_to_check_is_a_failure() {
     let ran = dir.run(&["lint"]);
     assert_eq!(
         (ran.exit.code(), ran.stdout.as_str()),
-        (
-            2,
-            "no findings in 0 files, 0 documents; no profiles or Shoots were validated\n"
-        )
+        (2, "no findings in 0 files, 0 documents; no profiles or Shoots were validated\n")
     );
     assert!(
-        ran.stderr
-            .contains("the directory contains no *.yaml, *.yml or *.json files"),
+        ran.stderr.contains("the directory contains no *.yaml, *.yml or *.json files"),
         "{}",
         ran.stderr
     );
     let ran = dir.run(&["lint", "--ignore", "unregistered-valu"]);
-    assert!(
-        ran.stderr
-            .contains("did you mean `capability/unregistered-value`?"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("did you mean `capability/unregistered-value`?"), "{}", ran.stderr);
 }
 
 #[test]
 fn now_accepts_dates_timestamps_and_durations() {
-    let dir = Dir::with(&[(
-        "profile.yaml",
-        include_str!("../../../testdata/examples/valid.yaml"),
-    )]);
+    let dir = Dir::with(&[("profile.yaml", include_str!("../../../testdata/examples/valid.yaml"))]);
     let lint = |now: &str| {
-        dir.run(&[
-            "lint",
-            "-f",
-            "json",
-            "--level",
-            "note",
-            "--now",
-            now,
-            "profile.yaml",
-        ])
+        dir.run(&["lint", "-f", "json", "--level", "note", "--now", now, "profile.yaml"])
     };
     let at = |span: &str| {
         let ran = dir.run(&["table", "-f", "json", "--now", span, "profile.yaml"]);
@@ -830,9 +639,5 @@ fn a_group_is_explained_by_its_rules() {
     assert_eq!(explained.stdout, listed.stdout);
     let ran = dir.run(&["explain", "lifecyle"]);
     assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("did you mean `lifecycle`?"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("did you mean `lifecycle`?"), "{}", ran.stderr);
 }

@@ -21,11 +21,7 @@ fn scripts() {
     let dir = Dir::new();
     for (shell, file) in SCRIPTS {
         let ran = dir.run(&["completions", shell]);
-        assert!(
-            ran.stdout.contains("CPCAP_COMPLETE"),
-            "{shell}: {}",
-            ran.stdout
-        );
+        assert!(ran.stdout.contains("CPCAP_COMPLETE"), "{shell}: {}", ran.stdout);
         golden(format!("completions/{file}"), &ran.stdout);
     }
     assert!(dir.run(&["completions", "bsh"]).stderr.contains("bash"));
@@ -54,25 +50,15 @@ fn manual_pages() {
     assert_eq!(found, files, "a page without a command");
     let ran = dir.run(&["man", "lnt"]);
     assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("did you mean `lint`?"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("did you mean `lint`?"), "{}", ran.stderr);
 }
 
 /// The candidates for the last word of a line.
 fn complete(dir: &Dir, line: &[&str], env: &[(&str, &str)]) -> Vec<String> {
-    let args: Vec<&str> = ["--", "cpcap"]
-        .into_iter()
-        .chain(line.iter().copied())
-        .collect();
+    let args: Vec<&str> = ["--", "cpcap"].into_iter().chain(line.iter().copied()).collect();
     let ran = dir.run_with(&args, "", &[&[("CPCAP_COMPLETE", "fish")], env].concat());
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
-    ran.stdout
-        .lines()
-        .map(|line| line.split('\t').next().unwrap().to_owned())
-        .collect()
+    ran.stdout.lines().map(|line| line.split('\t').next().unwrap().to_owned()).collect()
 }
 
 #[test]
@@ -85,17 +71,10 @@ fn completes_shoots_and_landscapes() {
         ["garden-shop/api", "garden-shop/web"]
     );
     assert_eq!(
-        complete(
-            &dir,
-            &["maintain", "live/fleet.yaml", "--shoot", "garden-l"],
-            &[]
-        ),
+        complete(&dir, &["maintain", "live/fleet.yaml", "--shoot", "garden-l"], &[]),
         ["garden-lab/idle", "garden-lab/web"]
     );
-    assert_eq!(
-        complete(&dir, &["check", "--landscape", ""], &[]),
-        ["canary", "live"]
-    );
+    assert_eq!(complete(&dir, &["check", "--landscape", ""], &[]), ["canary", "live"]);
 }
 
 #[test]
@@ -122,11 +101,7 @@ fn completes_names_from_exports() {
         ["general-own", "general-dev"]
     );
     assert_eq!(
-        complete(
-            &dir,
-            &["resolve", "--stored", "fleet.txt", "--shoot", "garden-s"],
-            &[]
-        ),
+        complete(&dir, &["resolve", "--stored", "fleet.txt", "--shoot", "garden-s"], &[]),
         ["garden-shop/api", "garden-shop/web"]
     );
 }
@@ -134,53 +109,26 @@ fn completes_names_from_exports() {
 #[test]
 fn completes_names_from_the_profile() {
     let other = PROFILE.replace("general-medium", "special-medium");
-    let dir = Dir::with(&[
-        ("profile.yaml", PROFILE),
-        ("far/other.yaml", &other),
-        ("empty/none.txt", ""),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", PROFILE), ("far/other.yaml", &other), ("empty/none.txt", "")]);
     let here = Dir::with(&[("profile.yaml", PROFILE)]);
     assert_eq!(
         complete(&here, &["match", "--machine-type", ""], &[]),
         ["general-medium", "metal-medium", "arm-medium"]
     );
-    assert_eq!(
-        complete(&here, &["match", "-m", "me"], &[]),
-        ["metal-medium"]
-    );
+    assert_eq!(complete(&here, &["match", "-m", "me"], &[]), ["metal-medium"]);
     assert_eq!(complete(&here, &["table", "--image", ""], &[]), ["local"]);
+    assert_eq!(complete(&here, &["match", "--image", "local", "--version", ""], &[]), ["1.0.0"]);
     assert_eq!(
-        complete(&here, &["match", "--image", "local", "--version", ""], &[]),
-        ["1.0.0"]
-    );
-    assert_eq!(
-        complete(
-            &here,
-            &["table", "--machine-type", "general-medium,me"],
-            &[]
-        ),
+        complete(&here, &["table", "--machine-type", "general-medium,me"], &[]),
         ["general-medium,metal-medium"]
     );
     assert_eq!(
-        complete(
-            &dir,
-            &[
-                "match",
-                "--profile",
-                "far/other.yaml",
-                "--machine-type",
-                "s"
-            ],
-            &[]
-        ),
+        complete(&dir, &["match", "--profile", "far/other.yaml", "--machine-type", "s"], &[]),
         ["special-medium"]
     );
     assert_eq!(
-        complete(
-            &dir,
-            &["match", "--machine-type", "s"],
-            &[("CPCAP_PROFILE", "far/other.yaml")]
-        ),
+        complete(&dir, &["match", "--machine-type", "s"], &[("CPCAP_PROFILE", "far/other.yaml")]),
         ["special-medium"]
     );
     // An unparsable document yields no candidates and no errors.
@@ -195,18 +143,9 @@ fn completes_rule_and_setting_names() {
         complete(&dir, &["lint", "--select", "suppression/un"], &[]),
         ["suppression/unused"]
     );
-    assert_eq!(
-        complete(&dir, &["lint", "--ignore", "yaml,desi"], &[])[0],
-        "yaml,design"
-    );
-    assert_eq!(
-        complete(&dir, &["explain", "suppression/mi"], &[]),
-        ["suppression/missing-reason"]
-    );
-    assert_eq!(
-        complete(&dir, &["lint", "--gardener-version", "1.14"], &[]).len(),
-        10
-    );
+    assert_eq!(complete(&dir, &["lint", "--ignore", "yaml,desi"], &[])[0], "yaml,design");
+    assert_eq!(complete(&dir, &["explain", "suppression/mi"], &[]), ["suppression/missing-reason"]);
+    assert_eq!(complete(&dir, &["lint", "--gardener-version", "1.14"], &[]).len(), 10);
     assert_eq!(
         complete(&dir, &["lint", "--feature-gate", "In"], &[]),
         ["InPlaceNodeUpdates=true", "InPlaceNodeUpdates=false"]
@@ -219,40 +158,22 @@ fn completes_rule_and_setting_names() {
         ["suppression/unused="]
     );
     let levels = ["error", "warning", "note"].map(|level| format!("size=note,yaml={level}"));
-    assert_eq!(
-        complete(&dir, &["lint", "--severity", "size=note,yaml="], &[]),
-        levels
-    );
-    assert_eq!(
-        complete(&dir, &["config", "--severity=yaml=n"], &[]),
-        ["--severity=yaml=note"]
-    );
-    assert_eq!(
-        complete(&dir, &["lint", "--provider-rules", "o"], &[]),
-        ["off", "openstack"]
-    );
+    assert_eq!(complete(&dir, &["lint", "--severity", "size=note,yaml="], &[]), levels);
+    assert_eq!(complete(&dir, &["config", "--severity=yaml=n"], &[]), ["--severity=yaml=note"]);
+    assert_eq!(complete(&dir, &["lint", "--provider-rules", "o"], &[]), ["off", "openstack"]);
     assert_eq!(
         complete(&dir, &["table", "--classification", "supported,pre"], &[]),
         ["supported,preview"]
     );
-    assert_eq!(
-        complete(&dir, &["diff", "--deny-impact", "an"], &[]),
-        ["any"]
-    );
-    assert_eq!(
-        complete(&dir, &["config", "--format", ""], &[]),
-        ["yaml", "json"]
-    );
+    assert_eq!(complete(&dir, &["diff", "--deny-impact", "an"], &[]), ["any"]);
+    assert_eq!(complete(&dir, &["config", "--format", ""], &[]), ["yaml", "json"]);
 }
 
 /// After `--git`: branches and tags, on both sides of the dots.
 #[test]
 fn revisions_of_the_repository_are_offered() {
     let dir = Dir::with(&[("a.yaml", "")]);
-    assert!(
-        complete(&dir, &["diff", "--git", ""], &[]).is_empty(),
-        "no repository"
-    );
+    assert!(complete(&dir, &["diff", "--git", ""], &[]).is_empty(), "no repository");
     let git = |args: &[&str]| {
         let subject = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
         assert!(
@@ -274,27 +195,15 @@ fn revisions_of_the_repository_are_offered() {
     ] {
         git(args);
     }
-    assert_eq!(
-        complete(&dir, &["diff", "--git", ""], &[]),
-        ["main", "topic", "v1"]
-    );
-    assert_eq!(
-        complete(&dir, &["diff", "--git", "main...t"], &[]),
-        ["main...topic"]
-    );
-    assert_eq!(
-        complete(&dir, &["diff", "--git", "v1..m"], &[]),
-        ["v1..main"]
-    );
+    assert_eq!(complete(&dir, &["diff", "--git", ""], &[]), ["main", "topic", "v1"]);
+    assert_eq!(complete(&dir, &["diff", "--git", "main...t"], &[]), ["main...topic"]);
+    assert_eq!(complete(&dir, &["diff", "--git", "v1..m"], &[]), ["v1..main"]);
 }
 
 #[test]
 fn completes_files_after_a_format() {
     let dir = Dir::with(&[("findings.sarif", ""), ("other.txt", "")]);
-    assert_eq!(
-        complete(&dir, &["lint", "--format", "sarif=f"], &[]),
-        ["sarif=findings.sarif"]
-    );
+    assert_eq!(complete(&dir, &["lint", "--format", "sarif=f"], &[]), ["sarif=findings.sarif"]);
     assert_eq!(
         complete(&dir, &["lint", "--format=sarif=f"], &[]),
         ["--format=sarif=findings.sarif"]
@@ -308,17 +217,10 @@ fn flags() -> Vec<(String, Vec<String>)> {
     cli.build();
     let long = |command: &clap::Command| {
         let visible = command.get_arguments().filter(|arg| !arg.is_hide_set());
-        visible
-            .filter_map(|arg| arg.get_long())
-            .map(|name| format!("--{name}"))
-            .collect::<Vec<_>>()
+        visible.filter_map(|arg| arg.get_long()).map(|name| format!("--{name}")).collect::<Vec<_>>()
     };
-    let commands = cli
-        .get_subcommands()
-        .filter(|command| command.get_name() != "help");
-    commands
-        .map(|command| (command.get_name().to_owned(), long(command)))
-        .collect()
+    let commands = cli.get_subcommands().filter(|command| command.get_name() != "help");
+    commands.map(|command| (command.get_name().to_owned(), long(command))).collect()
 }
 
 #[test]
@@ -332,16 +234,11 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
         let available = complete(&dir, &[&command, "--"], &[]);
         // The help shows all known names, and no others.
         let word = |line: &str| {
-            line.split_whitespace()
-                .find_map(|word| word.strip_prefix("--"))
-                .map(str::to_owned)
+            line.split_whitespace().find_map(|word| word.strip_prefix("--")).map(str::to_owned)
         };
-        let lines = help
-            .lines()
-            .take_while(|line| *line != "Examples:")
-            .filter(|line| {
-                line.trim_start().starts_with('-') && !line.trim_start().starts_with("- ")
-            });
+        let lines = help.lines().take_while(|line| *line != "Examples:").filter(|line| {
+            line.trim_start().starts_with('-') && !line.trim_start().starts_with("- ")
+        });
         let shown: BTreeSet<String> = lines
             .filter_map(word)
             .map(|name| format!("--{}", name.split(['[', '=', ',']).next().unwrap()))
@@ -349,12 +246,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
         assert_eq!(shown, flags.iter().cloned().collect(), "{command}");
         for flag in &flags {
             // These only refine another flag, and would not fit on the short page.
-            let refinements = [
-                "--context",
-                "--namespace",
-                "--live-timeout",
-                "--render-timeout",
-            ];
+            let refinements = ["--context", "--namespace", "--live-timeout", "--render-timeout"];
             assert!(
                 short.contains(flag.as_str()) || refinements.contains(&flag.as_str()),
                 "{command} -h does not show {flag}"
@@ -363,10 +255,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
                 page.contains(flag.as_str()),
                 "the manual page of {command} does not show {flag}"
             );
-            assert!(
-                available.contains(flag),
-                "{command} {flag} is not offered: {available:?}"
-            );
+            assert!(available.contains(flag), "{command} {flag} is not offered: {available:?}");
             count += 1;
         }
     }
@@ -388,14 +277,8 @@ fn completes_every_schema_name() {
 fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
     let special = PROFILE.replace("arm-medium", &format!("\"{SPECIAL_NAME}\""));
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("my profile.txt", &special)]);
-    let binary = std::path::Path::new(env!("CARGO_BIN_EXE_cpcap"))
-        .parent()
-        .unwrap();
-    let path = format!(
-        "{}:{}",
-        binary.display(),
-        std::env::var("PATH").unwrap_or_default()
-    );
+    let binary = std::path::Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
+    let path = format!("{}:{}", binary.display(), std::env::var("PATH").unwrap_or_default());
     dir.write(script, dir.run(&["completions", shell]).stdout);
     let mut command = std::process::Command::new(shell);
     command
@@ -405,11 +288,7 @@ fn in_shell(shell: &str, args: &[&str], script: &str) -> String {
         .env("HOME", dir.path())
         .env("TERM", "dumb");
     let ran = command.output().expect(shell);
-    assert!(
-        ran.status.success(),
-        "{shell}: {}",
-        String::from_utf8_lossy(&ran.stderr)
-    );
+    assert!(ran.status.success(), "{shell}: {}", String::from_utf8_lossy(&ran.stderr));
     String::from_utf8(ran.stdout).unwrap()
 }
 
@@ -419,10 +298,7 @@ fn bash_completes() {
     let line = "source ./cpcap.bash; COMP_WORDS=(cpcap match -m arm); COMP_CWORD=3; COMP_TYPE=9; \
         _clap_complete_cpcap cpcap arm -m; echo \"${COMPREPLY[@]}\"; complete -p cpcap";
     let out = in_shell("bash", &["--norc", "-c", line], "cpcap.bash");
-    assert!(
-        out.starts_with("arm-medium\n") && out.contains("_clap_complete_cpcap"),
-        "{out}"
-    );
+    assert!(out.starts_with("arm-medium\n") && out.contains("_clap_complete_cpcap"), "{out}");
 }
 
 /// Bash splits words at `=` and completes only the last part.
@@ -430,11 +306,7 @@ fn bash_completes() {
 fn bash_completes_after_equals_signs() {
     for (words, current, expected) in [
         ("cpcap lint --format = sar", "sar", "sarif"),
-        (
-            "cpcap lint --severity yaml/duplicate-key =",
-            "",
-            "error warning note",
-        ),
+        ("cpcap lint --severity yaml/duplicate-key =", "", "error warning note"),
         ("cpcap lint --severity = size = no", "no", "note"),
         ("cpcap match -m arm", "arm", "arm-medium"),
     ] {
@@ -456,10 +328,7 @@ fn zsh_completes() {
         ${_comps[cpcap]} ]] || exit 3; _describe() { print -l -- ${(P)3} }; words=(cpcap match -m \
         arm); CURRENT=4; ${_comps[cpcap]}";
     let out = in_shell("zsh", &["-f", "-c", line], "_cpcap");
-    assert!(
-        out.contains("arm-medium") && !out.contains("metal-medium"),
-        "{out}"
-    );
+    assert!(out.contains("arm-medium") && !out.contains("metal-medium"), "{out}");
 }
 
 #[test]
@@ -470,10 +339,7 @@ fn zsh_adds_no_space_after_an_equals_sign() {
         CURRENT=4; ${_comps[cpcap]}; words[4]=suppression/unused=n; ${_comps[cpcap]}";
     let out = in_shell("zsh", &["-f", "-c", line], "_cpcap");
     let lines: Vec<&str> = out.lines().collect();
-    assert!(
-        lines[0].starts_with("suppression/unused=:") && lines[0].ends_with(" -S"),
-        "{out}"
-    );
+    assert!(lines[0].starts_with("suppression/unused=:") && lines[0].ends_with(" -S"), "{out}");
     assert_eq!(lines[1..], ["suppression/unused=note"], "{out}");
 }
 
@@ -483,10 +349,7 @@ fn zsh_adds_no_space_after_an_equals_sign() {
 fn fish_completes() {
     let line = "complete -C 'cpcap match -m arm'; echo; complete -C 'cpcap lint --max-f'";
     let out = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish");
-    assert!(
-        out.starts_with("arm-medium\n") || out.starts_with("arm-medium\t"),
-        "{out}"
-    );
+    assert!(out.starts_with("arm-medium\n") || out.starts_with("arm-medium\t"), "{out}");
     assert!(out.contains("--max-findings"), "{out}");
 }
 
@@ -521,22 +384,10 @@ fn completes_versions_of_the_selected_image() {
          other, versions: [{version: 2.0.0}, {version: 3.0.0}]}\n  machineTypes: [{name: small}]\n",
     )]);
     for (line, wanted) in [
-        (
-            &["match", "-i", "linux", "--version", ""][..],
-            &["1.0.0", "2.0.0"][..],
-        ),
-        (
-            &["match", "--image=other", "--version", ""],
-            &["2.0.0", "3.0.0"],
-        ),
-        (
-            &["table", "-i", "'oth*'", "--version", ""],
-            &["2.0.0", "3.0.0"],
-        ),
-        (
-            &["match", "-m", "small", "--version", ""],
-            &["1.0.0", "2.0.0", "3.0.0"],
-        ),
+        (&["match", "-i", "linux", "--version", ""][..], &["1.0.0", "2.0.0"][..]),
+        (&["match", "--image=other", "--version", ""], &["2.0.0", "3.0.0"]),
+        (&["table", "-i", "'oth*'", "--version", ""], &["2.0.0", "3.0.0"]),
+        (&["match", "-m", "small", "--version", ""], &["1.0.0", "2.0.0", "3.0.0"]),
         (&["match", "-p", "landscape", "-m", ""], &["small"]),
     ] {
         assert_eq!(complete(&dir, line, &[]), wanted, "{line:?}");
@@ -559,11 +410,7 @@ const SPECIAL_NAME: &str = "x4;echo $(echo a) `echo b` 'c' *";
 #[test]
 fn bash_reads_each_candidate_back_as_one_literal_word() {
     for (words, current, expected) in [
-        (
-            "cpcap match -p 'my\\ profile.txt' -m x4",
-            "x4",
-            SPECIAL_NAME,
-        ),
+        ("cpcap match -p 'my\\ profile.txt' -m x4", "x4", SPECIAL_NAME),
         ("cpcap lint my", "my", "my profile.txt"),
         ("cpcap lint 'my\\ p'", "my\\ p", "my profile.txt"),
     ] {

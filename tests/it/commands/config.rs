@@ -65,10 +65,7 @@ fn uses_the_nearest_configuration_file() {
     assert_eq!(groups("", &[]), ["lifecycle"]);
     assert_eq!(groups("sub", &[]), ["capability"]);
     assert_eq!(groups("sub/below", &[]), ["capability"]);
-    assert_eq!(
-        groups("sub/below", &["--config", "../../.cpcap.yaml"]),
-        ["lifecycle"]
-    );
+    assert_eq!(groups("sub/below", &["--config", "../../.cpcap.yaml"]), ["lifecycle"]);
     assert!(groups("sub", &["--no-config"]).len() > 2);
     let ran = dir.run(&["lint", "--config", "missing.yaml", "profile.yaml"]);
     assert_eq!(ran.exit.code(), 2);
@@ -82,10 +79,7 @@ fn uses_the_nearest_configuration_file() {
 
 #[test]
 fn warns_about_a_misnamed_file() {
-    let dir = Dir::with(&[
-        (".cpcap.yml", "select: [lifecycle]\n"),
-        ("sub/valid.yaml", VALID),
-    ]);
+    let dir = Dir::with(&[(".cpcap.yml", "select: [lifecycle]\n"), ("sub/valid.yaml", VALID)]);
     let lint = |args: &[&str]| {
         crate::common::run_in(
             &dir.path().join("sub"),
@@ -113,26 +107,14 @@ fn flags_win_over_the_file() {
         |args: &[&str]| dir.run(&[&["lint", "-f", "compact", "profile.yaml"], args].concat());
     let plain = lint(&[]);
     assert!(
-        rules(&plain.stdout)
-            .iter()
-            .all(|rule| rule.starts_with("capability/")),
+        rules(&plain.stdout).iter().all(|rule| rule.starts_with("capability/")),
         "{}",
         plain.stdout
     );
     assert!(plain.stdout.contains(": note[capability/") && !plain.stdout.contains("error["));
-    assert_eq!(
-        (plain.exit.code(), lint(&["--deny", "error"]).exit.code()),
-        (1, 0)
-    );
-    assert!(
-        lint(&["--severity", "all=error"])
-            .stdout
-            .contains(": error[capability/")
-    );
-    assert_eq!(
-        rules(&lint(&["--select", "lifecycle"]).stdout),
-        ["lifecycle/dropped-on-create"]
-    );
+    assert_eq!((plain.exit.code(), lint(&["--deny", "error"]).exit.code()), (1, 0));
+    assert!(lint(&["--severity", "all=error"]).stdout.contains(": error[capability/"));
+    assert_eq!(rules(&lint(&["--select", "lifecycle"]).stdout), ["lifecycle/dropped-on-create"]);
     assert_eq!(lint(&["--ignore", "capability"]).stdout, "");
 }
 
@@ -157,11 +139,8 @@ fn exclude_and_overrides_match_paths() {
             "",
             &[],
         );
-        let mut files: Vec<String> = ran
-            .stdout
-            .lines()
-            .map(|line| line.split(':').next().unwrap().to_owned())
-            .collect();
+        let mut files: Vec<String> =
+            ran.stdout.lines().map(|line| line.split(':').next().unwrap().to_owned()).collect();
         files.dedup();
         (files, ran.stdout)
     };
@@ -171,26 +150,15 @@ fn exclude_and_overrides_match_paths() {
         text.contains("warning[capability/missing-flavors]") && !text.contains("c.yaml:34"),
         "{text}"
     );
-    assert_eq!(
-        lines("legacy", &[]).0,
-        ["new/c.yaml"],
-        "patterns are relative to the file"
-    );
-    assert_eq!(
-        lines("", &["generated/d.yaml"]).0,
-        ["generated/d.yaml"],
-        "a named file is read"
-    );
+    assert_eq!(lines("legacy", &[]).0, ["new/c.yaml"], "patterns are relative to the file");
+    assert_eq!(lines("", &["generated/d.yaml"]).0, ["generated/d.yaml"], "a named file is read");
     let absolute = dir.path().join("legacy/b.yaml");
     assert!(lines("", &[absolute.to_str().unwrap()]).0.is_empty());
 }
 
 #[test]
 fn context_and_gates_come_from_the_file() {
-    let dir = Dir::with(&[
-        ("landscape/parent.yaml", VALID),
-        ("projects/child.yaml", CHILD),
-    ]);
+    let dir = Dir::with(&[("landscape/parent.yaml", VALID), ("projects/child.yaml", CHILD)]);
     let unknown = |config: &str| {
         dir.write(".cpcap.yaml", config);
         crate::common::run_in(
@@ -205,54 +173,29 @@ fn context_and_gates_come_from_the_file() {
     assert!(!unknown("with: landscape\n").contains("namespaced/unknown-parent"));
     let gated = |config: &str| {
         dir.write(".cpcap.yaml", config);
-        dir.run(&["lint", "-f", "compact", "landscape"])
-            .stdout
-            .contains("capability/disabled-gate")
+        dir.run(&["lint", "-f", "compact", "landscape"]).stdout.contains("capability/disabled-gate")
     };
     assert!(!gated(""));
     assert!(gated("gardener-version: 1.140\n"));
-    assert!(!gated(
-        "gardener-version: 1.140\nfeature-gates: {CloudProfileCapabilities: true}\n"
-    ));
+    assert!(!gated("gardener-version: 1.140\nfeature-gates: {CloudProfileCapabilities: true}\n"));
     assert!(gated("feature-gates: {CloudProfileCapabilities: false}\n"));
 }
 
 #[test]
 fn the_configuration_file_selects_the_provider_rules() {
     let page = include_str!("../../../docs/rules/provider/unused-entry.md");
-    let profile = page
-        .split("```yaml\n")
-        .nth(1)
-        .unwrap()
-        .split("```")
-        .next()
-        .unwrap();
-    let provider = profile
-        .split("\n  type: ")
-        .nth(1)
-        .unwrap()
-        .lines()
-        .next()
-        .unwrap();
+    let profile = page.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap();
+    let provider = profile.split("\n  type: ").nth(1).unwrap().lines().next().unwrap();
     let dir = Dir::with(&[("profile.yaml", profile)]);
     let validated = |config: &str, args: &[&str]| {
         dir.write(".cpcap.yaml", config);
-        dir.run(
-            &[
-                &["lint", "--level", "note", "-f", "compact", "profile.yaml"],
-                args,
-            ]
-            .concat(),
-        )
-        .stdout
-        .contains("[provider/")
+        dir.run(&[&["lint", "--level", "note", "-f", "compact", "profile.yaml"], args].concat())
+            .stdout
+            .contains("[provider/")
     };
     assert!(validated("", &[]) && validated("provider-rules: own\n", &[]));
     assert!(!validated("provider-rules: off\n", &[]) && !validated("provider-rules: 'off'\n", &[]));
-    assert!(validated(
-        "provider-rules: off\n",
-        &["--provider-rules", provider]
-    ));
+    assert!(validated("provider-rules: off\n", &["--provider-rules", provider]));
 }
 
 #[test]
@@ -277,17 +220,8 @@ fn invalid_settings_are_shown_with_an_excerpt() {
     ] {
         dir.write(".cpcap.yaml", invalid);
         let ran = dir.run(&["lint", "valid.yaml"]);
-        assert_eq!(
-            (ran.exit.code(), ran.stdout.as_str()),
-            (2, ""),
-            "{invalid}\n{}",
-            ran.stderr
-        );
-        assert!(
-            ran.stderr.contains("[.cpcap.yaml:"),
-            "{invalid}: no excerpt\n{}",
-            ran.stderr
-        );
+        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{invalid}\n{}", ran.stderr);
+        assert!(ran.stderr.contains("[.cpcap.yaml:"), "{invalid}: no excerpt\n{}", ran.stderr);
         shown.push_str(&ran.stderr);
         shown.push('\n');
     }
@@ -310,15 +244,8 @@ fn shows_the_source_of_each_setting() {
         "--feature-gate",
         "InPlaceNodeUpdates=true",
     ];
-    let outputs = [
-        dir.run(&["config"]),
-        dir.run(&flags),
-        Dir::new().run(&["config"]),
-    ];
-    golden(
-        "testdata/golden/config/effective.txt",
-        &outputs.map(|ran| ran.stdout).join("\n"),
-    );
+    let outputs = [dir.run(&["config"]), dir.run(&flags), Dir::new().run(&["config"])];
+    golden("testdata/golden/config/effective.txt", &outputs.map(|ran| ran.stdout).join("\n"));
     // The output is an equivalent configuration file.
     for args in [&["config"][..], &flags] {
         let printed = dir.run(args).stdout;
@@ -348,10 +275,7 @@ fn settings_are_shown_as_json() {
         "InPlaceNodeUpdates=true",
     ];
     for (dir, flags) in [(&dir, &[][..]), (&dir, &flags), (&Dir::new(), &[])] {
-        let printed = json(
-            &dir.run(&[&["config", "--format", "json"], flags].concat())
-                .stdout,
-        );
+        let printed = json(&dir.run(&[&["config", "--format", "json"], flags].concat()).stdout);
         let errors: Vec<String> = validator
             .iter_errors(&printed)
             .map(|error| format!("{}: {error}", error.instance_path()))
@@ -379,10 +303,8 @@ fn settings_are_shown_as_json() {
         }
     }
     let item = |path: Value| {
-        let printed = json(
-            &dir.run(&[&["config", "--format", "json"], &flags[..]].concat())
-                .stdout,
-        );
+        let printed =
+            json(&dir.run(&[&["config", "--format", "json"], &flags[..]].concat()).stdout);
         printed["origins"]
             .as_array()
             .unwrap()
@@ -400,10 +322,7 @@ fn settings_are_shown_as_json() {
         serde_json::json!({"path": ["ignore", 0], "by": "file", "line": 2, "column": 9})
     );
     assert_eq!(
-        item(serde_json::json!([
-            "feature-gates",
-            "CloudProfileCapabilities"
-        ]))["by"],
+        item(serde_json::json!(["feature-gates", "CloudProfileCapabilities"]))["by"],
         "default"
     );
 }
@@ -416,24 +335,16 @@ fn init_writes_a_complete_template() {
     let dir = Dir::new();
     let ran = dir.run(&["init"]);
     dir.write("profile.yaml", PROFILE);
-    assert_eq!(
-        (ran.exit.code(), ran.stdout.as_str()),
-        (0, "wrote .cpcap.yaml\n")
-    );
+    assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "wrote .cpcap.yaml\n"));
     assert_eq!(dir.run(&["lint", "profile.yaml"]).stdout, before);
     let again = dir.run(&["init"]);
     assert_eq!(again.exit.code(), 2);
-    assert!(
-        again.stderr.contains(".cpcap.yaml already exists"),
-        "{}",
-        again.stderr
-    );
+    assert!(again.stderr.contains(".cpcap.yaml already exists"), "{}", again.stderr);
     let template = std::fs::read_to_string(dir.path().join(".cpcap.yaml")).unwrap();
     let examples: String = template
         .lines()
         .filter_map(|line| {
-            line.strip_prefix('#')
-                .filter(|rest| !rest.starts_with(' ') || rest.starts_with("  "))
+            line.strip_prefix('#').filter(|rest| !rest.starts_with(' ') || rest.starts_with("  "))
         })
         .map(|line| format!("{line}\n"))
         .collect();
@@ -444,9 +355,7 @@ fn init_writes_a_complete_template() {
     let schema = json(&dir.run(&["schema", "config"]).stdout);
     for key in schema["properties"].as_object().unwrap().keys() {
         assert!(
-            examples
-                .lines()
-                .any(|line| line.starts_with(&format!("{key}:"))),
+            examples.lines().any(|line| line.starts_with(&format!("{key}:"))),
             "init shows no {key}"
         );
     }

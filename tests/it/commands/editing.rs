@@ -16,10 +16,7 @@ fn edits_preserve_every_kind_of_line_ending() {
     let profile = fixture("version-rollout/profile.yaml");
     for (text, command) in [
         (padding + &legacy, "migrate --write"),
-        (
-            legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"),
-            "lint --fix",
-        ),
+        (legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"), "lint --fix"),
         (legacy, "add image linux 1.1.0 --deprecate-previous --write"),
         (profile.clone(), "retire kubernetes 1.32 --write"),
         (profile, "retire kubernetes 1.32 --with web.yaml --write"),
@@ -35,10 +32,7 @@ fn edits_preserve_every_kind_of_line_ending() {
         let expected = edit("\n");
         assert!(expected != text, "{command}");
         for ending in ["\r\n", "\r"] {
-            assert!(
-                edit(ending) == expected.replace('\n', ending),
-                "{command} {ending:?}"
-            );
+            assert!(edit(ending) == expected.replace('\n', ending), "{command} {ending:?}");
         }
     }
 }
@@ -55,10 +49,7 @@ fn a_large_diff_applies_to_the_original() {
     dir.write("p.yaml", text);
     let expected = dir.run(&["migrate", "p.yaml"]).stdout;
     let diff = dir.run(&["migrate", "--diff", "p.yaml"]).stdout;
-    assert_eq!(
-        diff.lines().filter(|line| line.starts_with("- ")).count(),
-        300
-    );
+    assert_eq!(diff.lines().filter(|line| line.starts_with("- ")).count(), 300);
     dir.write("p.diff", diff);
     for args in [&["init", "-q"][..], &["apply", "-p0", "p.diff"]] {
         assert!(
@@ -70,10 +61,7 @@ fn a_large_diff_applies_to_the_original() {
                 .success()
         );
     }
-    assert_eq!(
-        fs::read_to_string(dir.path().join("p.yaml")).unwrap(),
-        expected
-    );
+    assert_eq!(fs::read_to_string(dir.path().join("p.yaml")).unwrap(), expected);
 }
 
 #[test]
@@ -91,10 +79,7 @@ fn a_failed_write_restores_the_other_profiles() {
         (ran.exit.code(), &*ran.stderr),
         (2, "cpcap: cannot write b.yaml: the file is read-only\n")
     );
-    assert_eq!(
-        fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        profile
-    );
+    assert_eq!(fs::read_to_string(dir.path().join("a.yaml")).unwrap(), profile);
 }
 
 #[test]
@@ -102,16 +87,9 @@ fn the_size_budget_counts_only_unused_versions() {
     // 13 versions of 100 kB leave space for two more. Three are expired, and one of those is in use.
     let (mut core, mut provider) = (String::new(), String::new());
     for n in 1..=13 {
-        let expires = if n <= 3 {
-            ", expirationDate: '2026-01-01T00:00:00Z'"
-        } else {
-            ""
-        };
+        let expires = if n <= 3 { ", expirationDate: '2026-01-01T00:00:00Z'" } else { "" };
         core += &format!("    - {{version: 1.{n}.0{expires}}}\n");
-        provider += &format!(
-            "      - {{version: 1.{n}.0, image: {}{n}}}\n",
-            "x".repeat(100_000)
-        );
+        provider += &format!("      - {{version: 1.{n}.0, image: {}{n}}}\n", "x".repeat(100_000));
     }
     let dir = Dir::new();
     dir.write(
@@ -127,18 +105,8 @@ fn the_size_budget_counts_only_unused_versions() {
     );
     let help = [&[][..], &["--with", "s.yaml"]].map(|context| {
         let ran = dir.run(
-            &[
-                &[
-                    "lint",
-                    "p.yaml",
-                    "--select",
-                    "size/near-limit",
-                    "-f",
-                    "json",
-                ][..],
-                context,
-            ]
-            .concat(),
+            &[&["lint", "p.yaml", "--select", "size/near-limit", "-f", "json"][..], context]
+                .concat(),
         );
         let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
         format!("{}\n", report["findings"][0]["help"].as_str().unwrap())

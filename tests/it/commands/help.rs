@@ -41,9 +41,7 @@ fn examples(help: &str) -> Vec<String> {
         .map(|line| {
             let (left, right) = line.split_once("  ").unwrap_or((line, ""));
             // A single word names a shell.
-            if left.contains(' ') { left } else { right }
-                .trim()
-                .to_owned()
+            if left.contains(' ') { left } else { right }.trim().to_owned()
         })
         .filter(|command| !command.is_empty())
         .collect()
@@ -69,10 +67,7 @@ fn narrow_examples_are_the_same_commands() {
 fn paragraphs_have_no_hard_line_breaks() {
     let all = cpcap::cli::Cli::command();
     for command in all.get_subcommands() {
-        let after = command
-            .get_after_help()
-            .map(ToString::to_string)
-            .unwrap_or_default();
+        let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
         for line in after.lines().filter(|line| !line.starts_with("  ")) {
             let ends = line.is_empty() || line.ends_with(['.', ':']);
             assert!(ends, "{}: {line}", command.get_name());
@@ -85,15 +80,8 @@ fn short_help_has_one_line_per_option_and_at_most_60_lines() {
     for command in cpcap::cli::Cli::command().get_subcommands() {
         let help = printed(&[command.get_name(), "-h"], 100);
         assert!(help.lines().count() <= 60, "{help}");
-        let wrapped = help
-            .lines()
-            .filter(|line| line.starts_with(&" ".repeat(10)));
-        assert_eq!(
-            wrapped.collect::<Vec<_>>(),
-            [""; 0],
-            "{}",
-            command.get_name()
-        );
+        let wrapped = help.lines().filter(|line| line.starts_with(&" ".repeat(10)));
+        assert_eq!(wrapped.collect::<Vec<_>>(), [""; 0], "{}", command.get_name());
     }
 }
 
@@ -101,9 +89,8 @@ fn short_help_has_one_line_per_option_and_at_most_60_lines() {
 fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     let help = printed(&["--help"], 100);
     let lines = help.lines().take_while(|line| *line != "Options:");
-    let mut listed: Vec<&str> = lines
-        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
-        .collect();
+    let mut listed: Vec<&str> =
+        lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
     assert_eq!(listed[..3], ["init", "lint", "check"]);
     let cli = cpcap::cli::Cli::command();
     let mut defined: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();

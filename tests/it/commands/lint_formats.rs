@@ -23,11 +23,7 @@ fn printed(format: &str) -> String {
     ]);
     let ran = dir.run(&["lint", "--level", "note", "--format", format, "."]);
     assert_eq!(ran.exit.code(), 1);
-    assert!(
-        ran.stderr.contains(" in 4 files, 4 documents (2 skipped)"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains(" in 4 files, 4 documents (2 skipped)"), "{}", ran.stderr);
     ran.stdout
 }
 
@@ -94,15 +90,8 @@ fn sarif_is_valid_and_complete() {
             result["ruleId"]
         );
     }
-    assert!(
-        results
-            .iter()
-            .any(|result| result["relatedLocations"].is_array())
-    );
-    assert!(
-        results.iter().any(|result| result["fixes"].is_array()),
-        "no fix is shown"
-    );
+    assert!(results.iter().any(|result| result["relatedLocations"].is_array()));
+    assert!(results.iter().any(|result| result["fixes"].is_array()), "no fix is shown");
 }
 
 #[test]
@@ -128,29 +117,13 @@ fn junit_is_valid() {
     check_xml(&text);
     let document = roxmltree::Document::parse(&text).unwrap();
     let count = |name: &str| {
-        document
-            .descendants()
-            .filter(|node| node.has_tag_name(name))
-            .count()
-            .to_string()
+        document.descendants().filter(|node| node.has_tag_name(name)).count().to_string()
     };
-    assert_eq!(
-        document.root_element().attribute("failures"),
-        Some(count("failure").as_str())
-    );
-    assert_eq!(
-        document.root_element().attribute("tests"),
-        Some(count("testcase").as_str())
-    );
-    let without = document
-        .descendants()
-        .find(|node| node.attribute("name") == Some("none.yaml"))
-        .unwrap();
-    assert_eq!(
-        without.attribute("failures"),
-        Some("0"),
-        "a file without findings passes"
-    );
+    assert_eq!(document.root_element().attribute("failures"), Some(count("failure").as_str()));
+    assert_eq!(document.root_element().attribute("tests"), Some(count("testcase").as_str()));
+    let without =
+        document.descendants().find(|node| node.attribute("name") == Some("none.yaml")).unwrap();
+    assert_eq!(without.attribute("failures"), Some("0"), "a file without findings passes");
 }
 
 /// Checks elements, their attributes and their children against `junit-10.xsd`.
@@ -168,9 +141,7 @@ fn check_xml(text: &str) {
     let document = roxmltree::Document::parse(text).unwrap();
     for node in document.descendants().filter(roxmltree::Node::is_element) {
         let name = node.tag_name().name();
-        let declared = elements
-            .get(name)
-            .unwrap_or_else(|| panic!("<{name}> is not declared"));
+        let declared = elements.get(name).unwrap_or_else(|| panic!("<{name}> is not declared"));
         let parts = |tag: &str, key: &str| -> BTreeMap<String, bool> {
             let nodes = declared
                 .descendants()
@@ -193,10 +164,7 @@ fn check_xml(text: &str) {
             );
         }
         for (attribute, _) in attributes.iter().filter(|(_, required)| **required) {
-            assert!(
-                node.has_attribute(attribute.as_str()),
-                "<{name}> lacks {attribute}"
-            );
+            assert!(node.has_attribute(attribute.as_str()), "<{name}> lacks {attribute}");
         }
         for child in node.children().filter(roxmltree::Node::is_element) {
             assert!(
@@ -219,11 +187,7 @@ fn junit_passes_xmllint() {
         .arg(dir.path().join("report.xml"))
         .output()
         .unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
 /// Each line is a valid workflow command, and the input cannot inject one.
@@ -232,15 +196,10 @@ fn input_cannot_inject_github_commands() {
     let text = printed("github");
     let mut open = false;
     for line in text.lines() {
-        let (command, message) = line
-            .strip_prefix("::")
-            .and_then(|line| line.split_once("::"))
-            .unwrap();
+        let (command, message) =
+            line.strip_prefix("::").and_then(|line| line.split_once("::")).unwrap();
         match command.split(' ').next().unwrap() {
-            "group" => assert!(
-                !std::mem::replace(&mut open, true),
-                "groups cannot hold groups"
-            ),
+            "group" => assert!(!std::mem::replace(&mut open, true), "groups cannot hold groups"),
             "endgroup" => assert!(std::mem::replace(&mut open, false)),
             "error" | "warning" | "notice" => {
                 assert!(open && !message.is_empty());
@@ -255,15 +214,9 @@ fn input_cannot_inject_github_commands() {
             }
             other => panic!("GitHub knows no command {other}: {line}"),
         }
-        let unescaped = line
-            .replace("%25", "")
-            .replace("%0A", "")
-            .replace("%3A", "")
-            .replace("%2C", "");
-        assert!(
-            !unescaped.contains(['%', '\r', '\u{1b}', '\u{202e}']),
-            "{line:?}"
-        );
+        let unescaped =
+            line.replace("%25", "").replace("%0A", "").replace("%3A", "").replace("%2C", "");
+        assert!(!unescaped.contains(['%', '\r', '\u{1b}', '\u{202e}']), "{line:?}");
     }
     assert!(!open);
     assert!(text.contains("file=a%25%2C%3Aü.yaml,"), "{text}");
@@ -292,46 +245,31 @@ fn formats_match_golden_files() {
             "sarif" | "gitlab" => "json",
             _ => panic!("the golden file of {format} needs an ending"),
         };
-        golden(
-            format!("testdata/golden/report/{format}.{extension}"),
-            &text,
-        );
+        golden(format!("testdata/golden/report/{format}.{extension}"), &text);
     }
 }
 
 #[test]
 fn fingerprints_are_stable_when_lines_and_entries_move() {
-    let moved = PROFILE
-        .replacen("spec:", "# one\n# two\nspec:", 1)
-        .replacen(
-            "  machineTypes:\n",
-            "  machineTypes:\n  - {name: new, cpu: '1', gpu: '0', memory: 1Gi, \
+    let moved = PROFILE.replacen("spec:", "# one\n# two\nspec:", 1).replacen(
+        "  machineTypes:\n",
+        "  machineTypes:\n  - {name: new, cpu: '1', gpu: '0', memory: 1Gi, \
          architecture: amd64}\n",
-            1,
-        );
+        1,
+    );
     assert_ne!(moved.lines().count(), PROFILE.lines().count());
     let marks = |text: &str| -> BTreeSet<(String, String)> {
         let dir = Dir::with(&[("profile.yaml", text)]);
         let log = json(
-            &dir.run(&[
-                "lint",
-                "-f",
-                "sarif",
-                "--ignore",
-                "size,selection,design",
-                "profile.yaml",
-            ])
-            .stdout,
+            &dir.run(&["lint", "-f", "sarif", "--ignore", "size,selection,design", "profile.yaml"])
+                .stdout,
         );
         let results = log["runs"][0]["results"].as_array().unwrap().clone();
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         results
             .iter()
             .map(|result| {
-                (
-                    text(&result["ruleId"]),
-                    text(&result["partialFingerprints"]["cpcap/v1"]),
-                )
+                (text(&result["ruleId"]), text(&result["partialFingerprints"]["cpcap/v1"]))
             })
             .collect()
     };
@@ -366,31 +304,15 @@ fn several_formats_in_one_run() {
     assert_eq!(json(&read("out.sarif"))["version"], "2.1.0");
     assert_eq!(json(&read("out.json"))["schemaVersion"], 1);
     assert!(read("out.xml").starts_with("<?xml"));
-    let ran = dir.run(&[
-        "lint",
-        "-f",
-        "gitlab=a.json",
-        "-o",
-        "human.txt",
-        "profile.yaml",
-    ]);
+    let ran = dir.run(&["lint", "-f", "gitlab=a.json", "-o", "human.txt", "profile.yaml"]);
     assert_eq!((ran.exit.code(), ran.stdout.as_str()), (1, ""));
     assert!(read("human.txt").contains("error[") && ran.stderr.contains("in 1 file"));
     let only_file = dir.run(&["lint", "-f", "gitlab=a.json", "profile.yaml"]);
     assert_eq!(only_file.stdout, "");
     for (args, expected) in [
-        (
-            &["-f", "json", "-f", "sarif"][..],
-            "only one format can be written to stdout",
-        ),
-        (
-            &["-f", "json=a", "-f", "sarif=a"],
-            "two formats would be written to a",
-        ),
-        (
-            &["-f", "json=profile.yaml"],
-            "--format would overwrite profile.yaml, which is an input",
-        ),
+        (&["-f", "json", "-f", "sarif"][..], "only one format can be written to stdout"),
+        (&["-f", "json=a", "-f", "sarif=a"], "two formats would be written to a"),
+        (&["-f", "json=profile.yaml"], "--format would overwrite profile.yaml, which is an input"),
         (&["-f", "json="], "is missing a file name"),
         (&["-f", "sarf=a"], "sarif"),
     ] {
@@ -408,10 +330,7 @@ fn github_actions_gets_annotations_and_excerpts() {
         dir.run(&["lint", "-f", "github", "profile.yaml"]).stdout,
     );
     let workflow = |args: &[&str]| dir.run_with(args, "", &[("GITHUB_ACTIONS", "true")]).stdout;
-    assert_eq!(
-        workflow(&["lint", "profile.yaml"]),
-        format!("{human}{github}")
-    );
+    assert_eq!(workflow(&["lint", "profile.yaml"]), format!("{human}{github}"));
     assert_eq!(
         workflow(&["lint", "-f", "human", "profile.yaml"]),
         human,
@@ -442,18 +361,12 @@ fn ci_formats_use_paths_relative_to_the_checkout_root() {
             assert_eq!(location["uri"], "sub%20dir/%C3%BC.yaml", "{path}");
             assert_eq!(location["uriBaseId"], "%SRCROOT%");
         }
-        assert!(
-            printed("github").contains(",file=sub dir/ü.yaml,"),
-            "{path}"
-        );
+        assert!(printed("github").contains(",file=sub dir/ü.yaml,"), "{path}");
         let gitlab = json(&printed("gitlab"));
         assert_eq!(gitlab[0]["location"]["path"], "sub dir/ü.yaml");
         marks.insert(gitlab[0]["fingerprint"].as_str().unwrap().to_owned());
         // Human-readable formats keep the paths as given.
-        assert!(
-            printed("compact").starts_with(&format!("{path}:")),
-            "{path}"
-        );
+        assert!(printed("compact").starts_with(&format!("{path}:")), "{path}");
     }
     assert_eq!(marks.len(), 1, "{marks:?}");
 }
@@ -463,15 +376,10 @@ fn ci_formats_use_paths_relative_to_the_checkout_root() {
 fn crlf_does_not_change_findings() {
     for format in formats("lint") {
         let printed = |text: &str| {
-            Dir::with(&[("a b.yaml", text)])
-                .run(&["lint", "-f", &format, "a b.yaml"])
-                .stdout
+            Dir::with(&[("a b.yaml", text)]).run(&["lint", "-f", &format, "a b.yaml"]).stdout
         };
         let (unix, windows) = (printed(PROFILE), printed(&PROFILE.replace('\n', "\r\n")));
-        assert!(
-            !windows.contains('\r') && !windows.contains("\\r"),
-            "{format}"
-        );
+        assert!(!windows.contains('\r') && !windows.contains("\\r"), "{format}");
         // Size findings depend on the file's length.
         let without_sizes = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
         assert_eq!(without_sizes(&unix), without_sizes(&windows), "{format}");
@@ -493,26 +401,14 @@ fn a_failed_output_does_not_prevent_the_others() {
     ]);
     assert_eq!(ran.exit.code(), 2);
     assert!(
-        ran.stderr
-            .contains("cpcap: cannot write none/a.json: its directory does not exist\n"),
+        ran.stderr.contains("cpcap: cannot write none/a.json: its directory does not exist\n"),
         "{}",
         ran.stderr
     );
     assert!(ran.stdout.contains("profile.yaml:") && dir.path().join("b.sarif").exists());
-    let ran = dir.run(&[
-        "lint",
-        "-f",
-        "json=a",
-        "-f",
-        "sarif=./none/../a",
-        "profile.yaml",
-    ]);
+    let ran = dir.run(&["lint", "-f", "json=a", "-f", "sarif=./none/../a", "profile.yaml"]);
     assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("two formats would be written to"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("two formats would be written to"), "{}", ran.stderr);
 }
 
 /// The same mistake in eighty entries is one excerpt in text output, but eighty findings in
@@ -526,19 +422,8 @@ fn repeated_findings_are_shown_once() {
     }
     let dir = Dir::with(&[("many.yaml", &text)]);
     let lint = |more: &[&str]| {
-        dir.run(
-            &[
-                &[
-                    "lint",
-                    "--select",
-                    "schema/memory-without-unit",
-                    "many.yaml",
-                ],
-                more,
-            ]
-            .concat(),
-        )
-        .stdout
+        dir.run(&[&["lint", "--select", "schema/memory-without-unit", "many.yaml"], more].concat())
+            .stdout
     };
     let human = lint(&[]);
     assert_eq!(human.matches("warning[").count(), 1, "{human}");
@@ -553,15 +438,10 @@ fn repeated_findings_are_shown_once() {
         ),
         "{human}"
     );
-    assert_eq!(
-        lint(&["--max-findings", "0"]).matches("warning[").count(),
-        80
-    );
+    assert_eq!(lint(&["--max-findings", "0"]).matches("warning[").count(), 80);
     assert_eq!(lint(&["-f", "compact"]).lines().count(), 80);
     dir.write("many.yaml", text.replace("cpu: '1', ", ""));
-    let same = dir
-        .run(&["lint", "--select", "schema/missing-quantity", "many.yaml"])
-        .stdout;
+    let same = dir.run(&["lint", "--select", "schema/missing-quantity", "many.yaml"]).stdout;
     assert!(
         same.contains("\n  79 more like this, in lines "),
         "the findings share their help: {same}"
@@ -607,11 +487,7 @@ fn markdown_keeps_the_worst_and_escapes_names() {
 
     let many = lint(&text(2000));
     assert!(many.len() < 60_000, "{}", many.len());
-    assert!(
-        many.len() > 50_000,
-        "as much as there is room for: {}",
-        many.len()
-    );
+    assert!(many.len() > 50_000, "as much as there is room for: {}", many.len());
     let last = many.lines().last().unwrap();
     let left_out: usize = last
         .split("Not shown: ")
@@ -621,9 +497,6 @@ fn markdown_keeps_the_worst_and_escapes_names() {
         .parse()
         .unwrap();
     let shown = many.lines().filter(|line| line.starts_with("- ")).count();
-    assert!(
-        many.contains(&format!("\n**{} errors**\n", left_out + shown)),
-        "{last}"
-    );
+    assert!(many.contains(&format!("\n**{} errors**\n", left_out + shown)), "{last}");
     assert!(!many.contains("<details>"), "no warning before an error");
 }

@@ -20,22 +20,14 @@ fn lint(args: &[&str]) -> Ran {
     let profile =
         std::fs::read_to_string(crate::common::root().join("testdata/maintain/profile.yaml"))
             .unwrap();
-    let (one, two, three) = (
-        shoot("one"),
-        shoot("two"),
-        shoot("three").replace("lost", "gone"),
-    );
+    let (one, two, three) = (shoot("one"), shoot("two"), shoot("three").replace("lost", "gone"));
     let files = [
         ("profile.yaml", &*profile),
         ("one.yaml", &one),
         ("two.yaml", &two),
         ("three.yaml", &three),
     ];
-    let select = [
-        "lint",
-        "--select",
-        "shoot/unknown-machine-type,selection,design",
-    ];
+    let select = ["lint", "--select", "shoot/unknown-machine-type,selection,design"];
     Dir::with(&files).run(&[&select[..], args, &["."]].concat())
 }
 
@@ -48,27 +40,16 @@ fn json_includes_counts_and_all_findings() {
     let folded = with["folded"].as_array().unwrap();
     let counts: Vec<(u64, u64)> = folded
         .iter()
-        .map(|group| {
-            (
-                group["count"].as_u64().unwrap(),
-                group["shoots"].as_u64().unwrap(),
-            )
-        })
+        .map(|group| (group["count"].as_u64().unwrap(), group["shoots"].as_u64().unwrap()))
         .collect();
     assert_eq!(counts, [(4, 3), (2, 2)]);
     for group in folded {
         let first = &with["findings"][usize::try_from(group["first"].as_u64().unwrap()).unwrap()];
-        assert_eq!(
-            (&first["rule"], &first["file"]),
-            (&group["rule"], &Value::from("one.yaml"))
-        );
+        assert_eq!((&first["rule"], &first["file"]), (&group["rule"], &Value::from("one.yaml")));
     }
     let schema = crate::common::run_in(&crate::common::root(), &["schema", "lint"], "", &[]).stdout;
     let validator = jsonschema::validator_for(&serde_json::from_str(&schema).unwrap()).unwrap();
-    let errors: Vec<String> = validator
-        .iter_errors(&with)
-        .map(|error| error.to_string())
-        .collect();
+    let errors: Vec<String> = validator.iter_errors(&with).map(|error| error.to_string()).collect();
     assert!(errors.is_empty(), "{errors:?}");
 }
 
@@ -100,9 +81,7 @@ schema/memory-without-unit                 1         warning   1 fixable with --
     assert_eq!(plain["findings"], with["findings"]);
     let sum = |field: &str| {
         let counts = with["statistics"].as_array().unwrap().iter();
-        counts
-            .map(|item| item.pointer(field).and_then(Value::as_u64).unwrap())
-            .sum::<u64>()
+        counts.map(|item| item.pointer(field).and_then(Value::as_u64).unwrap()).sum::<u64>()
     };
     let summary = &with["summary"];
     assert_eq!(
@@ -113,17 +92,11 @@ schema/memory-without-unit                 1         warning   1 fixable with --
             .sum::<u64>()
     );
     for item in ["safe", "unsafe"] {
-        assert_eq!(
-            summary["fixable"][item].as_u64(),
-            Some(sum(&format!("/fixable/{item}")))
-        );
+        assert_eq!(summary["fixable"][item].as_u64(), Some(sum(&format!("/fixable/{item}"))));
     }
     // The remaining findings have no fix.
     let fixed = json(&["--fix", "--unsafe-fixes", "."]);
-    assert_eq!(
-        fixed["summary"]["fixable"],
-        serde_json::json!({"safe": 0, "unsafe": 0})
-    );
+    assert_eq!(fixed["summary"]["fixable"], serde_json::json!({"safe": 0, "unsafe": 0}));
     let rejected = dir.run(&["lint", "--statistics", "-f", "sarif", "."]);
     assert_eq!(
         (rejected.exit.code(), &*rejected.stderr),

@@ -22,22 +22,13 @@ fn golden_files() {
         ("settle.txt", shoots, &["--settle"]),
         ("settle-timeline.txt", shoots, &["--until", LATER]),
         ("next.md", shoots, &["--format", "markdown"]),
-        (
-            "timeline.csv",
-            shoots,
-            &["--format", "csv", "--until", LATER],
-        ),
+        ("timeline.csv", shoots, &["--format", "csv", "--until", LATER]),
         ("next.json", shoots, &["--format", "json"]),
         ("profile.txt", profile, &[]),
         (
             "profile-range.txt",
             profile,
-            &[
-                "--from",
-                "2027-01-01T00:00:00Z",
-                "--until",
-                "2027-03-01T00:00:00Z",
-            ],
+            &["--from", "2027-01-01T00:00:00Z", "--until", "2027-03-01T00:00:00Z"],
         ),
         ("profile.md", profile, &["--format", "markdown"]),
         ("profile.csv", profile, &["--format", "csv"]),
@@ -46,25 +37,11 @@ fn golden_files() {
         let ran = maintain(&[input, args].concat());
         let coverage = "cpcap: read 2 Shoots in manifests, and no export of the live Shoots\n";
         assert_eq!(ran.exit.code(), 1, "{name}");
-        assert!(
-            ["", coverage].contains(&ran.stderr.as_str()),
-            "{name}: {}",
-            ran.stderr
-        );
+        assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/maintain/{name}"), &ran.stdout);
     }
-    let narrow = run_at(
-        &root(),
-        &["maintain", "testdata/maintain"],
-        "",
-        &[],
-        Some(72),
-    );
-    assert!(
-        narrow.stdout.lines().all(|line| line.chars().count() <= 72),
-        "{}",
-        narrow.stdout
-    );
+    let narrow = run_at(&root(), &["maintain", "testdata/maintain"], "", &[], Some(72));
+    assert!(narrow.stdout.lines().all(|line| line.chars().count() <= 72), "{}", narrow.stdout);
     golden("testdata/golden/maintain/narrow.txt", &narrow.stdout);
 }
 
@@ -100,10 +77,7 @@ const EARLIER: &str = "2026-01-01T00:00:00Z";
 #[test]
 fn exit_codes_show_whether_windows_succeed() {
     let dir = Dir::with(&[
-        (
-            "profile.yaml",
-            &profile("minor", &image_versions(&["1592.1.0"])),
-        ),
+        ("profile.yaml", &profile("minor", &image_versions(&["1592.1.0"]))),
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
     let code = |args: &[&str]| dir.run(&[&["maintain"], args].concat()).exit.code();
@@ -111,29 +85,13 @@ fn exit_codes_show_whether_windows_succeed() {
     assert_eq!(code(&["--profile", "profile.yaml"]), 0);
     assert_eq!(code(&["shoot.yaml", "--profile", "profile.yaml"]), 0);
     assert_eq!(code(&["shoot.yaml"]), 2, "there is no profile");
-    assert_eq!(
-        code(&["profile.yaml"]),
-        0,
-        "a profile is checked on its own"
-    );
+    assert_eq!(code(&["profile.yaml"]), 0, "a profile is checked on its own");
     assert_eq!(code(&["profile.yaml", "--summary"]), 2, "there is no Shoot");
     assert_eq!(code(&["--profile", "shoot.yaml"]), 2, "there is no profile");
-    assert_eq!(
-        code(&["--from", LATER, "--until", NOW]),
-        2,
-        "time does not run backwards"
-    );
+    assert_eq!(code(&["--from", LATER, "--until", NOW]), 2, "time does not run backwards");
     assert_eq!(code(&["--until", EARLIER]), 2, "not even from now on");
-    assert_eq!(
-        code(&["--at", LATER, "--until", NOW]),
-        2,
-        "nor from any other now"
-    );
-    assert_eq!(
-        code(&["--from", EARLIER, "--until", EARLIER]),
-        0,
-        "the past can be asked about"
-    );
+    assert_eq!(code(&["--at", LATER, "--until", NOW]), 2, "nor from any other now");
+    assert_eq!(code(&["--from", EARLIER, "--until", EARLIER]), 0, "the past can be asked about");
     assert_eq!(code(&["nothing.yaml"]), 2);
     dir.write("shoot.yaml", shoot("1592.2.0", true));
     assert_eq!(code(&[]), 1, "an unlisted version has no upgrade path");
@@ -148,25 +106,14 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
         {name: mine, namespace: garden-x}\nspec:\n  parent: \
         {kind: CloudProfile, name: example}\n  machineImages:\n  - name: gardenlinux\n    \
         versions:\n    - version: 1592.1.0\n      expirationDate: \"2027-01-01T00:00:00Z\"\n";
-    let child_part = shoot("1592.1.0", false).replace(
-        "{name: example}",
-        "{kind: NamespacedCloudProfile, name: mine}",
-    );
+    let child_part = shoot("1592.1.0", false)
+        .replace("{name: example}", "{kind: NamespacedCloudProfile, name: mine}");
     let dir = Dir::with(&[
         ("profile.yaml", &profile("minor", versions)),
         ("child.yaml", child),
         ("shoot.yaml", &child_part),
     ]);
-    let update = image(
-        &dir,
-        &[
-            "shoot.yaml",
-            "--with",
-            "child.yaml",
-            "--with",
-            "profile.yaml",
-        ],
-    );
+    let update = image(&dir, &["shoot.yaml", "--with", "child.yaml", "--with", "profile.yaml"]);
     assert_eq!(update["outcome"], "stays", "{update}");
     let update = image(&dir, &["--at", "2027-06-01T00:00:00Z"]);
     assert_eq!(
@@ -183,10 +130,7 @@ fn reports_a_target_without_a_regional_image() {
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let image = &json["shoots"][0]["windows"][0]["versions"][1];
     assert_eq!(image["before"]["artifact"], "ami ami-1");
-    assert_eq!(
-        (&image["after"], &image["fault"]),
-        (&Value::Null, &"updateRejected".into())
-    );
+    assert_eq!((&image["after"], &image["fault"]), (&Value::Null, &"updateRejected".into()));
     let reason = image["reason"].as_str().unwrap();
     assert!(
         reason.ends_with("`providerConfig` lists the version only for other regions"),
@@ -206,10 +150,7 @@ fn reports_a_target_without_a_regional_image() {
 #[test]
 fn defaults_shoots_before_simulating() {
     let dir = Dir::with(&[
-        (
-            "profile.yaml",
-            &profile("minor", &image_versions(&["1592.2.0", "1592.1.0"])),
-        ),
+        ("profile.yaml", &profile("minor", &image_versions(&["1592.2.0", "1592.1.0"]))),
         (
             "shoot.yaml",
             &shoot("1592.1.0", true)
@@ -221,10 +162,7 @@ fn defaults_shoots_before_simulating() {
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let versions = &json["shoots"][0]["windows"][0]["versions"];
     assert_eq!(
-        (
-            &versions[0]["before"]["version"],
-            &versions[1]["before"]["version"]
-        ),
+        (&versions[0]["before"]["version"], &versions[1]["before"]["version"]),
         (&"1.33.1".into(), &"1592.2.0".into())
     );
 }
@@ -252,19 +190,11 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
                 &update["missing"]["filter"]["name"],
                 &update["after"]["version"]
             ),
-            (
-                &"forced".into(),
-                &"missing".into(),
-                &filter.into(),
-                &"1592.2.0".into()
-            ),
+            (&"forced".into(), &"missing".into(), &filter.into(), &"1592.2.0".into()),
             "{update}"
         );
         assert!(
-            update["reason"]
-                .as_str()
-                .unwrap()
-                .starts_with("cannot be used by this pool (it "),
+            update["reason"].as_str().unwrap().starts_with("cannot be used by this pool (it "),
             "{update}"
         );
     }
@@ -277,16 +207,10 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
              {name: disk, values: [a, b]}\n  machineImages:",
         )
         .replace("architecture: amd64}", "capabilities: {disk: [a]}}");
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile),
-        ("shoot.yaml", &shoot("1592.1.0", false)),
-    ]);
+    let dir = Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &shoot("1592.1.0", false))]);
     let update = image(&dir, &[]);
     assert_eq!(
-        (
-            &update["missing"]["filter"]["name"],
-            &update["after"]["flavor"]
-        ),
+        (&update["missing"]["filter"]["name"], &update["after"]["flavor"]),
         (&"capabilities".into(), &0.into()),
         "{update}"
     );
@@ -318,10 +242,7 @@ fn minor_stays_within_the_major_until_expired() {
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
     let update = image(&dir, &[]);
-    assert_eq!(
-        (&update["outcome"], &update["stays"]),
-        (&"stays".into(), &"upToDate".into())
-    );
+    assert_eq!((&update["outcome"], &update["stays"]), (&"stays".into(), &"upToDate".into()));
     let update = image(&dir, &["--at", "2027-01-02T00:00:00Z"]);
     assert_eq!(
         (&update["after"]["version"], &update["chosen"]),
@@ -335,18 +256,12 @@ fn forced_updates_select_the_next_existing_minor_or_major() {
         format!("    - version: 1592.1.0\n      expirationDate: \"2026-01-01T00:00:00Z\"\n{more}")
     };
     for (strategy, listed, to) in [
-        (
-            "patch",
-            &["1592.7.0", "1592.4.3", "1592.4.1", "2000.0.0"][..],
-            "1592.4.3",
-        ),
+        ("patch", &["1592.7.0", "1592.4.3", "1592.4.1", "2000.0.0"][..], "1592.4.3"),
         ("minor", &["3000.0.0", "2000.4.0", "2000.3.9"], "2000.4.0"),
     ] {
         let profile = profile(strategy, &versions(&image_versions(listed)));
-        let dir = Dir::with(&[
-            ("profile.yaml", &profile),
-            ("shoot.yaml", &shoot("1592.1.0", false)),
-        ]);
+        let dir =
+            Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &shoot("1592.1.0", false))]);
         assert_eq!(image(&dir, &[])["after"]["version"], to, "{strategy}");
     }
     // Maintenance selects an expired version only to avoid skipping it.
@@ -358,10 +273,7 @@ fn forced_updates_select_the_next_existing_minor_or_major() {
     ]);
     let update = image(&dir, &[]);
     assert_eq!(
-        (
-            &update["after"]["version"],
-            &update["after"]["classification"]
-        ),
+        (&update["after"]["version"], &update["after"]["classification"]),
         (&"1592.2.0".into(), &"expired".into())
     );
 }
@@ -375,10 +287,7 @@ fn the_major_strategy_has_no_forced_update_fallback() {
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
     let update = image(&dir, &[]);
-    assert_eq!(
-        (&update["outcome"], &update["fault"]),
-        (&"fails".into(), &"cannotForce".into())
-    );
+    assert_eq!((&update["outcome"], &update["fault"]), (&"fails".into(), &"cannotForce".into()));
 }
 
 #[test]
@@ -397,10 +306,7 @@ fn a_missing_upgrade_path_lists_why_each_candidate_was_excluded() {
         .unwrap()
         .iter()
         .map(|candidate| {
-            (
-                candidate["version"].as_str().unwrap(),
-                candidate["removedBy"].as_str().unwrap(),
-            )
+            (candidate["version"].as_str().unwrap(), candidate["removedBy"].as_str().unwrap())
         })
         .collect();
     let expected = [
@@ -433,14 +339,9 @@ fn repeated_windows_reach_a_withdrawn_version() {
         ("shoot.yaml", &shoot("1592.1.0", true)),
     ]);
     let windows = windows(&dir, &["--settle"]);
-    let steps: Vec<Value> = windows
-        .iter()
-        .map(|window| window["versions"][1]["after"]["version"].clone())
-        .collect();
-    assert_eq!(
-        steps,
-        [Value::from("1592.2.0"), "1592.3.0".into(), Value::Null]
-    );
+    let steps: Vec<Value> =
+        windows.iter().map(|window| window["versions"][1]["after"]["version"].clone()).collect();
+    assert_eq!(steps, [Value::from("1592.2.0"), "1592.3.0".into(), Value::Null]);
     let reason = windows[1]["versions"][1]["reason"].as_str().unwrap();
     assert!(
         reason.contains("No supported version qualifies, so the target is deprecated; replaces "),
@@ -454,14 +355,9 @@ fn repeated_windows_reach_a_withdrawn_version() {
 fn no_pool_is_updated_in_place_to_a_version_without_a_minimum() {
     let versions = "    - version: 1592.1.0\n      inPlaceUpdates: {supported: true}\n    - \
         version: 1592.2.0\n      inPlaceUpdates: {supported: true}\n";
-    let shoot = shoot("1592.1.0", true).replace(
-        "minimum: 1",
-        "updateStrategy: AutoInPlaceUpdate, minimum: 1",
-    );
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile("minor", versions)),
-        ("shoot.yaml", &shoot),
-    ]);
+    let shoot = shoot("1592.1.0", true)
+        .replace("minimum: 1", "updateStrategy: AutoInPlaceUpdate, minimum: 1");
+    let dir = Dir::with(&[("profile.yaml", &profile("minor", versions)), ("shoot.yaml", &shoot)]);
     let update = image(&dir, &[]);
     assert_eq!(
         (&update["stays"], &update["candidates"][1]["removedBy"]),
@@ -496,15 +392,9 @@ fn profile_report_lists_missing_upgrade_paths() {
     );
     assert_eq!(ran.exit.code(), 1);
     assert_eq!(
-        dir.run(&[
-            "maintain",
-            "--profile",
-            "profile.yaml",
-            "--until",
-            "2026-12-31T00:00:00Z"
-        ])
-        .exit
-        .code(),
+        dir.run(&["maintain", "--profile", "profile.yaml", "--until", "2026-12-31T00:00:00Z"])
+            .exit
+            .code(),
         0,
         "not before"
     );
@@ -512,10 +402,7 @@ fn profile_report_lists_missing_upgrade_paths() {
 
 #[test]
 fn profile_report_shows_its_time_range() {
-    let dir = Dir::with(&[(
-        "profile.yaml",
-        &profile("minor", &image_versions(&["1592.1.0"])),
-    )]);
+    let dir = Dir::with(&[("profile.yaml", &profile("minor", &image_versions(&["1592.1.0"])))]);
     for (args, range) in [
         (&[][..], format!(", as of {NOW}.")),
         (&["--from", EARLIER], format!(" from {EARLIER}.")),
@@ -523,15 +410,10 @@ fn profile_report_shows_its_time_range() {
     ] {
         for format in formats_but("maintain", &["csv", "json"]) {
             let ran = dir.run(
-                &[
-                    &["maintain", "--profile", "profile.yaml", "--format", &format],
-                    args,
-                ]
-                .concat(),
+                &[&["maintain", "--profile", "profile.yaml", "--format", &format], args].concat(),
             );
             assert!(
-                ran.stdout
-                    .contains(&format!("lassification changes{range}")),
+                ran.stdout.contains(&format!("lassification changes{range}")),
                 "{}",
                 ran.stdout
             );
@@ -552,10 +434,7 @@ fn a_timeline_names_the_date_in_the_profile() {
     assert_eq!(windows.len(), 2);
     assert_eq!(
         (&windows[1]["date"], &windows[1]["at"]),
-        (
-            &"2027-01-01T00:00:00Z".into(),
-            &"2027-01-01T00:00:01Z".into()
-        )
+        (&"2027-01-01T00:00:00Z".into(), &"2027-01-01T00:00:01Z".into())
     );
     assert_eq!(windows[1]["versions"][1]["outcome"], "forced");
 }
@@ -572,10 +451,7 @@ fn profile(strategy: &str, versions: &str) -> String {
 }
 
 fn image_versions(versions: &[&str]) -> String {
-    versions
-        .iter()
-        .map(|version| format!("    - version: {version}\n"))
-        .collect()
+    versions.iter().map(|version| format!("    - version: {version}\n")).collect()
 }
 
 /// A Shoot with one worker pool.

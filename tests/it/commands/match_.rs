@@ -17,20 +17,11 @@ fn assert_golden(name: &str, args: &[&str]) -> String {
     let ran = matched(args, Some(80));
     assert_eq!(ran.stderr, "", "{args:?}");
     for line in ran.stdout.lines() {
-        assert!(
-            line.chars().count() <= 80 && line.trim_end() == line,
-            "{name}: {line:?}"
-        );
+        assert!(line.chars().count() <= 80 && line.trim_end() == line, "{name}: {line:?}");
     }
     let quoted: Vec<String> = args
         .iter()
-        .map(|arg| {
-            if arg.contains('*') {
-                format!("'{arg}'")
-            } else {
-                (*arg).to_owned()
-            }
-        })
+        .map(|arg| if arg.contains('*') { format!("'{arg}'") } else { (*arg).to_owned() })
         .collect();
     golden(
         format!("testdata/golden/match/{name}.txt"),
@@ -46,38 +37,17 @@ fn json(text: &str) -> Value {
 /// See "How this is interpreted" in Gardener's operator guide.
 #[test]
 fn the_complete_example_of_the_guide() {
-    for (machine_type, flavor) in [
-        ("general-medium", 0),
-        ("metal-medium", 1),
-        ("arm-medium", 2),
-    ] {
-        let args = [
-            "-m",
-            machine_type,
-            "-i",
-            "local",
-            "-p",
-            "testdata/examples/valid.yaml",
-        ];
+    for (machine_type, flavor) in [("general-medium", 0), ("metal-medium", 1), ("arm-medium", 2)] {
+        let args = ["-m", machine_type, "-i", "local", "-p", "testdata/examples/valid.yaml"];
         let text = assert_golden(machine_type, &args);
         assert!(
-            text.contains(&format!(
-                "Gardener selects flavor {flavor}, the only compatible one."
-            )),
+            text.contains(&format!("Gardener selects flavor {flavor}, the only compatible one.")),
             "{text}"
         );
     }
     assert_golden(
         "guide-explained",
-        &[
-            "-m",
-            "*",
-            "-i",
-            "*",
-            "--explain",
-            "-p",
-            "testdata/examples/valid.yaml",
-        ],
+        &["-m", "*", "-i", "*", "--explain", "-p", "testdata/examples/valid.yaml"],
     );
 }
 
@@ -105,15 +75,9 @@ fn the_tie_breaking_example_of_the_guide() {
 #[test]
 fn selection_where_the_operator_guide_differs() {
     let rules = "testdata/match/rules.yaml";
-    let text = assert_golden(
-        "breadth",
-        &["-m", "any", "-i", "breadth", "--explain", "-p", rules],
-    );
+    let text = assert_golden("breadth", &["-m", "any", "-i", "breadth", "--explain", "-p", rules]);
     assert!(text.contains("flavor 1 also lists SCSI"), "{text}");
-    assert!(
-        text.contains("According to the operator guide, flavor 0 would be selected"),
-        "{text}"
-    );
+    assert!(text.contains("According to the operator guide, flavor 0 would be selected"), "{text}");
     assert_golden(
         "foreign-preference",
         &["-m", "scsi-only", "-i", "foreign-preference", "-p", rules],
@@ -131,70 +95,30 @@ fn queries_with_only_machine_types_or_only_images() {
         "lifecycle-machine-type",
         &["-m", "m5.large", "-p", "testdata/match/lifecycle.yaml"],
     );
-    assert_golden(
-        "lifecycle-image",
-        &["-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"],
-    );
+    assert_golden("lifecycle-image", &["-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"]);
 }
 
 #[test]
 fn legacy_profiles_match_by_architecture() {
-    assert_golden(
-        "legacy",
-        &[
-            "-m",
-            "*",
-            "-i",
-            "gardenlinux",
-            "-p",
-            "testdata/match/legacy.yaml",
-        ],
-    );
-    assert_golden(
-        "legacy-image",
-        &["-i", "*", "-p", "testdata/match/legacy.yaml"],
-    );
+    assert_golden("legacy", &["-m", "*", "-i", "gardenlinux", "-p", "testdata/match/legacy.yaml"]);
+    assert_golden("legacy-image", &["-i", "*", "-p", "testdata/match/legacy.yaml"]);
     // In a newly converted profile, values derived from legacy architectures are marked.
     let text = assert_golden(
         "converted",
-        &[
-            "-m",
-            "arm-medium",
-            "-i",
-            "*",
-            "-p",
-            "testdata/match/converted.yaml",
-        ],
+        &["-m", "arm-medium", "-i", "*", "-p", "testdata/match/converted.yaml"],
     );
     assert!(text.contains("[amd64]† ✗"), "{text}");
 }
 
 #[test]
 fn versions_are_collapsed_unless_expanded() {
-    let args = [
-        "-m",
-        "m5.large",
-        "-i",
-        "gardenlinux",
-        "-p",
-        "testdata/match/lifecycle.yaml",
-    ];
+    let args = ["-m", "m5.large", "-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"];
     let folded = assert_golden("lifecycle", &args);
     assert!(folded.contains("… and 3 more, same flavors"), "{folded}");
     let expanded = assert_golden("lifecycle-expanded", &[&args[..], &["--expand"]].concat());
-    assert!(
-        !expanded.contains('…') && expanded.contains("1443.3.0"),
-        "{expanded}"
-    );
-    let then = matched(
-        &[&args[..], &["--now", "2027-01-01T00:00:01Z"]].concat(),
-        None,
-    )
-    .stdout;
-    assert!(
-        then.contains("deprecated since 2027-01-01, expires 2027-06-01"),
-        "{then}"
-    );
+    assert!(!expanded.contains('…') && expanded.contains("1443.3.0"), "{expanded}");
+    let then = matched(&[&args[..], &["--now", "2027-01-01T00:00:01Z"]].concat(), None).stdout;
+    assert!(then.contains("deprecated since 2027-01-01, expires 2027-06-01"), "{then}");
 }
 
 #[test]
@@ -207,27 +131,14 @@ fn quiet_output_for_scripts() {
     let lifecycle = ["-p", "testdata/match/lifecycle.yaml"];
     let with = |args: &[&str]| quiet(&[args, &lifecycle].concat());
     assert_eq!(
-        with(&[
-            "-m",
-            "m6g.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "1*.9.0"
-        ]),
+        with(&["-m", "m6g.large", "-i", "gardenlinux", "--version", "1*.9.0"]),
         (0, "gardenlinux 1592.9.0\n".to_owned())
     );
     assert_eq!(
         with(&["-m", "m5.large", "--version", "?.?.0"]),
-        (
-            0,
-            "preview-only 2.0.0\ndeprecated-only 3.1.0\ndeprecated-only 3.0.0\n".to_owned()
-        )
+        (0, "preview-only 2.0.0\ndeprecated-only 3.1.0\ndeprecated-only 3.0.0\n".to_owned())
     );
-    assert_eq!(
-        with(&["-i", "gardenlinux", "--version", "1592.8.0"]),
-        (0, "m5.large\n".to_owned())
-    );
+    assert_eq!(with(&["-i", "gardenlinux", "--version", "1592.8.0"]), (0, "m5.large\n".to_owned()));
     assert_eq!(
         with(&["-m", "m*", "-i", "gardenlinux", "--version", "1592"]),
         (
@@ -238,10 +149,7 @@ fn quiet_output_for_scripts() {
         )
     );
     assert_eq!(with(&["-i", "expired-only"]), (1, String::new()));
-    assert_eq!(
-        quiet(&["-m", "retired", "-p", "testdata/match/rules.yaml"]),
-        (1, String::new())
-    );
+    assert_eq!(quiet(&["-m", "retired", "-p", "testdata/match/rules.yaml"]), (1, String::new()));
     let ran = run_in(
         &root(),
         &[
@@ -283,10 +191,8 @@ fn profile_selection() {
     }
     let env = |value: &str| dir.run_with(&query, "", &[("CPCAP_PROFILE", value)]).stdout;
     assert_eq!(env("sub/second.yaml"), "ubuntu 1.0.0\n");
-    let both = std::env::join_paths(["only.yaml", "sub/second.yaml"])
-        .unwrap()
-        .into_string()
-        .unwrap();
+    let both =
+        std::env::join_paths(["only.yaml", "sub/second.yaml"]).unwrap().into_string().unwrap();
     assert_eq!(env(&both), "example local 1.0.0\ntie-break ubuntu 1.0.0\n");
     let flag = dir.run_with(
         &[&query[..], &["-p", "only.yaml"]].concat(),
@@ -295,31 +201,23 @@ fn profile_selection() {
     );
     assert_eq!(flag.stdout, "local 1.0.0\n", "the flag goes first");
     assert_eq!(
-        dir.run_with(&[&query[..], &["-p", "-"]].concat(), VALID, &[])
-            .stdout,
+        dir.run_with(&[&query[..], &["-p", "-"]].concat(), VALID, &[]).stdout,
         "local 1.0.0\n"
     );
     // A name that only one of several profiles has is looked up in that one.
     let metal = dir.run(&["match", "-m", "metal-medium", "-q", "-p", "."]);
-    assert_eq!(
-        (metal.stdout.as_str(), metal.exit.code()),
-        ("example local 1.0.0\n", 0)
-    );
+    assert_eq!((metal.stdout.as_str(), metal.exit.code()), ("example local 1.0.0\n", 0));
     let empty = Dir::with(&[("a.yaml", "apiVersion: v1\nkind: ConfigMap\n")]).run(&query);
     assert_eq!(empty.exit.code(), 2);
     assert!(
-        empty
-            .stderr
-            .contains("no CloudProfile found below the current directory"),
+        empty.stderr.contains("no CloudProfile found below the current directory"),
         "{}",
         empty.stderr
     );
     let missing = dir.run(&[&query[..], &["-p", "nowhere.yaml"]].concat());
     assert_eq!(missing.exit.code(), 2);
     assert!(
-        missing
-            .stderr
-            .contains("cannot read nowhere.yaml: no such file or directory"),
+        missing.stderr.contains("cannot read nowhere.yaml: no such file or directory"),
         "{}",
         missing.stderr
     );
@@ -330,27 +228,13 @@ fn a_broken_profile_is_matched_on_its_readable_parts() {
     let broken = VALID.replace("  regions:\n", "  regions: [\n");
     let dir = Dir::with(&[("broken.yaml", &broken), ("hopeless.yaml", "a: b: c\n")]);
     let ran = dir.run(&["match", "-m", "general-medium", "-q", "-p", "broken.yaml"]);
-    assert!(
-        ran.stderr.starts_with("cpcap: broken.yaml:"),
-        "{}",
-        ran.stderr
-    );
-    assert!(
-        ran.stderr
-            .contains("run `cpcap lint broken.yaml` for details"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.starts_with("cpcap: broken.yaml:"), "{}", ran.stderr);
+    assert!(ran.stderr.contains("run `cpcap lint broken.yaml` for details"), "{}", ran.stderr);
     assert_eq!((ran.stdout.as_str(), ran.exit.code()), ("local 1.0.0\n", 0));
     let ran = dir.run(&["match", "-m", "general-medium", "-p", "hopeless.yaml"]);
     assert_eq!((ran.stdout.as_str(), ran.exit.code()), ("", 2));
     assert!(ran.stderr.contains("hopeless.yaml:1:"), "{}", ran.stderr);
-    assert!(
-        ran.stderr
-            .contains("no CloudProfile found in hopeless.yaml"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("no CloudProfile found in hopeless.yaml"), "{}", ran.stderr);
     // Flavors written in `providerConfig` syntax lose their capabilities, so there is no result.
     dir.write(
         "wrapped.yaml",
@@ -361,11 +245,7 @@ fn a_broken_profile_is_matched_on_its_readable_parts() {
     );
     let ran = dir.run(&["match", "-m", "general-medium", "-p", "wrapped.yaml"]);
     assert!(ran.stderr.contains("wrapped.yaml:"), "{}", ran.stderr);
-    assert!(
-        ran.stderr.contains("cannot read spec.machineImages"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("cannot read spec.machineImages"), "{}", ran.stderr);
 }
 
 #[test]
@@ -386,10 +266,7 @@ fn json_keeps_its_contract() {
         &["-m", "any", "-i", "*"],
         &["-m", "m*", "--version", "1592"],
     ] {
-        let printed = json(
-            &dir.run(&[&["match", "-f", "json", "-p", "."], args].concat())
-                .stdout,
-        );
+        let printed = json(&dir.run(&[&["match", "-f", "json", "-p", "."], args].concat()).stdout);
         let errors: Vec<String> = validator
             .iter_errors(&printed)
             .map(|error| format!("{}: {error}", error.instance_path()))
@@ -417,31 +294,15 @@ fn json_keeps_its_contract() {
     );
     let answer = &breadth["profiles"][0]["answers"][0];
     assert_eq!(
-        (
-            &answer["selection"]["selected"],
-            &answer["documented"]["selected"]
-        ),
+        (&answer["selection"]["selected"], &answer["documented"]["selected"]),
         (&1.into(), &0.into())
     );
     assert_eq!(answer["selection"]["steps"][0]["rule"], "breadth");
-    assert_eq!(
-        answer["rows"]["flavors"],
-        serde_json::json!(["11010", "11101"])
-    );
+    assert_eq!(answer["rows"]["flavors"], serde_json::json!(["11010", "11101"]));
     assert_eq!(answer["machineType"][1]["origin"], "defaulted");
     let ambiguous = json(
-        &dir.run(&[
-            "match",
-            "-f",
-            "json",
-            "-p",
-            "rules.yaml",
-            "-m",
-            "any",
-            "-i",
-            "ambiguous",
-        ])
-        .stdout,
+        &dir.run(&["match", "-f", "json", "-p", "rules.yaml", "-m", "any", "-i", "ambiguous"])
+            .stdout,
     );
     assert_eq!(
         ambiguous["profiles"][0]["answers"][0]["selection"]["ambiguous"],
@@ -451,20 +312,10 @@ fn json_keeps_its_contract() {
 
 #[test]
 fn colour_follows_flags_and_environment() {
-    let args = [
-        "match",
-        "-m",
-        "metal-medium",
-        "-i",
-        "local",
-        "-p",
-        "testdata/examples/valid.yaml",
-    ];
+    let args = ["match", "-m", "metal-medium", "-i", "local", "-p", "testdata/examples/valid.yaml"];
     let plain = run_in(&root(), &args, "", &[]).stdout;
     let escapes = |more: &[&str], env: &[(&str, &str)]| {
-        run_in(&root(), &[&args[..], more].concat(), "", env)
-            .stdout
-            .contains('\u{1b}')
+        run_in(&root(), &[&args[..], more].concat(), "", env).stdout.contains('\u{1b}')
     };
     assert!(!plain.contains('\u{1b}'));
     assert!(escapes(&["--color", "always"], &[("NO_COLOR", "1")]));
@@ -475,13 +326,7 @@ fn colour_follows_flags_and_environment() {
             && !escapes(&["-f", "json"], &[("CLICOLOR_FORCE", "1")])
     );
     // Colours change nothing else.
-    let coloured = run_in(
-        &root(),
-        &[&args[..], &["--color", "always"]].concat(),
-        "",
-        &[],
-    )
-    .stdout;
+    let coloured = run_in(&root(), &[&args[..], &["--color", "always"]].concat(), "", &[]).stdout;
     let mut stripped = String::new();
     let mut rest = coloured.as_str();
     while let Some((before, after)) = rest.split_once('\u{1b}') {
@@ -489,11 +334,8 @@ fn colour_follows_flags_and_environment() {
         rest = after.split_once('m').unwrap().1;
     }
     stripped += rest;
-    let trimmed = |text: &str| {
-        text.lines()
-            .map(|line| line.trim_end().to_owned())
-            .collect::<Vec<_>>()
-    };
+    let trimmed =
+        |text: &str| text.lines().map(|line| line.trim_end().to_owned()).collect::<Vec<_>>();
     assert_eq!(trimmed(&stripped), trimmed(&plain));
 }
 
@@ -506,16 +348,9 @@ fn output_fits_any_terminal_width() {
             "testdata/small/capability.yaml",
         ] {
             for more in [&[][..], &["--explain"], &["--expand"]] {
-                let ran = matched(
-                    &[&["-m", "*", "-i", "*", "-p", profile], more].concat(),
-                    Some(width),
-                );
-                let widest = ran
-                    .stdout
-                    .lines()
-                    .map(|line| line.chars().count())
-                    .max()
-                    .unwrap();
+                let ran =
+                    matched(&[&["-m", "*", "-i", "*", "-p", profile], more].concat(), Some(width));
+                let widest = ran.stdout.lines().map(|line| line.chars().count()).max().unwrap();
                 assert!(widest <= width.max(60), "{profile} at {width}: {widest}");
             }
         }
@@ -524,10 +359,7 @@ fn output_fits_any_terminal_width() {
 
 #[test]
 fn a_child_is_merged_with_its_parent() {
-    let (child, parent) = (
-        "testdata/uses/projects/child.yaml",
-        "testdata/uses/profile.yaml",
-    );
+    let (child, parent) = ("testdata/uses/projects/child.yaml", "testdata/uses/profile.yaml");
     let query = |args: &[&str]| {
         run_in(
             &root(),
@@ -546,47 +378,28 @@ fn a_child_is_merged_with_its_parent() {
         "{}",
         ran.stdout
     );
-    assert!(
-        ran.stdout.contains("2000.1.0") && ran.stdout.contains("1592.9.0"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("2000.1.0") && ran.stdout.contains("1592.9.0"), "{}", ran.stdout);
     let printed = json(&query(&["-p", child, "--with", parent, "-f", "json"]).stdout);
     let profile = &printed["profiles"][0];
     assert_eq!(
         (&profile["kind"], &profile["namespace"], &profile["parent"]),
-        (
-            &"NamespacedCloudProfile".into(),
-            &"garden-x".into(),
-            &"example".into()
-        )
+        (&"NamespacedCloudProfile".into(), &"garden-x".into(), &"example".into())
     );
     assert_eq!(
         profile["answers"][0]["versions"][0]["field"],
         "status.cloudProfileSpec.machineImages[0].versions[3]"
     );
     // The answer marks values that the parent or the child leaves out.
-    assert_eq!(
-        profile["answers"][0]["machineType"][0]["origin"],
-        "defaulted"
-    );
-    assert_eq!(
-        profile["answers"][0]["flavors"][0]["capabilities"][0]["origin"],
-        "written"
-    );
+    assert_eq!(profile["answers"][0]["machineType"][0]["origin"], "defaulted");
+    assert_eq!(profile["answers"][0]["flavors"][0]["capabilities"][0]["origin"], "written");
     // Names that both files have are looked up in both.
     let both = run_in(
         &root(),
-        &[
-            "match", "-q", "-m", "m5.large", "-i", "ubuntu", "-p", child, "-p", parent,
-        ],
+        &["match", "-q", "-m", "m5.large", "-i", "ubuntu", "-p", child, "-p", parent],
         "",
         &[],
     );
-    assert_eq!(
-        both.stdout,
-        "example ubuntu 22.4.1\ngarden-x/mine ubuntu 22.4.1\n"
-    );
+    assert_eq!(both.stdout, "example ubuntu 22.4.1\ngarden-x/mine ubuntu 22.4.1\n");
     let alone = query(&["-p", child]);
     assert_eq!((alone.exit.code(), alone.stdout.as_str()), (2, ""));
     assert!(
@@ -602,10 +415,7 @@ const AWS: &str = "testdata/regions/aws.yaml";
 
 #[test]
 fn provider_images_per_region() {
-    let text = assert_golden(
-        "regions",
-        &["-m", "m7i.large", "-i", "gardenlinux", "-p", AWS],
-    );
+    let text = assert_golden("regions", &["-m", "m7i.large", "-i", "gardenlinux", "-p", AWS]);
     assert!(
         text.contains("available in 5 regions, such as ami-30n1 in eu-west-1; use --region"),
         "{text}"
@@ -616,17 +426,7 @@ fn provider_images_per_region() {
     );
     let expanded = assert_golden(
         "regions-expanded",
-        &[
-            "-m",
-            "m7i.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            "3.0.0",
-            "--expand",
-            "-p",
-            AWS,
-        ],
+        &["-m", "m7i.large", "-i", "gardenlinux", "--version", "3.0.0", "--expand", "-p", AWS],
     );
     // The preferred flavor where the region has it, the other elsewhere.
     assert!(
@@ -649,10 +449,7 @@ fn provider_images_per_region() {
             AWS,
         ],
     );
-    assert!(
-        one.contains("2.1.0 in eu-west-1: ami-21g1") && !one.contains("eu-central-1"),
-        "{one}"
-    );
+    assert!(one.contains("2.1.0 in eu-west-1: ami-21g1") && !one.contains("eu-central-1"), "{one}");
     let global = assert_golden(
         "region-global",
         &[
@@ -676,17 +473,8 @@ fn provider_images_per_region() {
 #[test]
 fn a_version_is_unavailable_in_regions_without_a_provider_image() {
     let query = |version: &str, regions: &[&str]| {
-        let mut args = vec![
-            "-q",
-            "-m",
-            "m7g.large",
-            "-i",
-            "gardenlinux",
-            "--version",
-            version,
-            "-p",
-            AWS,
-        ];
+        let mut args =
+            vec!["-q", "-m", "m7g.large", "-i", "gardenlinux", "--version", version, "-p", AWS];
         for region in regions {
             args.extend(["-r", region]);
         }
@@ -694,22 +482,11 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
         assert_eq!(ran.stderr, "");
         (ran.exit.code(), ran.stdout)
     };
-    assert_eq!(
-        query("2.1.0", &["eu-west-1"]),
-        (0, "gardenlinux 2.1.0\n".to_owned())
-    );
+    assert_eq!(query("2.1.0", &["eu-west-1"]), (0, "gardenlinux 2.1.0\n".to_owned()));
     assert_eq!(query("2.1.0", &["us-east-1"]), (1, String::new()));
-    assert_eq!(
-        query("2.1.0", &["us-east-1", "eu-west-1"]).0,
-        0,
-        "one of the regions is enough"
-    );
+    assert_eq!(query("2.1.0", &["us-east-1", "eu-west-1"]).0, 0, "one of the regions is enough");
     // Without a region, only capabilities determine compatibility.
-    assert_eq!(
-        query("1.0.0", &[]).0,
-        1,
-        "the version does not support the architecture"
-    );
+    assert_eq!(query("1.0.0", &[]).0, 1, "the version does not support the architecture");
     assert_eq!(query("3.1.0", &[]).0, 0);
     assert_eq!(query("3.1.0", &["eu-west-1"]).0, 1);
     // The text output agrees with the exit code.
@@ -734,20 +511,9 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
             .contains("m7g.large × gardenlinux: ✗ unavailable in us-east-1: no provider image\n"),
         "{findings}"
     );
-    let findings = matched(
-        &[
-            "-m",
-            "m7g.large",
-            "-i",
-            "gardenlinux",
-            "-p",
-            AWS,
-            "-r",
-            "eu-west-1",
-        ],
-        None,
-    )
-    .stdout;
+    let findings =
+        matched(&["-m", "m7g.large", "-i", "gardenlinux", "-p", AWS, "-r", "eu-west-1"], None)
+            .stdout;
     assert!(!findings.contains("✗ unavailable in"), "{findings}");
     // Text and JSON output agree on each version.
     for region in ["eu-west-1", "us-east-1"] {
@@ -757,15 +523,9 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
             serde_json::from_str(&matched(&[&args[..], &["-f", "json"]].concat(), None).stdout)
                 .unwrap();
         let answers = json["profiles"][0]["answers"].as_array().unwrap();
-        assert_eq!(
-            json["fits"],
-            answers.iter().any(|answer| answer["fits"] == true),
-            "{json:#}"
-        );
-        let available: Vec<&str> = listed
-            .lines()
-            .filter(|line| line.starts_with("    ✓"))
-            .collect();
+        assert_eq!(json["fits"], answers.iter().any(|answer| answer["fits"] == true), "{json:#}");
+        let available: Vec<&str> =
+            listed.lines().filter(|line| line.starts_with("    ✓")).collect();
         for version in ["2.1.0", "3.1.0"] {
             let compatible = query(version, &[region]).0 == 0;
             assert_eq!(
@@ -776,26 +536,11 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
         }
     }
     let rejected = |region: &str, wanted: &str| {
-        let ran = matched(
-            &[
-                "-m",
-                "m7g.large",
-                "-i",
-                "gardenlinux",
-                "-r",
-                region,
-                "-p",
-                AWS,
-            ],
-            None,
-        );
+        let ran = matched(&["-m", "m7g.large", "-i", "gardenlinux", "-r", region, "-p", AWS], None);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""));
         assert!(ran.stderr.contains(wanted), "{}", ran.stderr);
     };
-    rejected(
-        "eu-wset-1",
-        "unknown region `eu-wset-1`; did you mean `eu-west-1`?",
-    );
+    rejected("eu-wset-1", "unknown region `eu-wset-1`; did you mean `eu-west-1`?");
     rejected("cn-north-1", "unknown region `cn-north-1` (available: ");
 }
 
@@ -803,28 +548,14 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
 fn provider_images_in_json() {
     let query = |args: &[&str]| {
         let ran = matched(
-            &[
-                &[
-                    "-f",
-                    "json",
-                    "-m",
-                    "m7g.large",
-                    "-i",
-                    "gardenlinux",
-                    "-p",
-                    AWS,
-                ],
-                args,
-            ]
-            .concat(),
+            &[&["-f", "json", "-m", "m7g.large", "-i", "gardenlinux", "-p", AWS], args].concat(),
             None,
         );
         json(&ran.stdout)
     };
-    let validator = jsonschema::validator_for(&json(
-        &run_in(&root(), &["schema", "match"], "", &[]).stdout,
-    ))
-    .unwrap();
+    let validator =
+        jsonschema::validator_for(&json(&run_in(&root(), &["schema", "match"], "", &[]).stdout))
+            .unwrap();
     let all = query(&["--version", "2.1.0"]);
     assert!(validator.is_valid(&all));
     let artifacts = &all["profiles"][0]["answers"][0]["versions"][0]["artifacts"];
@@ -868,9 +599,7 @@ fn provider_images_in_json() {
         .stdout,
     );
     assert!(
-        unknown["profiles"][0]["answers"][0]["versions"][0]
-            .get("artifacts")
-            .is_none(),
+        unknown["profiles"][0]["answers"][0]["versions"][0].get("artifacts").is_none(),
         "nothing is known of this provider"
     );
 }
@@ -897,14 +626,8 @@ fn a_child_has_its_own_and_inherited_provider_images() {
         (ran.exit.code(), ran.stdout)
     };
     let (code, own) = query("4.0.0", "us-east-1");
-    assert!(
-        code == 0 && own.contains("4.0.0 in us-east-1: ami-40a3"),
-        "{own}"
-    );
+    assert!(code == 0 && own.contains("4.0.0 in us-east-1: ami-40a3"), "{own}");
     let (code, parent_part) = query("2.1.0", "us-east-1");
-    assert!(
-        code == 0 && parent_part.contains("2.1.0 in us-east-1: ami-21a3"),
-        "{parent_part}"
-    );
+    assert!(code == 0 && parent_part.contains("2.1.0 in us-east-1: ami-21a3"), "{parent_part}");
     assert_eq!(query("4.0.0", "eu-central-1").0, 1);
 }

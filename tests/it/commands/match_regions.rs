@@ -17,10 +17,7 @@ fn elsewhere() -> String {
              unavailableMachineTypes: [m5.large]}]\n  - name: us\n    zones: [{name: us-a, \
              unavailableMachineTypes: [m4.large]}, {name: us-b}]\n",
         )
-        .replace(
-            "[{name: eu, ami: ami-2}]",
-            "[{name: eu, ami: ami-2}, {name: us, ami: ami-4}]",
-        )
+        .replace("[{name: eu, ami: ami-2}]", "[{name: eu, ami: ami-2}, {name: us, ami: ami-4}]")
 }
 
 /// Runs a query. Returns the exit code, whether the JSON reports a match, and the normal and quiet
@@ -32,23 +29,10 @@ fn query(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
         .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
     let compatible = report["fits"].as_bool().unwrap();
     let code = human.exit.code();
-    assert_eq!(
-        (code, code),
-        (quiet.exit.code(), json.exit.code()),
-        "{args:?}"
-    );
+    assert_eq!((code, code), (quiet.exit.code(), json.exit.code()), "{args:?}");
     assert_eq!(compatible, code == 0, "{args:?}");
-    assert_eq!(
-        quiet.stdout.is_empty(),
-        code != 0,
-        "{args:?}: {}",
-        quiet.stdout
-    );
-    let human = human
-        .stdout
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ");
+    assert_eq!(quiet.stdout.is_empty(), code != 0, "{args:?}: {}", quiet.stdout);
+    let human = human.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     (code, compatible, human, quiet.stdout)
 }
 
@@ -58,14 +42,8 @@ fn a_profile_without_the_region_has_no_matches() {
     for provider in ["--provider-rules=aws", "--provider-rules=off"] {
         let both = &["-p", "aws.yaml", "-p", "asia.yaml", "-r", "us", provider];
         let (_, _, human, quiet) = query(&dir, &[&["--bastion"][..], both].concat());
-        assert!(
-            human.contains("but the profile has none of the requested regions"),
-            "{human}"
-        );
-        assert!(
-            quiet.lines().all(|line| line.starts_with("asia ")),
-            "{quiet}"
-        );
+        assert!(human.contains("but the profile has none of the requested regions"), "{human}");
+        assert!(quiet.lines().all(|line| line.starts_with("asia ")), "{quiet}");
         for names in [
             &["-m", "m5.large", "-i", "gardenlinux"][..],
             &["-m", "m5.large"],
@@ -76,10 +54,7 @@ fn a_profile_without_the_region_has_no_matches() {
                 human.contains("unavailable: the profile has none of the requested regions"),
                 "{names:?}: {human}"
             );
-            assert!(
-                quiet.lines().all(|line| line.starts_with("asia ")),
-                "{names:?}: {quiet}"
-            );
+            assert!(quiet.lines().all(|line| line.starts_with("asia ")), "{names:?}: {quiet}");
         }
     }
 }
@@ -88,53 +63,26 @@ fn a_profile_without_the_region_has_no_matches() {
 fn a_machine_type_that_no_zone_offers_does_not_match() {
     let dir = Dir::with(&[("asia.yaml", &elsewhere())]);
     for (machine, regions, code, message) in [
-        (
-            "m5.large",
-            &["eu"][..],
-            1,
-            "in eu: no zone offers the machine type",
-        ),
+        ("m5.large", &["eu"][..], 1, "in eu: no zone offers the machine type"),
         ("m5.large", &["us"], 0, "✓ compatible"),
-        (
-            "m5.large",
-            &["eu", "us"],
-            0,
-            "The machine type is not available in any zone of eu.",
-        ),
+        ("m5.large", &["eu", "us"], 0, "The machine type is not available in any zone of eu."),
         ("m4.large", &["us"], 0, "✓ compatible"),
         ("m4.large", &["eu"], 0, "✓ compatible"),
         ("m5.large", &[], 0, "✓ compatible"),
     ] {
         let mut args = vec!["-m", machine, "-i", "gardenlinux", "-p", "asia.yaml"];
-        regions
-            .iter()
-            .for_each(|region| args.extend(["-r", region]));
+        regions.iter().for_each(|region| args.extend(["-r", region]));
         let (found, _, human, _) = query(&dir, &args);
         assert_eq!(found, code, "{args:?}: {human}");
         assert!(human.contains(message), "{args:?}: {human}");
     }
     // Machine types that differ only in their zones are separate.
-    let json = dir.run(&[
-        "match",
-        "-m",
-        "*",
-        "-i",
-        "*",
-        "-p",
-        "asia.yaml",
-        "-r",
-        "eu",
-        "-f",
-        "json",
-    ]);
+    let json =
+        dir.run(&["match", "-m", "*", "-i", "*", "-p", "asia.yaml", "-r", "eu", "-f", "json"]);
     let report: Value = serde_json::from_str(&json.stdout).unwrap();
     for answer in report["profiles"][0]["answers"].as_array().unwrap() {
         let lacks = answer["unavailableIn"] == serde_json::json!(["eu"]);
-        assert_eq!(
-            lacks,
-            answer["machineTypes"] == serde_json::json!(["m5.large"]),
-            "{answer}"
-        );
+        assert_eq!(lacks, answer["machineTypes"] == serde_json::json!(["m5.large"]), "{answer}");
         assert!(!(lacks && answer["fits"] == true), "{answer}");
     }
     let (_, _, _, quiet) = query(&dir, &["-i", "gardenlinux", "-p", "asia.yaml", "-r", "eu"]);
@@ -146,10 +94,8 @@ fn a_machine_type_that_no_zone_offers_does_not_match() {
 fn templates_and_nameless_profiles_cause_no_ambiguity() {
     let nameless = PROFILE.replace("  name: aws\n", "  labels: {}\n");
     let quoted = PROFILE.replace("  name: aws\n", "  name: '{{ .Values.name }}'\n");
-    let types = PROFILE.replace(
-        "  regions:\n",
-        "  {{- range .Values.regions }}\n  {{- end }}\n  regions:\n",
-    );
+    let types = PROFILE
+        .replace("  regions:\n", "  {{- range .Values.regions }}\n  {{- end }}\n  regions:\n");
     let bare = PROFILE.replace("  name: aws\n", "  name: {{ .Values.name }}\n");
     for other in [&nameless, &quoted, &types, &bare] {
         let dir = Dir::with(&[("aws.yaml", PROFILE), ("other.yaml", other)]);
@@ -164,9 +110,5 @@ fn templates_and_nameless_profiles_cause_no_ambiguity() {
         ("aws.yaml", PROFILE),
         ("other.yaml", &PROFILE.replace("name: aws", "name: gcp")),
     ]);
-    assert!(
-        dir.run(&["match", "-m", "m5.large"])
-            .stderr
-            .contains("2 profiles match")
-    );
+    assert!(dir.run(&["match", "-m", "m5.large"]).stderr.contains("2 profiles match"));
 }

@@ -9,15 +9,11 @@ const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 
 /// A directory with the binary under all of its names.
 fn installed() -> Dir {
-    let dir = Dir::with(&[
-        ("profile.yaml", VALID),
-        ("other/pod.yaml", "apiVersion: v1\nkind: Pod\n"),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", VALID), ("other/pod.yaml", "apiVersion: v1\nkind: Pod\n")]);
     for name in ["cpcap", "kubectl-cpcap", "kubectl_complete-cpcap"] {
         let (from, to) = (env!("CARGO_BIN_EXE_cpcap"), dir.path().join(name));
-        std::fs::hard_link(from, &to)
-            .or_else(|_| std::fs::copy(from, &to).map(|_| ()))
-            .unwrap();
+        std::fs::hard_link(from, &to).or_else(|_| std::fs::copy(from, &to).map(|_| ())).unwrap();
     }
     dir
 }
@@ -65,14 +61,8 @@ fn both_names_give_the_same_output() {
         let (plain, plugin) = (run(&dir, "cpcap", args), run(&dir, "kubectl-cpcap", args));
         assert_eq!(plain.status.code(), plugin.status.code(), "{args:?}");
         assert_eq!(plain.stdout, plugin.stdout, "{args:?}");
-        let stderr = String::from_utf8(plain.stderr)
-            .unwrap()
-            .replace("cpcap: ", "kubectl cpcap: ");
-        assert_eq!(
-            stderr,
-            String::from_utf8(plugin.stderr).unwrap(),
-            "{args:?}"
-        );
+        let stderr = String::from_utf8(plain.stderr).unwrap().replace("cpcap: ", "kubectl cpcap: ");
+        assert_eq!(stderr, String::from_utf8(plugin.stderr).unwrap(), "{args:?}");
     }
 }
 
@@ -89,10 +79,7 @@ fn usage_shows_the_invoked_name() {
             && help.contains("| kubectl cpcap lint -\n"),
         "{help}"
     );
-    assert!(
-        !help.replace("kubectl cpcap", "").contains("  cpcap lint"),
-        "{help}"
-    );
+    assert!(!help.replace("kubectl cpcap", "").contains("  cpcap lint"), "{help}");
     assert!(text(run(&dir, "kubectl-cpcap", &["--version"]).stdout).starts_with("kubectl cpcap "));
     let wrong = text(run(&dir, "kubectl-cpcap", &["lnt"]).stderr);
     assert!(wrong.contains("Usage: kubectl cpcap <COMMAND>"), "{wrong}");
@@ -108,11 +95,7 @@ fn usage_shows_the_invoked_name() {
 #[ignore = "requires kubectl"]
 fn kubectl_finds_it() {
     let dir = installed();
-    let path = format!(
-        "{}:{}",
-        dir.path().display(),
-        std::env::var("PATH").unwrap_or_default()
-    );
+    let path = format!("{}:{}", dir.path().display(), std::env::var("PATH").unwrap_or_default());
     let ran = Command::new("kubectl")
         .args(["cpcap", "lint", "profile.yaml"])
         .current_dir(dir.path())
@@ -183,20 +166,14 @@ metadata:
 }
 
 fn findings(dir: &Dir, args: &[&str], stdin: &str) -> Vec<(String, String)> {
-    let ran = dir.run_with(
-        &[&["lint", "--level=note", "--format", "json"], args].concat(),
-        stdin,
-        &[],
-    );
+    let ran =
+        dir.run_with(&[&["lint", "--level=note", "--format", "json"], args].concat(), stdin, &[]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(report["summary"]["documents"], 1, "{report}");
     let findings = report["findings"].as_array().unwrap().iter();
     findings
         .map(|finding| {
-            (
-                finding["rule"].to_string(),
-                finding["field"].to_string().replace("items[0].", ""),
-            )
+            (finding["rule"].to_string(), finding["field"].to_string().replace("items[0].", ""))
         })
         .collect()
 }
@@ -205,17 +182,11 @@ fn findings(dir: &Dir, args: &[&str], stdin: &str) -> Vec<(String, String)> {
 fn fields_that_the_server_adds_change_nothing() {
     let dir = Dir::with(&[("profile.yaml", VALID)]);
     let printed = as_printed();
-    assert_eq!(
-        findings(&dir, &["-"], &printed),
-        findings(&dir, &["profile.yaml"], "")
-    );
+    assert_eq!(findings(&dir, &["-"], &printed), findings(&dir, &["profile.yaml"], ""));
     // Errors in server-populated fields are reported too.
     let wrong = printed.replace("  type: local\n", "  type: \"\"\n");
     assert_ne!(printed, wrong);
-    dir.write(
-        "profile.yaml",
-        VALID.replace("  type: local\n", "  type: \"\"\n"),
-    );
+    dir.write("profile.yaml", VALID.replace("  type: local\n", "  type: \"\"\n"));
     let found = findings(&dir, &["-"], &wrong);
     assert!(!found.is_empty());
     assert_eq!(found, findings(&dir, &["profile.yaml"], ""));
@@ -254,11 +225,7 @@ fn completions_work_under_both_names() {
          _clap_complete_kubectl_cpcap kubectl-cpcap arm -m; echo \"${{COMPREPLY[@]}}\"; complete \
          -p cpcap kubectl-cpcap"
     );
-    let path = format!(
-        "{}:{}",
-        dir.path().display(),
-        std::env::var("PATH").unwrap_or_default()
-    );
+    let path = format!("{}:{}", dir.path().display(), std::env::var("PATH").unwrap_or_default());
     let ran = Command::new("bash")
         .args(["--norc", "-c", &line])
         .current_dir(dir.path())

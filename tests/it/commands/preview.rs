@@ -71,20 +71,14 @@ const ON: &[&str] = &["--preview", "worker-capabilities"];
 
 fn profile(provider: &str, flavors: &str) -> String {
     // A string continuation strips the first line's indentation, so indent all lines again.
-    let flavors: String = flavors
-        .lines()
-        .map(|line| format!("      {}\n", line.trim_start()))
-        .collect();
-    PROFILE
-        .replace("PROVIDER", provider)
-        .replace("FLAVORS", &flavors)
+    let flavors: String =
+        flavors.lines().map(|line| format!("      {}\n", line.trim_start())).collect();
+    PROFILE.replace("PROVIDER", provider).replace("FLAVORS", &flavors)
 }
 
 /// A Shoot with additional `machine` fields, an update strategy and a `providerConfig`.
 fn shoot(provider: &str, machine: &str, strategy: &str, config: &str) -> String {
-    let text = SHOOT
-        .replace("PROVIDER", provider)
-        .replace("EXTRA", machine);
+    let text = SHOOT.replace("PROVIDER", provider).replace("EXTRA", machine);
     text.replace("STRATEGY", strategy).replace("CONFIG", config)
 }
 
@@ -125,21 +119,9 @@ fn lint_errors(files: &[(&str, &str)], preview: bool) -> Vec<String> {
 
 /// The flavor that `match` selects with the preview enabled, if any.
 fn matched(flavors: &str, machine_type: &str, pool: &[&str]) -> Option<u64> {
-    let args = [
-        "match",
-        "-m",
-        machine_type,
-        "-i",
-        "os",
-        "-p",
-        "profile.yaml",
-        "-f",
-        "json",
-    ];
-    let ran = run(
-        &[("profile.yaml", &profile("example", flavors))],
-        &[&args[..], ON, pool].concat(),
-    );
+    let args = ["match", "-m", machine_type, "-i", "os", "-p", "profile.yaml", "-f", "json"];
+    let ran =
+        run(&[("profile.yaml", &profile("example", flavors))], &[&args[..], ON, pool].concat());
     assert_eq!(ran.stderr, "");
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     find(&json, "selected").and_then(Value::as_u64)
@@ -147,9 +129,9 @@ fn matched(flavors: &str, machine_type: &str, pool: &[&str]) -> Option<u64> {
 
 fn find<'j>(json: &'j Value, name: &str) -> Option<&'j Value> {
     match json {
-        Value::Object(map) => map
-            .get(name)
-            .or_else(|| map.values().find_map(|value| find(value, name))),
+        Value::Object(map) => {
+            map.get(name).or_else(|| map.values().find_map(|value| find(value, name)))
+        }
         Value::Array(list) => list.iter().find_map(|value| find(value, name)),
         _ => None,
     }
@@ -157,28 +139,13 @@ fn find<'j>(json: &'j Value, name: &str) -> Option<&'j Value> {
 
 /// The flavor selected for the Shoot's pool, and any reasons for rejecting the Shoot.
 fn resolved(provider: &str, flavors: &str, shoot: &str) -> (Option<u64>, Vec<String>) {
-    let args = [
-        "resolve",
-        "shoot.yaml",
-        "-p",
-        "profile.yaml",
-        "-f",
-        "json",
-        "--provider-rules",
-        "off",
-    ];
-    let files = [
-        ("profile.yaml", &*profile(provider, flavors)),
-        ("shoot.yaml", shoot),
-    ];
+    let args =
+        ["resolve", "shoot.yaml", "-p", "profile.yaml", "-f", "json", "--provider-rules", "off"];
+    let files = [("profile.yaml", &*profile(provider, flavors)), ("shoot.yaml", shoot)];
     let json: Value = serde_json::from_str(&run(&files, &[&args[..], ON].concat()).stdout).unwrap();
-    let rejections = json["shoots"][0]["refusals"]
-        .as_array()
-        .map_or_else(Vec::new, Clone::clone);
-    let rules = rejections
-        .iter()
-        .map(|rejection| rejection["rule"].as_str().unwrap().to_owned())
-        .collect();
+    let rejections = json["shoots"][0]["refusals"].as_array().map_or_else(Vec::new, Clone::clone);
+    let rules =
+        rejections.iter().map(|rejection| rejection["rule"].as_str().unwrap().to_owned()).collect();
     (
         json["shoots"][0]["pools"][0]["flavor"]
             .as_u64()
@@ -194,10 +161,7 @@ fn reserved_capability_names_and_their_values() {
         {architecture: [amd64], gardener-bootType: [secure, standard], \
         gardener-updateType: [inPlace, rolling], gardener-gpuSupport: \
         [nvidia, amd, intel, none]}\n";
-    assert_eq!(
-        lint_errors(&[("p.yaml", &profile("example", all))], true),
-        Vec::<String>::new()
-    );
+    assert_eq!(lint_errors(&[("p.yaml", &profile("example", all))], true), Vec::<String>::new());
     let flavors = "spec.machineImages[0].versions[0].capabilityFlavors[0]";
     for (written, rule, field) in [
         (
@@ -215,31 +179,17 @@ fn reserved_capability_names_and_their_values() {
             "capability/unregistered-value",
             format!("{flavors}.gardener-gpuSupport[0]"),
         ),
-        (
-            "gardener-other: [x]",
-            "capability/unregistered-name",
-            flavors.to_owned(),
-        ),
-        (
-            "openstack-trustedLaunch: [enabled]",
-            "capability/unregistered-name",
-            flavors.to_owned(),
-        ),
+        ("gardener-other: [x]", "capability/unregistered-name", flavors.to_owned()),
+        ("openstack-trustedLaunch: [enabled]", "capability/unregistered-name", flavors.to_owned()),
     ] {
         let flavor = format!("      - {{architecture: [amd64], {written}}}\n");
         let found = lint_errors(&[("p.yaml", &profile("example", &flavor))], true);
-        assert!(
-            found.contains(&format!("{rule} {field}")),
-            "{written}: {found:?}"
-        );
+        assert!(found.contains(&format!("{rule} {field}")), "{written}: {found:?}");
     }
     // `machineCapabilities` must not define them.
-    for name in [
-        "gardener-bootType",
-        "gardener-updateType",
-        "gardener-gpuSupport",
-        "gardener-other",
-    ] {
+    for name in
+        ["gardener-bootType", "gardener-updateType", "gardener-gpuSupport", "gardener-other"]
+    {
         let defined = profile("example", "      - {architecture: [amd64]}\n").replace(
             "values: [amd64]}\n",
             &format!("values: [amd64]}}\n  - {{name: {name}, values: [secure, standard]}}\n"),
@@ -267,29 +217,16 @@ fn worker_properties_to_capabilities() {
     };
     assert_eq!(
         values(false, false, None),
-        [
-            ("gardener-bootType", "standard"),
-            ("gardener-updateType", "rolling")
-        ]
+        [("gardener-bootType", "standard"), ("gardener-updateType", "rolling")]
     );
     assert_eq!(
         values(true, true, None),
-        [
-            ("gardener-bootType", "secure"),
-            ("gardener-updateType", "inPlace")
-        ]
+        [("gardener-bootType", "secure"), ("gardener-updateType", "inPlace")]
     );
-    for (kind, support) in [
-        ("nvidia", "nvidia"),
-        ("amd", "amd"),
-        ("intel", "intel"),
-        ("other", "none"),
-        ("", "none"),
-    ] {
-        assert_eq!(
-            values(false, false, Some(kind))[2..],
-            [("gardener-gpuSupport", support)]
-        );
+    for (kind, support) in
+        [("nvidia", "nvidia"), ("amd", "amd"), ("intel", "intel"), ("other", "none"), ("", "none")]
+    {
+        assert_eq!(values(false, false, Some(kind))[2..], [("gardener-gpuSupport", support)]);
     }
     // The same mapping applies to Shoot fields.
     for (machine, strategy, flavor) in [
@@ -310,15 +247,8 @@ fn worker_properties_to_capabilities() {
 /// "Updated Image Selection Algorithm": the intersection of all three.
 #[test]
 fn the_three_way_intersection() {
-    assert_eq!(
-        matched(FLAVORS, "plain", &["--secure-boot"]),
-        Some(4),
-        "amd ranks before none"
-    );
-    assert_eq!(
-        matched(FLAVORS, "plain", &["--secure-boot", "--gpu", "none"]),
-        Some(1)
-    );
+    assert_eq!(matched(FLAVORS, "plain", &["--secure-boot"]), Some(4), "amd ranks before none");
+    assert_eq!(matched(FLAVORS, "plain", &["--secure-boot", "--gpu", "none"]), Some(1));
     assert_eq!(matched(FLAVORS, "gpu", &[]), Some(3));
     assert_eq!(
         matched(FLAVORS, "gpu", &["--secure-boot"]),
@@ -328,14 +258,8 @@ fn the_three_way_intersection() {
     assert_eq!(matched(FLAVORS, "gpu", &["--in-place"]), None);
     // The API server rejects such a pool.
     let secure = shoot("example", ", secureBoot: true, gpu: {type: intel}", "", "");
-    assert_eq!(
-        resolved("example", FLAVORS, &secure).1,
-        ["shoot/incompatible-machine-image"]
-    );
-    let files = [
-        ("p.yaml", &*profile("example", FLAVORS)),
-        ("s.yaml", &secure),
-    ];
+    assert_eq!(resolved("example", FLAVORS, &secure).1, ["shoot/incompatible-machine-image"]);
+    let files = [("p.yaml", &*profile("example", FLAVORS)), ("s.yaml", &secure)];
     assert_eq!(
         lint_errors(&files, true),
         ["shoot/incompatible-machine-image spec.provider.workers[0].machine.image.version"]
@@ -349,10 +273,7 @@ fn spanned<T>(value: T) -> Spanned<T> {
 fn map<'t>(item: &[(&'t str, &[&'t str])]) -> Capabilities<'t> {
     let values = |values: &[&'t str]| spanned(values.iter().map(|value| spanned(*value)).collect());
     item.iter()
-        .map(|(name, item)| Capability {
-            name: spanned(*name),
-            values: values(item),
-        })
+        .map(|(name, item)| Capability { name: spanned(*name), values: values(item) })
         .collect()
 }
 
@@ -389,11 +310,7 @@ fn undeclared_worker_capabilities_have_only_default_values() {
     let bare = "      - {architecture: [amd64]}\n";
     assert_eq!(matched(bare, "plain", &[]), Some(0));
     assert_eq!(matched(bare, "plain", &["--gpu", "other"]), Some(0));
-    for pool in [
-        &["--secure-boot"][..],
-        &["--in-place"],
-        &["--gpu", "nvidia"],
-    ] {
+    for pool in [&["--secure-boot"][..], &["--in-place"], &["--gpu", "nvidia"]] {
         assert_eq!(matched(bare, "plain", pool), None, "{pool:?}");
     }
     assert_eq!(
@@ -406,12 +323,7 @@ fn undeclared_worker_capabilities_have_only_default_values() {
     for (pool, exit) in [(&[][..], 0), (&["--secure-boot"], 1)] {
         let ran = run(
             &[("p.yaml", &none)],
-            &[
-                &["match", "-m", "plain", "-i", "os", "-p", "p.yaml"][..],
-                ON,
-                pool,
-            ]
-            .concat(),
+            &[&["match", "-m", "plain", "-i", "os", "-p", "p.yaml"][..], ON, pool].concat(),
         );
         assert_eq!(ran.exit.code(), exit, "{}", ran.stdout);
     }
@@ -430,9 +342,7 @@ fn worker_capabilities_rank_after_machine_capabilities() {
         "values: [amd64]}\n  - {name: storage, values: [NVMe, SCSI]}\n",
     );
     let select = |pool: &[&str]| {
-        let args = [
-            "match", "-m", "plain", "-i", "os", "-p", "p.yaml", "-f", "json",
-        ];
+        let args = ["match", "-m", "plain", "-i", "os", "-p", "p.yaml", "-f", "json"];
         let ran = run(&[("p.yaml", &text)], &[&args[..], ON, pool].concat());
         find(&serde_json::from_str(&ran.stdout).unwrap(), "selected").and_then(Value::as_u64)
     };
@@ -466,10 +376,7 @@ fn provider_specific_worker_properties() {
     let trusted = shoot("openstack", "", "", &config(true));
     assert_eq!(resolved("openstack", flavors, &trusted), (Some(1), vec![]));
     let bare = "      - {architecture: [amd64]}\n";
-    assert_eq!(
-        resolved("openstack", bare, &trusted).1,
-        ["shoot/incompatible-machine-image"]
-    );
+    assert_eq!(resolved("openstack", bare, &trusted).1, ["shoot/incompatible-machine-image"]);
     for config in [config(false), String::new()] {
         assert_eq!(
             resolved("openstack", bare, &shoot("openstack", "", "", &config)),
@@ -489,20 +396,14 @@ fn provider_specific_worker_properties() {
 fn the_preview_is_disabled_by_default() {
     let written = shoot("example", ", secureBoot: true, gpu: {type: nvidia}", "", "");
     let files = [
-        (
-            "p.yaml",
-            &*profile("example", "      - {architecture: [amd64]}\n"),
-        ),
+        ("p.yaml", &*profile("example", "      - {architecture: [amd64]}\n")),
         ("s.yaml", &written),
     ];
     let machine = "spec.provider.workers[0].machine";
     let files: Vec<(&str, &str)> = files.to_vec();
     let found = lint_errors(&files, false);
     for field in ["secureBoot", "gpu"] {
-        assert!(
-            found.contains(&format!("schema/unknown-field {machine}.{field}")),
-            "{found:?}"
-        );
+        assert!(found.contains(&format!("schema/unknown-field {machine}.{field}")), "{found:?}");
     }
     assert!(
         found
@@ -512,26 +413,14 @@ fn the_preview_is_disabled_by_default() {
     assert_eq!(found.len(), 3, "{found:?}");
     let ran = run(&files, &["lint", "."]);
     assert!(
-        ran.stdout
-            .contains("`secureBoot` is part of the worker capabilities preview"),
+        ran.stdout.contains("`secureBoot` is part of the worker capabilities preview"),
         "{}",
         ran.stdout
     );
     // With the preview enabled, the fields are type-checked.
-    let wrong = shoot(
-        "example",
-        ", secureBoot: 'yes', gpu: {kind: nvidia}",
-        "",
-        "",
-    );
-    let found = lint_errors(
-        &[("p.yaml", &profile("example", FLAVORS)), ("s.yaml", &wrong)],
-        true,
-    );
-    for finding in [
-        "schema/wrong-type {}.secureBoot",
-        "schema/unknown-field {}.gpu.kind",
-    ] {
+    let wrong = shoot("example", ", secureBoot: 'yes', gpu: {kind: nvidia}", "", "");
+    let found = lint_errors(&[("p.yaml", &profile("example", FLAVORS)), ("s.yaml", &wrong)], true);
+    for finding in ["schema/wrong-type {}.secureBoot", "schema/unknown-field {}.gpu.kind"] {
         assert!(found.contains(&finding.replace("{}", machine)), "{found:?}");
     }
 }
@@ -548,23 +437,13 @@ fn flavors_may_differ_only_in_worker_capabilities() {
         "off",
         "p.yaml",
     ];
-    let ran = run(
-        &[("p.yaml", &profile("example", FLAVORS))],
-        &[&args[..], ON].concat(),
-    );
+    let ran = run(&[("p.yaml", &profile("example", FLAVORS))], &[&args[..], ON].concat());
     assert_eq!(ran.stdout, "", "{}", ran.stdout);
     let twice = FLAVORS.to_owned()
         + "      - \
             {gardener-bootType: [secure], architecture: [amd64], gardener-gpuSupport: [none]}\n";
-    let ran = run(
-        &[("p.yaml", &profile("example", &twice))],
-        &[&args[..], ON].concat(),
-    );
-    assert!(
-        ran.stdout.contains("selection/indistinguishable-flavors"),
-        "{}",
-        ran.stdout
-    );
+    let ran = run(&[("p.yaml", &profile("example", &twice))], &[&args[..], ON].concat());
+    assert!(ran.stdout.contains("selection/indistinguishable-flavors"), "{}", ran.stdout);
 }
 
 #[test]
@@ -573,27 +452,10 @@ fn each_combination_of_requirements_has_a_unique_number() {
     for (secure_boot, in_place, trusted_launch) in
         (0..8).map(|n| (n & 1 != 0, n & 2 != 0, n & 4 != 0))
     {
-        for gpu in [
-            None,
-            Some("nvidia"),
-            Some("amd"),
-            Some("intel"),
-            Some("none"),
-        ] {
-            seen.insert(
-                WorkerRequirements {
-                    secure_boot,
-                    in_place,
-                    gpu,
-                    trusted_launch,
-                }
-                .number(),
-            );
+        for gpu in [None, Some("nvidia"), Some("amd"), Some("intel"), Some("none")] {
+            seen.insert(WorkerRequirements { secure_boot, in_place, gpu, trusted_launch }.number());
         }
     }
-    assert!(
-        seen.iter().copied().eq(0..WorkerRequirements::COUNT),
-        "{seen:?}"
-    );
+    assert!(seen.iter().copied().eq(0..WorkerRequirements::COUNT), "{seen:?}");
     assert_eq!(worker::WORKER_CAPABILITIES.len(), 4);
 }

@@ -91,9 +91,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     };
     let [usual, quiet] = [report(&[]), report(&["-q"])];
     assert!(
-        usual
-            .stderr
-            .ends_with("wrote a report for 1 profile: site/index.html\n"),
+        usual.stderr.ends_with("wrote a report for 1 profile: site/index.html\n"),
         "{}",
         usual.stderr
     );

@@ -34,13 +34,8 @@ fn assert_golden(name: &str, args: &[&str]) -> String {
 #[track_caller]
 fn documents(text: &str) -> Vec<Value> {
     let read = yaml::read(text);
-    assert!(
-        read.iter().all(|document| document.problems.is_empty()),
-        "{text}"
-    );
-    read.iter()
-        .map(|document| document.tree.to_json(document.tree.root().unwrap()))
-        .collect()
+    assert!(read.iter().all(|document| document.problems.is_empty()), "{text}");
+    read.iter().map(|document| document.tree.to_json(document.tree.root().unwrap())).collect()
 }
 
 fn cases() -> Vec<Value> {
@@ -50,21 +45,10 @@ fn cases() -> Vec<Value> {
 #[test]
 fn golden_outputs() {
     let text = assert_golden("object", &["render", "--with", "parent.yaml", "child.yaml"]);
-    assert!(
-        text.contains("\n---\n"),
-        "several objects are several documents"
-    );
+    assert!(text.contains("\n---\n"), "several objects are several documents");
     let text = assert_golden(
         "provenance",
-        &[
-            "render",
-            "--as",
-            "status",
-            "--provenance",
-            "--with",
-            "parent.yaml",
-            "child.yaml",
-        ],
+        &["render", "--as", "status", "--provenance", "--with", "parent.yaml", "child.yaml"],
     );
     for wanted in [
         "# child, instead of the parent's; architecture computed",
@@ -76,21 +60,9 @@ fn golden_outputs() {
     }
     assert_golden(
         "cloudprofile",
-        &[
-            "render",
-            "--as",
-            "cloudprofile",
-            "-f",
-            "json",
-            "--with",
-            "parent.yaml",
-            "child.yaml",
-        ],
+        &["render", "--as", "cloudprofile", "-f", "json", "--with", "parent.yaml", "child.yaml"],
     );
-    let text = assert_golden(
-        "diff",
-        &["render", "--diff", "--with", "parent.yaml", "child.yaml"],
-    );
+    let text = assert_golden("diff", &["render", "--diff", "--with", "parent.yaml", "child.yaml"]);
     assert!(!text.contains("[0]"), "by name, never by position");
 }
 
@@ -101,11 +73,7 @@ fn provider_config_of_an_unknown_provider() {
     let part = "  providerConfig: \
         {apiVersion: example.provider.extensions.gardener.cloud/v1alpha1, kind: CloudProfileConfig}\n";
     let child = CHILD.replacen("  kubernetes:\n", &format!("{part}  kubernetes:\n"), 1);
-    let dir = Dir::with(&[
-        ("parent.yaml", PARENT),
-        ("child.yaml", CHILD),
-        ("own.yaml", &child),
-    ]);
+    let dir = Dir::with(&[("parent.yaml", PARENT), ("child.yaml", CHILD), ("own.yaml", &child)]);
     let render = |file: &str| dir.run(&["render", "--as", "status", "--with", "parent.yaml", file]);
     let (taken_over, left_out) = (render("child.yaml"), render("own.yaml"));
     assert!(
@@ -120,23 +88,17 @@ fn provider_config_of_an_unknown_provider() {
         taken_over.stderr
     );
     assert!(
-        documents(&left_out.stdout)[0]["cloudProfileSpec"]
-            .get("providerConfig")
-            .is_none(),
+        documents(&left_out.stdout)[0]["cloudProfileSpec"].get("providerConfig").is_none(),
         "{}",
         left_out.stdout
     );
     assert!(
-        left_out
-            .stdout
-            .contains("# without providerConfig, which the provider extension merges\n"),
+        left_out.stdout.contains("# without providerConfig, which the provider extension merges\n"),
         "{}",
         left_out.stdout
     );
     assert!(
-        left_out
-            .stderr
-            .contains("everything (own.yaml): `providerConfig` is omitted"),
+        left_out.stderr.contains("everything (own.yaml): `providerConfig` is omitted"),
         "{}",
         left_out.stderr
     );
@@ -147,25 +109,13 @@ fn provider_config_of_an_unknown_provider() {
 fn the_example_of_gep_25() {
     let text = assert_golden(
         "gep-25",
-        &[
-            "render",
-            "--with",
-            "gep-25-parent.yaml",
-            "--as",
-            "status",
-            "gep-25.yaml",
-        ],
+        &["render", "--with", "gep-25-parent.yaml", "--as", "status", "gep-25.yaml"],
     );
     let spec = &documents(&text)[0]["cloudProfileSpec"];
-    assert_eq!(
-        spec["kubernetes"]["versions"][4]["expirationDate"],
-        "2024-06-06T01:02:03Z"
-    );
+    assert_eq!(spec["kubernetes"]["versions"][4]["expirationDate"], "2024-06-06T01:02:03Z");
     let versions = spec["machineImages"][0]["versions"].as_array().unwrap();
-    let versions: Vec<&str> = versions
-        .iter()
-        .map(|version| version["version"].as_str().unwrap())
-        .collect();
+    let versions: Vec<&str> =
+        versions.iter().map(|version| version["version"].as_str().unwrap()).collect();
     let object =
         documents(&here(&["render", "--with", "gep-25-parent.yaml", "gep-25.yaml"]).stdout)
             .remove(0);
@@ -240,28 +190,16 @@ fn recorded_cases() {
             continue;
         }
         let printed: Value = serde_json::from_str(&run(&["-f", "json"]).stdout).unwrap();
-        assert_eq!(
-            documents(&plain.stdout),
-            std::slice::from_ref(&printed),
-            "{id}"
-        );
+        assert_eq!(documents(&plain.stdout), std::slice::from_ref(&printed), "{id}");
         let commented = run(&["--provenance"]).stdout;
-        assert_eq!(
-            documents(&commented),
-            std::slice::from_ref(&printed),
-            "{id}"
-        );
+        assert_eq!(documents(&commented), std::slice::from_ref(&printed), "{id}");
         assert!(
             !printed["status"]["cloudProfileSpec"].is_null() && commented.contains(" # "),
             "{id}\n{commented}"
         );
         let accepted =
             case["expect"]["static"] == json!([]) && case["expect"].get("merged").is_some();
-        assert!(
-            !accepted || plain.exit.code() == 0,
-            "{id}: {}",
-            plain.stderr
-        );
+        assert!(!accepted || plain.exit.code() == 0, "{id}: {}", plain.stderr);
         if let Some(merged) = case["expect"].get("merged") {
             assert_eq!(
                 sorted(merged.clone()),
@@ -280,19 +218,8 @@ fn recorded_cases() {
         );
         // Rendering the output again drops no further versions.
         dir.write("again.yaml", &plain.stdout);
-        let again = dir.run(&[
-            "render",
-            "--with",
-            "parent.yaml",
-            "again.yaml",
-            "-f",
-            "json",
-        ]);
-        assert_eq!(
-            serde_json::from_str::<Value>(&again.stdout).unwrap(),
-            printed,
-            "{id}"
-        );
+        let again = dir.run(&["render", "--with", "parent.yaml", "again.yaml", "-f", "json"]);
+        assert_eq!(serde_json::from_str::<Value>(&again.stdout).unwrap(), printed, "{id}");
     }
     assert!(compared > 5, "{compared}");
 }
@@ -300,10 +227,7 @@ fn recorded_cases() {
 /// Architectures that come from flavors are a set.
 fn sorted(mut spec: Value) -> Value {
     let images = spec["machineImages"].as_array_mut().into_iter().flatten();
-    for version in images
-        .filter_map(|image| image["versions"].as_array_mut())
-        .flatten()
-    {
+    for version in images.filter_map(|image| image["versions"].as_array_mut()).flatten() {
         if let Some(Value::Array(values)) = version.get_mut("architectures") {
             values.sort_by(|a, b| a.as_str().cmp(&b.as_str()));
         }
@@ -391,10 +315,7 @@ fn ambiguous_strings_round_trip() {
         "$x",
     ];
     let long = "word ".repeat(200);
-    let texts: Vec<&str> = awkward
-        .into_iter()
-        .chain([long.as_str(), long.trim()])
-        .collect();
+    let texts: Vec<&str> = awkward.into_iter().chain([long.as_str(), long.trim()]).collect();
     let labels: serde_json::Map<String, Value> = texts
         .iter()
         .enumerate()
@@ -405,10 +326,8 @@ fn ambiguous_strings_round_trip() {
         .iter()
         .map(|text| json!({ "version": text, "expirationDate": "2027-01-01T00:00:00Z" }))
         .collect();
-    let types: Vec<Value> = texts
-        .iter()
-        .map(|text| json!({ "name": text, "class": text }))
-        .collect();
+    let types: Vec<Value> =
+        texts.iter().map(|text| json!({ "name": text, "class": text })).collect();
     let bundle = "-----BEGIN CERTIFICATE-----\n  x: y # z\n-----END CERTIFICATE-----\n";
     let parent = json!({
         "apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": { "name": "p" },
@@ -419,31 +338,19 @@ fn ambiguous_strings_round_trip() {
         "metadata": { "name": "c", "namespace": "n", "annotations": labels },
         "spec": { "parent": { "kind": "CloudProfile", "name": "p" }, "caBundle": bundle, "volumeTypes": types, "machineImages": [{ "name": "own", "versions": versions }] },
     });
-    let dir = Dir::with(&[
-        ("parent.json", &parent.to_string()),
-        ("child.json", &child.to_string()),
-    ]);
+    let dir =
+        Dir::with(&[("parent.json", &parent.to_string()), ("child.json", &child.to_string())]);
     let run = |more: &[&str]| {
-        dir.run(&[&["render", "--with", "parent.json", "child.json"], more].concat())
-            .stdout
+        dir.run(&[&["render", "--with", "parent.json", "child.json"], more].concat()).stdout
     };
     let printed: Value = serde_json::from_str(&run(&["-f", "json"])).unwrap();
-    assert_eq!(
-        printed["metadata"]["annotations"],
-        child["metadata"]["annotations"]
-    );
-    assert_eq!(
-        printed["status"]["cloudProfileSpec"]["type"],
-        parent["spec"]["type"]
-    );
+    assert_eq!(printed["metadata"]["annotations"], child["metadata"]["annotations"]);
+    assert_eq!(printed["status"]["cloudProfileSpec"]["type"], parent["spec"]["type"]);
     assert_eq!(documents(&run(&[])), std::slice::from_ref(&printed));
     let commented = run(&["--provenance"]);
     assert_eq!(documents(&commented), [printed]);
     assert!(commented.contains("# child"), "the comments are there");
-    assert!(
-        commented.lines().any(|line| line.len() > long.len()),
-        "long texts are not folded"
-    );
+    assert!(commented.lines().any(|line| line.len() > long.len()), "long texts are not folded");
 }
 
 /// An empty child changes nothing, except that architectures and other fields are defaulted.
@@ -451,14 +358,7 @@ fn ambiguous_strings_round_trip() {
 fn an_empty_object_changes_nothing() {
     let empty = MINE.split("  machineImages:").next().unwrap();
     let dir = Dir::with(&[("parent.yaml", VALID), ("child.yaml", empty)]);
-    let ran = dir.run(&[
-        "render",
-        "--as",
-        "cloudprofile",
-        "--with",
-        "parent.yaml",
-        "child.yaml",
-    ]);
+    let ran = dir.run(&["render", "--as", "cloudprofile", "--with", "parent.yaml", "child.yaml"]);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     let mut rendered = documents(&ran.stdout).remove(0);
     let written = documents(VALID).remove(0);
@@ -469,31 +369,15 @@ fn an_empty_object_changes_nothing() {
                 && machine_type.remove("usable").is_some()
         );
     }
-    let version = rendered["spec"]["machineImages"][0]["versions"][0]
-        .as_object_mut()
-        .unwrap();
+    let version = rendered["spec"]["machineImages"][0]["versions"][0].as_object_mut().unwrap();
     assert!(version.remove("architectures").is_some() && version.remove("cri").is_some());
     assert_eq!(rendered["spec"], written["spec"]);
     // Defaulting is idempotent.
-    dir.write(
-        "filled.yaml",
-        ran.stdout
-            .replace("\n  name: mine\n", "\n  name: example\n"),
-    );
-    let again = dir
-        .run(&[
-            "render",
-            "--as",
-            "cloudprofile",
-            "--with",
-            "filled.yaml",
-            "child.yaml",
-        ])
-        .stdout;
+    dir.write("filled.yaml", ran.stdout.replace("\n  name: mine\n", "\n  name: example\n"));
+    let again =
+        dir.run(&["render", "--as", "cloudprofile", "--with", "filled.yaml", "child.yaml"]).stdout;
     assert_eq!(documents(&again), documents(&ran.stdout));
-    let diff = dir
-        .run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"])
-        .stdout;
+    let diff = dir.run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"]).stdout;
     assert!(diff.ends_with("  = no changes\n"), "{diff}");
 }
 
@@ -502,10 +386,7 @@ fn exit_codes() {
     let dir = Dir::with(&[
         ("parent.yaml", VALID),
         ("child.yaml", MINE),
-        (
-            "orphan.yaml",
-            &MINE.replace("name: example", "name: exmple"),
-        ),
+        ("orphan.yaml", &MINE.replace("name: example", "name: exmple")),
         ("refused.yaml", &MINE.replace("1.0.0", "\"1\"")),
         ("broken.yaml", "kind: NamespacedCloudProfile\nspec: [\n"),
         ("foreign.yaml", "apiVersion: v1\nkind: ConfigMap\n"),
@@ -515,9 +396,7 @@ fn exit_codes() {
     assert_eq!((fine.exit.code(), fine.stderr.as_str()), (0, ""));
     assert_eq!(rejected.exit.code(), 1);
     assert!(
-        rejected
-            .stderr
-            .contains("the API server would reject the object with"),
+        rejected.stderr.contains("the API server would reject the object with"),
         "{}",
         rejected.stderr
     );
@@ -529,46 +408,23 @@ fn exit_codes() {
         ran.stdout
     };
     assert_eq!(
-        message(
-            &["child.yaml", "orphan.yaml"],
-            "CloudProfile `exmple` is not in the input"
-        ),
+        message(&["child.yaml", "orphan.yaml"], "CloudProfile `exmple` is not in the input"),
         fine.stdout
     );
     message(&["orphan.yaml"], "did you mean `example`?");
     assert_eq!(
-        message(
-            &["child.yaml", "broken.yaml"],
-            "broken.yaml:2:7: this bracket is never closed"
-        ),
+        message(&["child.yaml", "broken.yaml"], "broken.yaml:2:7: this bracket is never closed"),
         fine.stdout,
         "the others are printed"
     );
     assert_eq!(
-        message(
-            &["child.yaml", "nowhere.yaml"],
-            "cannot read nowhere.yaml: no such file"
-        ),
+        message(&["child.yaml", "nowhere.yaml"], "cannot read nowhere.yaml: no such file"),
         fine.stdout
     );
-    assert_eq!(
-        message(&["foreign.yaml"], "the input has no NamespacedCloudProfile"),
-        ""
-    );
+    assert_eq!(message(&["foreign.yaml"], "the input has no NamespacedCloudProfile"), "");
     assert_eq!(message(&["parent.yaml"], "only 1 CloudProfile"), "");
-    assert_eq!(
-        message(
-            &["--provenance", "-f", "json", "child.yaml"],
-            "JSON has no comments"
-        ),
-        ""
-    );
-    assert_eq!(
-        dir.run(&["render", "--diff", "-f", "json", "child.yaml"])
-            .exit
-            .code(),
-        2
-    );
+    assert_eq!(message(&["--provenance", "-f", "json", "child.yaml"], "JSON has no comments"), "");
+    assert_eq!(dir.run(&["render", "--diff", "-f", "json", "child.yaml"]).exit.code(), 2);
     let broken_parent = VALID.replace("  regions:\n", "  regions: [\n");
     dir.write("broken-parent.yaml", broken_parent);
     let ran = dir.run(&["render", "--with", "broken-parent.yaml", "child.yaml"]);
@@ -577,23 +433,14 @@ fn exit_codes() {
     // A broken context file is harmless if nothing is needed from it.
     assert_eq!(run(&["--with", "broken.yaml", "child.yaml"]).exit.code(), 0);
     // In one file, and from standard input.
-    assert_eq!(
-        dir.run_with(&["render", "-"], &format!("{VALID}---\n{MINE}"), &[])
-            .exit
-            .code(),
-        0
-    );
+    assert_eq!(dir.run_with(&["render", "-"], &format!("{VALID}---\n{MINE}"), &[]).exit.code(), 0);
 }
 
 /// On create, the API server drops inactive versions before merging.
 #[test]
 fn render_uses_the_prepared_object() {
     let expired = MINE.replace("2027-12-31", "2026-01-31");
-    let dir = Dir::with(&[
-        ("parent.yaml", VALID),
-        ("child.yaml", &expired),
-        ("new.yaml", MINE),
-    ]);
+    let dir = Dir::with(&[("parent.yaml", VALID), ("child.yaml", &expired), ("new.yaml", MINE)]);
     let run = |args: &[&str]| {
         dir.run(&[&["render", "--with", "parent.yaml", "child.yaml"], args].concat())
     };
@@ -601,9 +448,7 @@ fn render_uses_the_prepared_object() {
     let created = run(&["--operation", "create"]);
     assert!(!created.stdout.contains("2026-01-31"));
     assert!(
-        created
-            .stderr
-            .contains("drops 1 image version, which is inactive at 2026-11-27T00:00:00Z"),
+        created.stderr.contains("drops 1 image version, which is inactive at 2026-11-27T00:00:00Z"),
         "{}",
         created.stderr
     );
@@ -630,8 +475,7 @@ fn verbs() {
         ("broken.yaml", "a: [\n"),
     ]);
     let update: Value = serde_json::from_str(
-        &dir.run(&["verbs", "-f", "json", "--old", "stored.yaml", "child.yaml"])
-            .stdout,
+        &dir.run(&["verbs", "-f", "json", "--old", "stored.yaml", "child.yaml"]).stdout,
     )
     .unwrap();
     assert_eq!(update["objects"][0]["operation"], "update");
@@ -651,11 +495,7 @@ fn verbs() {
     assert_eq!(code(&["child.yaml"]), 0);
     assert_eq!(code(&["child.yaml", "broken.yaml"]), 2);
     assert_eq!(code(&["parent.yaml"]), 2);
-    assert_eq!(
-        code(&["child.yaml", "--user", "a"]),
-        2,
-        "without --rbac there is nothing to grant"
-    );
+    assert_eq!(code(&["child.yaml", "--user", "a"]), 2, "without --rbac there is nothing to grant");
 }
 
 #[test]
@@ -681,10 +521,7 @@ fn rbac() {
         granted[0]["rules"][0]["verbs"],
         json!(["modify-spec-kubernetes", "modify-spec-machineimages"])
     );
-    assert_eq!(
-        granted[0]["metadata"],
-        json!({ "name": "mine", "namespace": "garden-project" })
-    );
+    assert_eq!(granted[0]["metadata"], json!({ "name": "mine", "namespace": "garden-project" }));
     assert_eq!(
         granted[1]["subjects"],
         json!([
@@ -693,47 +530,23 @@ fn rbac() {
             { "kind": "ServiceAccount", "name": "deployer", "namespace": "garden-project" },
         ])
     );
-    let wrong = here(&[
-        "verbs",
-        "--rbac",
-        "--service-account",
-        "deployer",
-        "child.yaml",
-    ]);
+    let wrong = here(&["verbs", "--rbac", "--service-account", "deployer", "child.yaml"]);
     assert_eq!(wrong.exit.code(), 2);
-    assert!(
-        wrong.stderr.contains("expected NAMESPACE:NAME"),
-        "{}",
-        wrong.stderr
-    );
+    assert!(wrong.stderr.contains("expected NAMESPACE:NAME"), "{}", wrong.stderr);
     let dir = Dir::with(&[("child.yaml", MINE.split("  machineImages:").next().unwrap())]);
     let nothing = dir.run(&["verbs", "--rbac", "child.yaml"]);
     assert_eq!((nothing.exit.code(), nothing.stdout.as_str()), (0, ""));
     assert!(nothing.stderr.contains("there is nothing to grant"));
-    dir.write(
-        "homeless.yaml",
-        MINE.replace("  namespace: garden-project\n", ""),
-    );
-    assert!(
-        dir.run(&["verbs", "--rbac", "homeless.yaml"])
-            .stdout
-            .contains("kubectl -n")
-    );
+    dir.write("homeless.yaml", MINE.replace("  namespace: garden-project\n", ""));
+    assert!(dir.run(&["verbs", "--rbac", "homeless.yaml"]).stdout.contains("kubectl -n"));
 }
 
 #[test]
 fn colours_and_notes() {
-    let dir = Dir::with(&[
-        ("a/parent.yaml", VALID),
-        ("b/parent.yaml", VALID),
-        ("b/child.yaml", MINE),
-    ]);
+    let dir =
+        Dir::with(&[("a/parent.yaml", VALID), ("b/parent.yaml", VALID), ("b/child.yaml", MINE)]);
     let run = |more: &[&str], env: &[(&str, &str)]| {
-        dir.run_with(
-            &[&["render", "--with", ".", "b/child.yaml"], more].concat(),
-            "",
-            env,
-        )
+        dir.run_with(&[&["render", "--with", ".", "b/child.yaml"], more].concat(), "", env)
     };
     let plain = run(&["--diff"], &[]);
     assert!(
@@ -744,25 +557,14 @@ fn colours_and_notes() {
         plain.stderr
     );
     assert!(!plain.stdout.contains('\u{1b}'));
-    assert!(
-        run(&["--diff"], &[("CLICOLOR_FORCE", "1")])
-            .stdout
-            .contains('\u{1b}')
-    );
-    assert!(
-        run(&["--diff", "--color", "always"], &[("NO_COLOR", "1")])
-            .stdout
-            .contains('\u{1b}')
-    );
+    assert!(run(&["--diff"], &[("CLICOLOR_FORCE", "1")]).stdout.contains('\u{1b}'));
+    assert!(run(&["--diff", "--color", "always"], &[("NO_COLOR", "1")]).stdout.contains('\u{1b}'));
     assert!(
         !run(&["--color", "always"], &[]).stdout.contains('\u{1b}'),
         "YAML is for machines, too"
     );
     // Names cannot break out of the comments.
-    dir.write(
-        "b/odd.yaml",
-        MINE.replace("name: mine", "name: \"mine\\nspec: 1\""),
-    );
+    dir.write("b/odd.yaml", MINE.replace("name: mine", "name: \"mine\\nspec: 1\""));
     let odd = dir.run(&["render", "--with", "b/parent.yaml", "b/odd.yaml"]);
     assert!(
         odd.stdout
@@ -784,20 +586,12 @@ fn truncated_input() {
         let plain = dir.run(&["render", "--with", "parent.yaml", "child.yaml"]);
         assert_eq!(
             documents(
-                &dir.run(&[
-                    "render",
-                    "--provenance",
-                    "--with",
-                    "parent.yaml",
-                    "child.yaml"
-                ])
-                .stdout
+                &dir.run(&["render", "--provenance", "--with", "parent.yaml", "child.yaml"]).stdout
             ),
             documents(&plain.stdout)
         );
         assert_eq!(
-            dir.run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"])
-                .exit,
+            dir.run(&["render", "--diff", "--with", "parent.yaml", "child.yaml"]).exit,
             plain.exit
         );
         documents(&dir.run(&["verbs", "--rbac", "child.yaml"]).stdout);
@@ -805,14 +599,7 @@ fn truncated_input() {
     for end in (0..PARENT.len()).step_by(29 * crate::common::recorded::step(5)) {
         let dir = Dir::with(&[("parent.yaml", &PARENT[..end]), ("child.yaml", CHILD)]);
         documents(
-            &dir.run(&[
-                "render",
-                "--provenance",
-                "--with",
-                "parent.yaml",
-                "child.yaml",
-            ])
-            .stdout,
+            &dir.run(&["render", "--provenance", "--with", "parent.yaml", "child.yaml"]).stdout,
         );
     }
 }
@@ -865,14 +652,7 @@ fn the_parent_provider_config_is_kept_without_a_webhook() {
         &format!("{{{header}, metalControlPlanes: {{}}}}"),
         &format!("{{{header}}}"),
     );
-    let ran = dir.run(&[
-        "render",
-        "--as",
-        "status",
-        "--with",
-        "parent.yaml",
-        "child.yaml",
-    ]);
+    let ran = dir.run(&["render", "--as", "status", "--with", "parent.yaml", "child.yaml"]);
     assert!(
         ran.stdout.contains("metalControlPlanes: {}") && !ran.stderr.contains("left out"),
         "{}{}",

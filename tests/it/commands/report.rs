@@ -55,10 +55,7 @@ fn state(dir: &Dir, site: &str, name: &str) -> String {
 fn hiding_findings_does_not_change_the_status() {
     let dir = Dir::new();
     dir.write("in/bad.yaml", invalid_profile("bad"));
-    let suppressed = format!(
-        "# cpcap: ignore-file[all] known\n{}",
-        invalid_profile("silenced")
-    );
+    let suppressed = format!("# cpcap: ignore-file[all] known\n{}", invalid_profile("silenced"));
     dir.write("in/silenced.yaml", suppressed);
     let run = |flags: &[&str]| dir.run(&[&["report", "in", "-o", "site"], flags].concat());
     run(&[]);
@@ -90,10 +87,7 @@ fn hiding_findings_does_not_change_the_status() {
     }
     run(&["--baseline", "base.json", "--level", "warning"]);
     let state = state_of("bad");
-    assert!(
-        state.contains("suppressed") && state.contains("below the displayed level"),
-        "{state}"
-    );
+    assert!(state.contains("suppressed") && state.contains("below the displayed level"), "{state}");
 }
 
 #[test]
@@ -107,14 +101,8 @@ fn incomplete_validation_gives_an_unknown_status() {
         )
     };
     dir.write("in/orphan.yaml", child("orphan", "nowhere"));
-    dir.write(
-        "in/foreign.yaml",
-        named("foreign").replacen("type: local", "type: other", 1),
-    );
-    dir.write(
-        "in/unread.yaml",
-        named("unread") + "  seedSelector: *nothing\n",
-    );
+    dir.write("in/foreign.yaml", named("foreign").replacen("type: local", "type: other", 1));
+    dir.write("in/unread.yaml", named("unread") + "  seedSelector: *nothing\n");
     dir.write("in/broken.yaml", named("broken") + "  caBundle: [\n");
     dir.write("in/whole.yaml", named("whole"));
     dir.run(&["report", "in", "gone.yaml", "-o", "site"]);
@@ -129,10 +117,7 @@ fn incomplete_validation_gives_an_unknown_status() {
     ] {
         let state = state(&dir, "site", name);
         let reason = reason.replace('`', "");
-        assert!(
-            state.starts_with("? unknown") && state.contains(&reason),
-            "{name}: {state}"
-        );
+        assert!(state.starts_with("? unknown") && state.contains(&reason), "{name}: {state}");
         let (file, _) = &states(&dir, "site")[name];
         let own = text(&page(&dir, "site", file));
         assert!(!own.contains("would accept"), "{name}: {own}");
@@ -142,14 +127,7 @@ fn incomplete_validation_gives_an_unknown_status() {
     let index = text(&page(&dir, "site", "index.html"));
     assert!(index.contains("cannot read gone.yaml"), "{index}");
 
-    dir.run(&[
-        "report",
-        "in/whole.yaml",
-        "-o",
-        "off",
-        "--provider-rules",
-        "off",
-    ]);
+    dir.run(&["report", "in/whole.yaml", "-o", "off", "--provider-rules", "off"]);
     let state_off = state(&dir, "off", "CloudProfile whole");
     assert!(
         state_off.starts_with("? unknown") && state_off.contains("--provider-rules is off"),
@@ -181,25 +159,17 @@ fn list(objects: &[String]) -> String {
 #[test]
 fn findings_belong_to_the_correct_list_item() {
     let dir = Dir::new();
-    dir.write(
-        "list.yaml",
-        list(&[invalid_profile("same"), named("other")]),
-    );
+    dir.write("list.yaml", list(&[invalid_profile("same"), named("other")]));
     dir.run(&["report", "list.yaml", "-o", "site"]);
     let index = page(&dir, "site", "index.html");
     let row = Regex::new(r#"(?s)<a href="((?:same|other)[^"]*)">.*?<td class="state">(.*?)</td>"#)
         .unwrap();
-    let rows: Vec<(String, String)> = row
-        .captures_iter(&index)
-        .map(|item| (item[1].to_owned(), text(&item[2])))
-        .collect();
+    let rows: Vec<(String, String)> =
+        row.captures_iter(&index).map(|item| (item[1].to_owned(), text(&item[2]))).collect();
     let [(bad, rejected), (good, clean)] = &rows[..] else {
         panic!("{rows:?}");
     };
-    assert!(
-        rejected.starts_with("✗ rejected") && clean.starts_with("✓ clean"),
-        "{rows:?}"
-    );
+    assert!(rejected.starts_with("✗ rejected") && clean.starts_with("✓ clean"), "{rows:?}");
     // The rejection belongs to the first item.
     let pages = [bad, good].map(|file| text(&page(&dir, "site", file)));
     assert!(pages[0].contains("items[0].spec.machineTypes[0].cpu"));
@@ -221,15 +191,7 @@ fn calendars_show_usage_for_each_list_item() {
          {{version: {version}}}\n"
     );
     dir.write("shoots/s.yaml", shoot);
-    let ran = dir.run(&[
-        "maintain",
-        "--format",
-        "html",
-        "-p",
-        "list.yaml",
-        "--with",
-        "shoots",
-    ]);
+    let ran = dir.run(&["maintain", "--format", "html", "-p", "list.yaml", "--with", "shoots"]);
     let calendar = |number: usize| {
         let pattern = format!(r#"(?s)<section id="calendar-{number}".*?</section>"#);
         let pattern = Regex::new(&pattern).unwrap();
@@ -251,10 +213,7 @@ fn a_profile_without_versions_keeps_its_other_tables() {
     dir.write("a.yaml", without);
     dir.run(&["report", "a.yaml", "-o", "site"]);
     let page = page(&dir, "site", "example.html");
-    assert!(
-        page.contains(r#"data-kind="machineTypeAvailability""#),
-        "{page}"
-    );
+    assert!(page.contains(r#"data-kind="machineTypeAvailability""#), "{page}");
 }
 
 #[test]
@@ -289,11 +248,7 @@ fn leftovers_of_an_interrupted_run_are_removed() {
     {
         std::os::unix::fs::symlink("nowhere", dir.path().join("link")).unwrap();
         let ran = dir.run(&["report", "in", "-o", "link"]);
-        assert!(
-            ran.stderr.contains("link is a broken symlink"),
-            "{}",
-            ran.stderr
-        );
+        assert!(ran.stderr.contains("link is a broken symlink"), "{}", ran.stderr);
     }
 }
 
@@ -302,21 +257,14 @@ fn leftovers_of_an_interrupted_run_are_removed() {
 fn calendars_draw_nothing_outside_their_range() {
     let dir = Dir::new();
     let old = Regex::new(r"(?m)^    - version: \S+$").unwrap();
-    let text = old
-        .replace(
-            &valid(),
-            "$0\n      expirationDate: \"2999-01-01T00:00:00Z\"",
-        )
-        .into_owned();
+    let text =
+        old.replace(&valid(), "$0\n      expirationDate: \"2999-01-01T00:00:00Z\"").into_owned();
     assert!(text.contains("2999"), "{text}");
     dir.write("a.yaml", text);
     let ran = dir.run(&["maintain", "--format", "html", "-p", "a.yaml"]);
     let chart = Regex::new(r#"(?s)<svg class="cal-chart".*?<h3>"#).unwrap();
     let chart = chart.find(&ran.stdout).unwrap().as_str();
-    assert!(
-        ran.stdout.contains("2999-01-01"),
-        "the tables have the date"
-    );
+    assert!(ran.stdout.contains("2999-01-01"), "the tables have the date");
     assert!(!chart.contains(r#"class="cal-stuck""#), "{chart}");
     assert!(!chart.contains("marker-end"), "{chart}");
     assert!(chart.contains(">later</text>"), "{chart}");
@@ -334,10 +282,7 @@ fn an_unknown_verdict_keeps_its_symbol() {
         )
     };
     dir.write("old.yaml", child(""));
-    dir.write(
-        "new.yaml",
-        child("  machineTypes: [{name: a, cpu: 1, gpu: 0, memory: 1Gi}]\n"),
-    );
+    dir.write("new.yaml", child("  machineTypes: [{name: a, cpu: 1, gpu: 0, memory: 1Gi}]\n"));
     let args = ["diff", "old.yaml", "new.yaml", "--format", "html"];
     let verdict = Regex::new(r#"<p class="verdict[^"]*">(.*?)</p>"#).unwrap();
     for more in [&[][..], &["--deny-unchecked"]] {

@@ -6,12 +6,7 @@ use serde_json::Value;
 const PROFILE: &str = "testdata/maintain/profile.yaml";
 
 fn resolve(args: &[&str]) -> Ran {
-    run_in(
-        &root(),
-        &[&["resolve", "-p", PROFILE], args].concat(),
-        "",
-        &[],
-    )
+    run_in(&root(), &[&["resolve", "-p", PROFILE], args].concat(), "", &[])
 }
 
 #[test]
@@ -29,8 +24,7 @@ fn golden_files() {
     let ran = resolve(&["testdata/resolve", "--write"]);
     assert_eq!(ran.exit.code(), 1);
     assert!(
-        ran.stderr
-            .contains("the API server would reject spec.provider.workers[2].machine.image"),
+        ran.stderr.contains("the API server would reject spec.provider.workers[2].machine.image"),
         "{}",
         ran.stderr
     );
@@ -43,10 +37,7 @@ fn json_keeps_its_contract() {
         serde_json::from_str::<Value>(&run_in(&root(), args, "", &[]).stdout).unwrap()
     };
     let validator = jsonschema::validator_for(&json(&["schema", "resolve"])).unwrap();
-    for args in [
-        &["testdata/resolve", "testdata/maintain"][..],
-        &["testdata/uses"],
-    ] {
+    for args in [&["testdata/resolve", "testdata/maintain"][..], &["testdata/uses"]] {
         let printed = json(&[&["resolve", "-f", "json"], args].concat());
         let errors: Vec<String> = validator
             .iter_errors(&printed)
@@ -67,8 +58,7 @@ fn written_out_values_are_complete() {
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
     let dir = Dir::with(&[("profile.yaml", &profile), ("shoots.yaml", &written)]);
     assert_eq!(
-        dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "--write"])
-            .stdout,
+        dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "--write"]).stdout,
         written
     );
     let filled = |ran: &Ran| -> Vec<usize> {
@@ -84,10 +74,7 @@ fn written_out_values_are_complete() {
         filled(&dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "-f", "json"])),
         [0, 0]
     );
-    assert_eq!(
-        filled(&resolve(&["testdata/resolve", "-f", "json"])),
-        [22, 0]
-    );
+    assert_eq!(filled(&resolve(&["testdata/resolve", "-f", "json"])), [22, 0]);
     for line in std::fs::read_to_string(root().join("testdata/resolve/shoots.yaml"))
         .unwrap()
         .lines()
@@ -109,10 +96,8 @@ fn write_reports_values_that_it_cannot_edit() {
         &machine\n        type: m5.large\n";
     let twice = shoot.replace("version: 1.34.2", "version: &version \"1.34\"")
         + "  exposureClassName: *version\n";
-    let list = format!(
-        "apiVersion: v1\nkind: List\nitems:\n- {}",
-        shoot.replace('\n', "\n  ").trim_end()
-    );
+    let list =
+        format!("apiVersion: v1\nkind: List\nitems:\n- {}", shoot.replace('\n', "\n  ").trim_end());
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
     let dir = Dir::with(&[
         ("profile.yaml", &profile),
@@ -121,44 +106,23 @@ fn write_reports_values_that_it_cannot_edit() {
         ("list.yaml", &list),
     ]);
     let write = |file: &str| dir.run(&["resolve", file, "-p", "profile.yaml", "--write"]);
-    assert_eq!(
-        write("one.yaml").exit.code(),
-        0,
-        "{}",
-        write("one.yaml").stderr
-    );
-    for (file, reason) in [
-        ("twice.yaml", "through a YAML alias"),
-        ("list.yaml", "is part of a List"),
-    ] {
+    assert_eq!(write("one.yaml").exit.code(), 0, "{}", write("one.yaml").stderr);
+    for (file, reason) in
+        [("twice.yaml", "through a YAML alias"), ("list.yaml", "is part of a List")]
+    {
         let ran = write(file);
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{file}");
         assert!(ran.stderr.contains(reason), "{}", ran.stderr);
-        assert_eq!(
-            dir.run(&["resolve", file, "-p", "profile.yaml"])
-                .exit
-                .code(),
-            0,
-            "{file}"
-        );
+        assert_eq!(dir.run(&["resolve", file, "-p", "profile.yaml"]).exit.code(), 0, "{file}");
     }
 }
 
 #[test]
 fn pools_get_the_artifact_of_their_region() {
     let resolve = |args: &[&str]| {
-        run_in(
-            &root(),
-            &[&["resolve", "testdata/artifacts"], args].concat(),
-            "",
-            &[],
-        )
+        run_in(&root(), &[&["resolve", "testdata/artifacts"], args].concat(), "", &[])
     };
-    assert!(
-        resolve(&[]).stdout.contains("  1592.1.0  ami-1     yes\n"),
-        "{}",
-        resolve(&[]).stdout
-    );
+    assert!(resolve(&[]).stdout.contains("  1592.1.0  ami-1     yes\n"), "{}", resolve(&[]).stdout);
     let json: Value = serde_json::from_str(&resolve(&["-f", "json"]).stdout).unwrap();
     assert_eq!(json["shoots"][0]["pools"][0]["artifact"], "ami ami-1");
     assert!(!resolve(&["--provider-rules", "off"]).stdout.contains("ami"));
@@ -169,21 +133,15 @@ fn exit_codes_reflect_admission() {
     let shoots = std::fs::read_to_string(root().join("testdata/resolve/shoots.yaml")).unwrap();
     let (short, whole) = shoots.split_once("---\n").unwrap();
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile),
-        ("short.yaml", short),
-        ("whole.yaml", whole),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", &profile), ("short.yaml", short), ("whole.yaml", whole)]);
     let code = |args: &[&str]| dir.run(&[&["resolve"], args].concat()).exit.code();
     assert_eq!(code(&["whole.yaml", "-p", "profile.yaml"]), 0);
     assert_eq!(code(&["short.yaml", "-p", "profile.yaml"]), 1);
     assert_eq!(code(&[]), 1);
     assert_eq!(code(&["whole.yaml"]), 2, "there is no profile");
     assert_eq!(code(&["profile.yaml"]), 2, "there is no Shoot");
-    assert_eq!(
-        code(&["short.yaml", "-p", "profile.yaml", "--write", "-f", "json"]),
-        2
-    );
+    assert_eq!(code(&["short.yaml", "-p", "profile.yaml", "--write", "-f", "json"]), 2);
 }
 
 /// As in `lint`, a Shoot that a provider webhook rejects is not admitted.
@@ -213,12 +171,7 @@ fn a_pool_without_an_artifact_is_not_admitted_on_aws() {
         ])
     };
     let (bad, good) = (run("bad.yaml"), run("good.yaml"));
-    assert_eq!(
-        (bad.exit.code(), good.exit.code()),
-        (1, 0),
-        "{}",
-        good.stdout
-    );
+    assert_eq!((bad.exit.code(), good.exit.code()), (1, 0), "{}", good.stdout);
     assert!(bad.stdout.contains("shoot/no-artifact"), "{}", bad.stdout);
 }
 
@@ -273,19 +226,10 @@ fn short_words_are_never_broken() {
             "{width:?}:\n{}",
             ran.stdout
         );
-        for word in [
-            "Kubernetes",
-            "Architecture",
-            "Admitted",
-            "gardenlinux",
-            "1592.1.0",
-            "m5.large",
-        ] {
-            assert!(
-                ran.stdout.contains(word),
-                "{width:?}: {word}\n{}",
-                ran.stdout
-            );
+        for word in
+            ["Kubernetes", "Architecture", "Admitted", "gardenlinux", "1592.1.0", "m5.large"]
+        {
+            assert!(ran.stdout.contains(word), "{width:?}: {word}\n{}", ran.stdout);
         }
         let pieces: Vec<&str> = long.split_inclusive('/').collect();
         assert!(
@@ -322,39 +266,21 @@ fn an_unchecked_pool_is_not_admitted() {
             ["no", "yes"],
             1,
         ),
-        (
-            "version",
-            shoot(&|text| text.replace("1.34.2", "\"9\"")),
-            ["unknown", "unknown"],
-            1,
-        ),
+        ("version", shoot(&|text| text.replace("1.34.2", "\"9\"")), ["unknown", "unknown"], 1),
         (
             "type",
             shoot(&|text| text.replace("type: example", "type: gcp")),
             ["unknown", "unknown"],
             1,
         ),
-        (
-            "unreadable",
-            shoot(&|text| text.replace("1.34.2", "1.34.x")),
-            ["unknown", "unknown"],
-            1,
-        ),
+        ("unreadable", shoot(&|text| text.replace("1.34.2", "1.34.x")), ["unknown", "unknown"], 1),
         (
             "both",
-            shoot(&|text| {
-                text.replace("1.34.2", "\"9\"")
-                    .replacen("m5.large", "m5.larger", 1)
-            }),
+            shoot(&|text| text.replace("1.34.2", "\"9\"").replacen("m5.large", "m5.larger", 1)),
             ["no", "unknown"],
             1,
         ),
-        (
-            "machine",
-            shoot(&|text| text.replacen("m5.large", "m5.larger", 1)),
-            ["no", "yes"],
-            1,
-        ),
+        ("machine", shoot(&|text| text.replacen("m5.large", "m5.larger", 1)), ["no", "yes"], 1),
     ] {
         let dir = Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &text)]);
         let run = |format: &str| {
@@ -372,16 +298,8 @@ fn an_unchecked_pool_is_not_admitted() {
         let json: Value = serde_json::from_str(&run("json").stdout).unwrap();
         let shoot = &json["shoots"][0];
         let verdicts = [0, 1].map(|at| shoot["pools"][at]["verdict"].as_str().unwrap());
-        assert_eq!(
-            (verdicts, run("json").exit.code()),
-            ([one, two], code),
-            "{name}: {json:#}"
-        );
-        assert_eq!(
-            shoot["verdict"],
-            if code == 0 { "yes" } else { "no" },
-            "{name}"
-        );
+        assert_eq!((verdicts, run("json").exit.code()), ([one, two], code), "{name}: {json:#}");
+        assert_eq!(shoot["verdict"], if code == 0 { "yes" } else { "no" }, "{name}");
         for (at, verdict) in [one, two].into_iter().enumerate() {
             let pool = &shoot["pools"][at];
             assert_eq!(
@@ -390,22 +308,11 @@ fn an_unchecked_pool_is_not_admitted() {
                 "{name}: {pool}"
             );
         }
-        let unknown = [one, two]
-            .iter()
-            .filter(|verdict| **verdict == "unknown")
-            .count();
+        let unknown = [one, two].iter().filter(|verdict| **verdict == "unknown").count();
         for format in formats_but("resolve", &["csv", "json"]) {
             let printed = run(&format).stdout;
-            assert_eq!(
-                printed.matches("not checked").count(),
-                unknown,
-                "{name}: {printed}"
-            );
-            assert_eq!(
-                printed.matches(" unknown").count(),
-                unknown,
-                "{name}: {printed}"
-            );
+            assert_eq!(printed.matches("not checked").count(), unknown, "{name}: {printed}");
+            assert_eq!(printed.matches(" unknown").count(), unknown, "{name}: {printed}");
         }
         let csv = run("csv").stdout;
         assert_eq!(
@@ -483,13 +390,7 @@ spec:
     assert!(lines[0].ends_with(",admitted,reasons,shoot_admitted,shoot_reasons"));
     for (line, end) in [(lines[1], ",true,,false,"), (lines[2], ",false,")] {
         assert!(line.contains(end), "{line}");
-        assert!(
-            line.rsplit(",false,")
-                .next()
-                .unwrap()
-                .contains("spec.region"),
-            "{line}"
-        );
+        assert!(line.rsplit(",false,").next().unwrap().contains("spec.region"), "{line}");
     }
     let table = dir.run(&["resolve", "s.yaml"]).stdout;
     let admitted = |pool: &str| {
@@ -541,28 +442,17 @@ spec:
     let pools = shoot["pools"].as_array().unwrap();
     assert_eq!(pools[0]["version"]["value"], "1.0.0");
     assert_eq!(
-        [
-            &pools[0]["verdict"],
-            &pools[1]["verdict"],
-            &shoot["verdict"]
-        ],
+        [&pools[0]["verdict"], &pools[1]["verdict"], &shoot["verdict"]],
         ["unknown", "no", "no"]
     );
     assert_eq!(shoot["kubernetes"]["value"], "1.34");
     let (_, _, shoot) = run(&text.replace("2028-01-01", "\"2028-01-01T00:00:00Z\""));
     assert_eq!(shoot["kubernetes"]["value"], "1.34.2");
     // Unreadable images provide no defaults.
-    let images = text.replace(", expirationDate: 2028-01-01", "").replace(
-        "versions: [{version: 1.0.0}]",
-        "versions: [{version: 1.0.0}, 7]",
-    );
+    let images = text
+        .replace(", expirationDate: 2028-01-01", "")
+        .replace("versions: [{version: 1.0.0}]", "versions: [{version: 1.0.0}, 7]");
     let (code, _, shoot) = run(&images);
-    assert_eq!(
-        (code, shoot["kubernetes"]["value"].as_str()),
-        (2, Some("1.34.2"))
-    );
-    assert!(
-        !shoot["filled"].to_string().contains("image.version"),
-        "{shoot}"
-    );
+    assert_eq!((code, shoot["kubernetes"]["value"].as_str()), (2, Some("1.34.2")));
+    assert!(!shoot["filled"].to_string().contains("image.version"), "{shoot}");
 }

@@ -95,23 +95,11 @@ fn text_of(dir: &Dir, name: &str) -> String {
 }
 
 fn retire(dir: &Dir, args: &[&str]) -> Ran {
-    let with = [
-        "--now",
-        NOW,
-        "-p",
-        "profile.yaml",
-        "--with",
-        "child.yaml",
-        "--with",
-        "shoots.yaml",
-    ];
+    let with =
+        ["--now", NOW, "-p", "profile.yaml", "--with", "child.yaml", "--with", "shoots.yaml"];
     let mut all = vec!["retire"];
     all.extend(args);
-    all.extend(if args.contains(&"--now") {
-        &with[2..]
-    } else {
-        &with[..]
-    });
+    all.extend(if args.contains(&"--now") { &with[2..] } else { &with[..] });
     dir.run(&all)
 }
 
@@ -123,12 +111,7 @@ fn names(list: &Value) -> Vec<&str> {
     list.as_array()
         .unwrap()
         .iter()
-        .map(|item| {
-            item["maintenance"]["name"]
-                .as_str()
-                .or(item["name"].as_str())
-                .unwrap()
-        })
+        .map(|item| item["maintenance"]["name"].as_str().or(item["name"].as_str()).unwrap())
         .collect()
 }
 
@@ -162,23 +145,12 @@ fn plan_matches_maintain_and_lint() {
             assert_eq!(written.stdout, "", "{}", written.stderr);
             assert_ne!(text_of(&dir, "profile.yaml"), PROFILE, "{}", written.stderr);
             edited += 1;
-            let update = dir.run(&[
-                "lint",
-                "--now",
-                NOW,
-                "--old",
-                "old.yaml",
-                "profile.yaml",
-                "-f",
-                "json",
-            ]);
+            let update =
+                dir.run(&["lint", "--now", NOW, "--old", "old.yaml", "profile.yaml", "-f", "json"]);
             assert_eq!(json(&update)["summary"]["errors"], 0, "{}", update.stdout);
             // Later runs do not deprecate the version again.
-            let entry: Vec<&str> = entry
-                .iter()
-                .copied()
-                .take_while(|arg| *arg != "--notice")
-                .collect();
+            let entry: Vec<&str> =
+                entry.iter().copied().take_while(|arg| *arg != "--notice").collect();
             for (day, state) in [("2027-02-03", "wait"), ("2029-01-01", "inUse")] {
                 let args = [&entry[..], &["--now", day, "-f", "json"]].concat();
                 let later = json(&retire(&dir, &args));
@@ -220,32 +192,20 @@ fn plan_matches_maintain_and_lint() {
                 .iter()
                 .find(|shoot| shoot["name"] == name)
                 .unwrap();
-            assert_eq!(
-                same["windows"], user["maintenance"]["windows"],
-                "{entry:?} {name}"
-            );
+            assert_eq!(same["windows"], user["maintenance"]["windows"], "{entry:?} {name}");
             compared += 1;
             moved += usize::from(user["maintenance"]["windows"].as_array().unwrap().len() > 1);
         }
     }
-    assert!(
-        compared >= 9 && moved >= 5 && edited >= 3,
-        "{compared} {moved} {edited}"
-    );
+    assert!(compared >= 9 && moved >= 5 && edited >= 3, "{compared} {moved} {edited}");
 }
 
 #[test]
 fn lists_shoots_and_steps() {
     let dir = landscape();
     let report = json(&retire(&dir, &["kubernetes", "1.32.3", "-f", "json"]));
-    assert_eq!(
-        (&report["state"], &report["date"]),
-        (&Value::from("wait"), &report["expires"])
-    );
-    let report = json(&retire(
-        &dir,
-        &["kubernetes", "1.32.3", "--notice", "90d", "-f", "json"],
-    ));
+    assert_eq!((&report["state"], &report["date"]), (&Value::from("wait"), &report["expires"]));
+    let report = json(&retire(&dir, &["kubernetes", "1.32.3", "--notice", "90d", "-f", "json"]));
     assert_eq!(report["state"], "announce", "{report}");
     assert_eq!(report["expires"], "2027-02-10T00:00:00Z");
     // 90 days from now, and then the next midnight.
@@ -258,14 +218,8 @@ fn lists_shoots_and_steps() {
     assert_eq!(names(&report["shoots"]), ["six"]);
     // A later expiration date is kept unless explicitly overridden.
     let report = json(&retire(&dir, &["kubernetes", "1.32.5", "-f", "json"]));
-    assert_eq!(
-        (&report["state"], &report["edit"]),
-        (&Value::from("wait"), &Value::Null)
-    );
-    let report = json(&retire(
-        &dir,
-        &["kubernetes", "1.32.5", "--notice", "30d", "-f", "json"],
-    ));
+    assert_eq!((&report["state"], &report["edit"]), (&Value::from("wait"), &Value::Null));
+    let report = json(&retire(&dir, &["kubernetes", "1.32.5", "--notice", "30d", "-f", "json"]));
     assert_eq!(report["date"], "2027-03-03T00:00:00Z");
     // After the date.
     let late = ["kubernetes", "1.32.5", "--now", "2028-01-01", "-f", "json"];
@@ -276,15 +230,7 @@ fn lists_shoots_and_steps() {
     assert_eq!(names(&report["shoots"]).len(), 6);
     assert_eq!(report["edit"]["accepted"], true);
     // Without Shoots, usage is unknown.
-    let alone = dir.run(&[
-        "retire",
-        "machine-type",
-        "other",
-        "-p",
-        "profile.yaml",
-        "-f",
-        "json",
-    ]);
+    let alone = dir.run(&["retire", "machine-type", "other", "-p", "profile.yaml", "-f", "json"]);
     assert_eq!(json(&alone)["state"], "inUse");
 }
 
@@ -298,27 +244,13 @@ fn removal_requires_complete_usage_information() {
         classification: deprecated, expirationDate: \"2027-12-01T00:00:00Z\"}\n",
     );
     let run = |shoots: &str, format: &str| {
-        let dir = Dir::with(&[
-            ("profile.yaml", announced.as_str()),
-            ("shoots.yaml", shoots),
-        ]);
-        let args = [
-            "retire",
-            "kubernetes",
-            "1.33.2",
-            "--now",
-            NOW,
-            "-p",
-            "profile.yaml",
-        ];
+        let dir = Dir::with(&[("profile.yaml", announced.as_str()), ("shoots.yaml", shoots)]);
+        let args = ["retire", "kubernetes", "1.33.2", "--now", NOW, "-p", "profile.yaml"];
         dir.run(&[&args[..], &["--with", "shoots.yaml", "-f", format]].concat())
     };
     let state = |shoots: &str| json(&run(shoots, "json"));
     let text = |shoots: &str| run(shoots, "table").stdout;
-    assert_eq!(
-        state(&shoot("one", own, "1.34.0", "1.0.1", false))["state"],
-        "removable"
-    );
+    assert_eq!(state(&shoot("one", own, "1.34.0", "1.0.1", false))["state"], "removable");
     // The prefix resolves to 1.33.3 today, but may have resolved to an older version before.
     let partial = state(&shoot("one", own, "1.33", "1.0.1", false));
     assert_eq!(
@@ -326,25 +258,11 @@ fn removal_requires_complete_usage_information() {
         (&Value::from("wait"), &Value::from(true))
     );
     let other = shoot("one", own, "1.34.0", "1.0.1", false);
-    let child = shoot(
-        "two",
-        "{kind: NamespacedCloudProfile, name: missing}",
-        "1.33.2",
-        "1.0.1",
-        false,
-    );
+    let child =
+        shoot("two", "{kind: NamespacedCloudProfile, name: missing}", "1.33.2", "1.0.1", false);
     // A Shoot of another CloudProfile cannot use this one; one in a broken document may.
-    let elsewhere = shoot(
-        "three",
-        "{kind: CloudProfile, name: other}",
-        "1.33.2",
-        "1.0.1",
-        false,
-    );
-    assert_eq!(
-        state(&format!("{other}---\n{elsewhere}"))["state"],
-        "removable"
-    );
+    let elsewhere = shoot("three", "{kind: CloudProfile, name: other}", "1.33.2", "1.0.1", false);
+    assert_eq!(state(&format!("{other}---\n{elsewhere}"))["state"], "removable");
     let header = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\n";
     let named = shoot("four", own, "1.34.0", "1.0.1", false).replace("minimum: 1", "minimum: [");
     for unread in [format!("{header}spec: [\n"), named] {
@@ -360,19 +278,10 @@ fn removal_requires_complete_usage_information() {
     let begun = shoot("six", own, "1.33", "1.0.1", false);
     let broken = format!("{header}spec: [\n");
     for (open, reason) in [
-        (
-            &child,
-            "Shoot garden-a/two may use it through a NamespacedCloudProfile that is not in",
-        ),
+        (&child, "Shoot garden-a/two may use it through a NamespacedCloudProfile that is not in"),
         (&begun, "Shoots with an omitted or partial version"),
-        (
-            &broken,
-            "Unreadable documents may also use it. Fix or exclude",
-        ),
-        (
-            &marked,
-            "Cannot determine spec.kubernetes.version of Shoot garden-a/five (shoots.yaml:",
-        ),
+        (&broken, "Unreadable documents may also use it. Fix or exclude"),
+        (&marked, "Cannot determine spec.kubernetes.version of Shoot garden-a/five (shoots.yaml:"),
     ] {
         let output = text(&format!("{other}---\n{open}"));
         let all = output.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -397,21 +306,10 @@ fn each_step_can_be_written() {
     assert_ne!(child, CHILD);
     let own = "{kind: CloudProfile, name: local}";
     let before = shoot("one", own, "1.32.5", "1.0.1", false);
-    let dir = Dir::with(&[
-        ("profile.yaml", PROFILE),
-        ("child.yaml", &child),
-        ("shoots.yaml", &before),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", PROFILE), ("child.yaml", &child), ("shoots.yaml", &before)]);
     let step = |now: &str, more: &[&str]| {
-        let args = [
-            "image",
-            "linux",
-            "1.0.1",
-            "--now",
-            now,
-            "-p",
-            "profile.yaml",
-        ];
+        let args = ["image", "linux", "1.0.1", "--now", now, "-p", "profile.yaml"];
         let with = ["--with", "child.yaml", "--with", "shoots.yaml"];
         dir.run(&[&["retire"], &args[..], &with, more].concat())
     };
@@ -420,31 +318,16 @@ fn each_step_can_be_written() {
         let old = text_of(&dir, file);
         dir.write("old.yaml", &old);
         let diff = step(now, &["--diff"]);
-        assert!(
-            diff.stdout.starts_with(&format!("--- {file}\n")),
-            "{}",
-            diff.stdout
-        );
+        assert!(diff.stdout.starts_with(&format!("--- {file}\n")), "{}", diff.stdout);
         let ran = step(now, &["--write"]);
-        assert_eq!(
-            (i32::from(ran.exit.code()), &*ran.stdout),
-            (0, ""),
-            "{}",
-            ran.stderr
-        );
-        assert!(
-            ran.stderr.contains(&format!("cpcap: changed {file}\n")),
-            "{}",
-            ran.stderr
-        );
+        assert_eq!((i32::from(ran.exit.code()), &*ran.stdout), (0, ""), "{}", ran.stderr);
+        assert!(ran.stderr.contains(&format!("cpcap: changed {file}\n")), "{}", ran.stderr);
         let new = text_of(&dir, file);
         assert_ne!(new, old);
         let around = ["profile.yaml", "child.yaml", "shoots.yaml"];
         let around = around.iter().filter(|other| **other != file);
         let with: Vec<&str> = around.flat_map(|other| ["--with", other]).collect();
-        let args = [
-            "lint", "--now", now, "--old", "old.yaml", file, "-f", "json",
-        ];
+        let args = ["lint", "--now", now, "--old", "old.yaml", file, "-f", "json"];
         let lint = json(&dir.run(&[&args[..], &with].concat()));
         assert_eq!(lint["summary"]["errors"], 0, "{lint}");
         (new, ran.stderr)
@@ -457,35 +340,15 @@ fn each_step_can_be_written() {
         .map(|step| (step["code"].as_str().unwrap(), step["date"].as_str()))
         .collect();
     let (date, end) = (Some("2027-05-02T00:00:00Z"), Some("2027-09-01T00:00:00Z"));
-    assert_eq!(
-        steps,
-        [
-            ("announce", None),
-            ("wait", date),
-            ("children", end),
-            ("remove", end)
-        ]
-    );
+    assert_eq!(steps, [("announce", None), ("wait", date), ("children", end), ("remove", end)]);
     make(NOW, "profile.yaml");
     // One Shoot still uses the version.
     let late = "2027-10-01";
     let left = json(&step(late, &["-f", "json"]));
-    assert_eq!(
-        (&left["state"], names(&left["shoots"])),
-        (&Value::from("inUse"), vec!["one"])
-    );
+    assert_eq!((&left["state"], names(&left["shoots"])), (&Value::from("inUse"), vec!["one"]));
     let nothing = step(late, &["--write"]);
-    assert!(
-        nothing
-            .stderr
-            .contains("is unchanged: 1 Shoot still uses it"),
-        "{}",
-        nothing.stderr
-    );
-    dir.write(
-        "shoots.yaml",
-        before.replace("version: 1.0.1", "version: 1.1.2"),
-    );
+    assert!(nothing.stderr.contains("is unchanged: 1 Shoot still uses it"), "{}", nothing.stderr);
+    dir.write("shoots.yaml", before.replace("version: 1.0.1", "version: 1.1.2"));
     let (child, stderr) = make(late, "child.yaml");
     assert!(
         !child.contains("machineImages")
@@ -494,10 +357,7 @@ fn each_step_can_be_written() {
         "{child}{stderr}"
     );
     let (profile, stderr) = make(late, "profile.yaml");
-    assert!(
-        !profile.contains("1.0.1") && stderr.contains("# the old one"),
-        "{profile}{stderr}"
-    );
+    assert!(!profile.contains("1.0.1") && stderr.contains("# the old one"), "{profile}{stderr}");
     assert!(
         profile
             .contains("      - {version: 1.1.2, image: a}\n      - {version: 0.9.0, image: c}\n")
@@ -513,26 +373,14 @@ fn a_removal_is_checked() {
     let dir = Dir::with(&[("profile.yaml", PROFILE), ("shoots.yaml", &*shoots)]);
     for (entry, removed) in [
         (&["kubernetes", "1.33.2"][..], "    - version: 1.33.2\n"),
-        (
-            &["image", "linux", "1.1.2"],
-            "    - {version: 1.1.2, classification: supported}\n",
-        ),
+        (&["image", "linux", "1.1.2"], "    - {version: 1.1.2, classification: supported}\n"),
         (
             &["machine-type", "other"],
             "  - {name: other, cpu: \"2\", gpu: \"0\", memory: 8Gi, usable: false}\n",
         ),
     ] {
-        let args = [
-            "retire",
-            "--now",
-            NOW,
-            "-p",
-            "profile.yaml",
-            "--with",
-            "shoots.yaml",
-            "-f",
-            "json",
-        ];
+        let args =
+            ["retire", "--now", NOW, "-p", "profile.yaml", "--with", "shoots.yaml", "-f", "json"];
         let report = json(&dir.run(&[&args[..1], entry, &args[1..]].concat()));
         assert_eq!(report["state"], "removable", "{report}");
         assert!(PROFILE.contains(removed));
@@ -603,14 +451,8 @@ fn edits_preserve_formatting() {
          startTime: \"2029-01-01T00:00:00Z\"}]}",
     );
     dir.write("profile.yaml", &stages);
-    dir.write(
-        ".cpcap.yaml",
-        "feature-gates: {VersionClassificationLifecycle: true}\n",
-    );
-    let ran = retire(
-        &dir,
-        &["image", "linux", "1.0.1", "--notice", "90d", "--write"],
-    );
+    dir.write(".cpcap.yaml", "feature-gates: {VersionClassificationLifecycle: true}\n");
+    let ran = retire(&dir, &["image", "linux", "1.0.1", "--notice", "90d", "--write"]);
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let text = text_of(&dir, "profile.yaml");
     assert!(
@@ -626,67 +468,27 @@ fn edits_preserve_formatting() {
 fn reports_invalid_requests() {
     let dir = landscape();
     for (args, output) in [
-        (
-            &["machine-type", "othr"][..],
-            "lists machine type `othr`; did you mean `other`?",
-        ),
+        (&["machine-type", "othr"][..], "lists machine type `othr`; did you mean `other`?"),
         (&["image", "linux"], "cpcap retire image NAME VERSION"),
+        (&["machine-type", "a", "b"], "is not a file or directory; specify one entry at a time"),
+        (&["kubernetes", "1.32.3", "--notice", "2020-01-01"], "is in the past"),
         (
-            &["machine-type", "a", "b"],
-            "is not a file or directory; specify one entry at a time",
-        ),
-        (
-            &["kubernetes", "1.32.3", "--notice", "2020-01-01"],
-            "is in the past",
-        ),
-        (
-            &[
-                "kubernetes",
-                "1.32.3",
-                "--now",
-                "9999-01-01",
-                "--notice",
-                "400d",
-            ],
+            &["kubernetes", "1.32.3", "--now", "9999-01-01", "--notice", "400d"],
             "is after the year 9999",
         ),
-        (
-            &["kubernetes", "1.32.3", "--notice", "900000d"],
-            "900000d is more than a thousand years",
-        ),
-        (
-            &["kubernetes", "1.32.3", "--notice", "12y"],
-            "unknown time unit `y`",
-        ),
+        (&["kubernetes", "1.32.3", "--notice", "900000d"], "900000d is more than a thousand years"),
+        (&["kubernetes", "1.32.3", "--notice", "12y"], "unknown time unit `y`"),
     ] {
         let ran = retire(&dir, args);
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?}");
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
     let child = dir.run(&["retire", "kubernetes", "1.32.3", "-p", "child.yaml"]);
-    assert!(
-        child.stderr.contains("no CloudProfile found"),
-        "{}",
-        child.stderr
-    );
-    dir.write(
-        "again.yaml",
-        PROFILE.replace("name: local}\nspec", "name: second}\nspec"),
-    );
-    let both = dir.run(&[
-        "retire",
-        "kubernetes",
-        "1.32.3",
-        "-p",
-        "profile.yaml",
-        "-p",
-        "again.yaml",
-    ]);
-    assert!(
-        both.stderr.contains("select one with --profile-name"),
-        "{}",
-        both.stderr
-    );
+    assert!(child.stderr.contains("no CloudProfile found"), "{}", child.stderr);
+    dir.write("again.yaml", PROFILE.replace("name: local}\nspec", "name: second}\nspec"));
+    let both =
+        dir.run(&["retire", "kubernetes", "1.32.3", "-p", "profile.yaml", "-p", "again.yaml"]);
+    assert!(both.stderr.contains("select one with --profile-name"), "{}", both.stderr);
     // Both in one file: one of them changes.
     let second = PROFILE.replace("name: local}\nspec", "name: second}\nspec");
     dir.write("both.yaml", format!("{PROFILE}---\n{second}"));
@@ -699,19 +501,13 @@ fn reports_invalid_requests() {
         "{text}"
     );
     let none = picked("third");
-    assert!(
-        none.stderr.contains("no CloudProfile `third` found"),
-        "{}",
-        none.stderr
-    );
+    assert!(none.stderr.contains("no CloudProfile `third` found"), "{}", none.stderr);
     // A change that the API server would reject is not written.
     for flag in ["--write", "--diff"] {
         let newest = retire(&dir, &["kubernetes", "1.33.2", flag]);
         assert_eq!(i32::from(newest.exit.code()), 1, "{}", newest.stderr);
         assert!(
-            newest
-                .stderr
-                .contains("rule: lifecycle/expiring-latest-version"),
+            newest.stderr.contains("rule: lifecycle/expiring-latest-version"),
             "{}",
             newest.stderr
         );
@@ -727,10 +523,8 @@ fn existing_errors_get_the_edit_rejected() {
         "{version: 1.0.1, lifecycle: [{classification: supported}]}",
     );
     let typed = PROFILE.replace("{name: m,", "{name: \"a: b\",");
-    let entries: [(&str, &[&str]); 2] = [
-        (&stages, &["image", "linux", "1.0.1"]),
-        (&typed, &["machine-type", "a: b"]),
-    ];
+    let entries: [(&str, &[&str]); 2] =
+        [(&stages, &["image", "linux", "1.0.1"]), (&typed, &["machine-type", "a: b"])];
     for (profile, entry) in entries {
         let dir = Dir::with(&[("profile.yaml", profile)]);
         let run = |more: &[&str]| {
@@ -742,19 +536,12 @@ fn existing_errors_get_the_edit_rejected() {
         assert!(text.contains(output), "{text}");
         let report = run(&["-f", "json"]);
         let edit = &json(&report)["edit"];
-        assert_eq!(
-            (&edit["accepted"], &edit["remaining"]),
-            (&false.into(), &1.into())
-        );
+        assert_eq!((&edit["accepted"], &edit["remaining"]), (&false.into(), &1.into()));
         let (diff, written) = (run(&["--diff"]), run(&["--write", "-q"]));
         for ran in [&diff, &written] {
             assert!(ran.stderr.contains(output), "{}", ran.stderr);
         }
-        assert!(
-            diff.stdout.starts_with("--- profile.yaml"),
-            "{}",
-            diff.stdout
-        );
+        assert!(diff.stdout.starts_with("--- profile.yaml"), "{}", diff.stdout);
         assert_eq!(text_of(&dir, "profile.yaml"), profile);
         let forced = run(&["--write", "--force"]);
         assert_ne!(text_of(&dir, "profile.yaml"), profile);
@@ -787,10 +574,7 @@ fn upgrade_step_matches_the_table() {
     let step_of = step(&report, "move");
     assert_eq!(
         (&step_of["text"], &step_of["date"]),
-        (
-            &format!("Then: {child}").into(),
-            &"2027-09-01T00:00:00Z".into()
-        )
+        (&format!("Then: {child}").into(), &"2027-09-01T00:00:00Z".into())
     );
     let dead_ends = PROFILE.replace(
         "{version: 1.1.2, classification: supported}",
@@ -821,8 +605,7 @@ fn waits_for_extended_expiration_dates() {
         assert!(report["childrenRemoval"].is_null(), "{report}");
         let ran = run(now, &["--write"]);
         assert!(
-            ran.stderr
-                .contains("is unchanged: the notice period runs until 2027-09-01"),
+            ran.stderr.contains("is unchanged: the notice period runs until 2027-09-01"),
             "{}",
             ran.stderr
         );
@@ -834,49 +617,27 @@ fn waits_for_extended_expiration_dates() {
 #[test]
 fn many_children_of_a_file_change_at_once() {
     let number = 40;
-    let children: Vec<String> = (0..number)
-        .map(|at| CHILD.replace("name: child,", &format!("name: child{at},")))
-        .collect();
+    let children: Vec<String> =
+        (0..number).map(|at| CHILD.replace("name: child,", &format!("name: child{at},"))).collect();
     let own = "{kind: CloudProfile, name: local}";
     let shoots = shoot("one", own, "1.32.5", "1.0.1", false);
     let dir = landscape();
     dir.write("child.yaml", children.join("---\n"));
     dir.write("shoots.yaml", shoots);
-    let ran = retire(
-        &dir,
-        &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"],
-    );
+    let ran = retire(&dir, &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"]);
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let text = text_of(&dir, "child.yaml");
-    assert_eq!(
-        (
-            text.matches("name: child").count(),
-            text.matches("1.32.3").count()
-        ),
-        (number, 0)
-    );
+    assert_eq!((text.matches("name: child").count(), text.matches("1.32.3").count()), (number, 0));
     // Objects of one list, too.
     let items: String = children[..3]
         .iter()
         .map(|child| format!("- {}\n", child.trim_end().replace('\n', "\n  ")))
         .collect();
-    dir.write(
-        "child.yaml",
-        format!("apiVersion: v1\nkind: List\nitems:\n{items}"),
-    );
-    let ran = retire(
-        &dir,
-        &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"],
-    );
+    dir.write("child.yaml", format!("apiVersion: v1\nkind: List\nitems:\n{items}"));
+    let ran = retire(&dir, &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"]);
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let text = text_of(&dir, "child.yaml");
-    assert_eq!(
-        (
-            text.matches("name: child").count(),
-            text.matches("1.32.3").count()
-        ),
-        (3, 0)
-    );
+    assert_eq!((text.matches("name: child").count(), text.matches("1.32.3").count()), (3, 0));
 }
 
 /// The removed comment is reported.
@@ -891,16 +652,10 @@ fn removes_comments_nested_below_an_entry() {
     let own = "{kind: CloudProfile, name: local}";
     dir.write("shoots.yaml", shoot("one", own, "1.32.5", "1.0.1", false));
     dir.write("child.yaml", "");
-    let ran = retire(
-        &dir,
-        &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"],
-    );
+    let ran = retire(&dir, &["kubernetes", "1.32.3", "--now", "2027-10-01", "--write"]);
     assert_eq!(i32::from(ran.exit.code()), 0, "{}", ran.stderr);
     let text = text_of(&dir, "profile.yaml");
-    assert!(
-        !text.contains("1.32.3") && !text.contains("team A"),
-        "{text}"
-    );
+    assert!(!text.contains("1.32.3") && !text.contains("team A"), "{text}");
     assert!(text.contains("# for the newest only"), "{text}");
     assert!(ran.stderr.contains("# kept for team A"), "{}", ran.stderr);
 }
@@ -952,20 +707,13 @@ fn keeps_a_required_upgrade_target() {
     let version = "    - version: 1592.8.0\n      cri: *cri\n      capabilityFlavors: *flavors\n";
     assert!(old.contains(version), "{old}");
     let ran = plan(&dir, &entry, &[&ALL[..], &["--diff"]].concat());
-    assert!(
-        ran.stdout.contains("-    - version: 1592.8.0\n"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("-    - version: 1592.8.0\n"), "{}", ran.stdout);
     dir.write("profile.yaml", old.replace(version, ""));
     let now = ["--now", "2026-11-29", "--with", "shoots.yaml", "-f", "json"];
     let diff = json(&dir.run(&[&["diff", "old.yaml", "profile.yaml"], &now[..]].concat()));
     let kinds = |report: &Value| -> Vec<String> {
         let impacts = report["objects"][0]["impacts"].as_array().unwrap();
-        impacts
-            .iter()
-            .map(|impact| impact["kind"].to_string())
-            .collect()
+        impacts.iter().map(|impact| impact["kind"].to_string()).collect()
     };
     assert_eq!(kinds(&report["diff"]), kinds(&diff));
     assert!(kinds(&diff).contains(&"\"stuck\"".to_owned()), "{diff}");
@@ -976,10 +724,7 @@ fn keeps_a_required_upgrade_target() {
 fn plan_matches_write() {
     let dir = maintained();
     for (entry, files) in [
-        (
-            &["kubernetes", "1.36.0"][..],
-            &["-p", "alone.yaml"] as &[&str],
-        ),
+        (&["kubernetes", "1.36.0"][..], &["-p", "alone.yaml"] as &[&str]),
         (&["image", "gardenlinux", "1592.9.0"], &ALL),
         (&["image", "gardenlinux", "1592.8.0"], &ALL),
         (&["image", "local", "1.0.0"], &["-p", "alone.yaml"]),
@@ -993,12 +738,7 @@ fn plan_matches_write() {
         dir.write(file, &old);
         let text = plan_ran.stdout.split_whitespace().collect::<Vec<_>>();
         let text = text.join(" ");
-        assert_eq!(
-            text.contains("`--write` makes this edit"),
-            writes,
-            "{text}\n{}",
-            ran.stderr
-        );
+        assert_eq!(text.contains("`--write` makes this edit"), writes, "{text}\n{}", ran.stderr);
         assert_eq!(plan_ran.exit, ran.exit, "{text}\n{}", ran.stderr);
         assert!(!text.ends_with("does not include this edit."), "{text}");
     }

@@ -61,15 +61,10 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
     let name = *provider.field("type").string();
     let mut configs = vec![(provider.field("controlPlaneConfig"), "ControlPlaneConfig")];
     if name != "ironcore-metal" {
-        configs.push((
-            provider.field("infrastructureConfig"),
-            "InfrastructureConfig",
-        ));
+        configs.push((provider.field("infrastructureConfig"), "InfrastructureConfig"));
     }
     if !matches!(name, "ironcore-metal" | "stackit") {
-        let pools = provider
-            .field("workers")
-            .list(|pool| pool.field("providerConfig"));
+        let pools = provider.field("workers").list(|pool| pool.field("providerConfig"));
         configs.extend(pools.iter().map(|config| (*config, "WorkerConfig")));
     }
     configs.push((networking.field("providerConfig"), "NetworkConfig"));
@@ -84,10 +79,7 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
     let addons = spec.field("extensions").list(|entry| {
         let (api_version, kind) = match *entry.field("type").string() {
             _ if entry.field("disabled").boolean().value == Some(true) => return None,
-            "registry-cache" => (
-                "registry.extensions.gardener.cloud/v1alpha3",
-                "RegistryConfig",
-            ),
+            "registry-cache" => ("registry.extensions.gardener.cloud/v1alpha3", "RegistryConfig"),
             "registry-mirror" => ("mirror.extensions.gardener.cloud/v1alpha1", "MirrorConfig"),
             "shoot-networking-filter" => (
                 "shoot-networking-filter.extensions.config.gardener.cloud/v1alpha1",
@@ -95,10 +87,7 @@ fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'stat
             ),
             _ => return None,
         };
-        Some((
-            entry.field("providerConfig"),
-            find_config_type(api_version, kind)?,
-        ))
+        Some((entry.field("providerConfig"), find_config_type(api_version, kind)?))
     });
     configs
         .into_iter()
@@ -142,10 +131,7 @@ fn decoded(item: &DecodedObject<'_>, sources: &Sources) -> Decoded {
         }
     }
     let plain = |kind: &ShapeKind| {
-        matches!(
-            kind,
-            ShapeKind::UnknownField { .. } | ShapeKind::WrongType { .. }
-        )
+        matches!(kind, ShapeKind::UnknownField { .. } | ShapeKind::WrongType { .. })
     };
     Decoded {
         accepts: problems.is_empty() && !rejected,
@@ -159,13 +145,8 @@ fn provider_of(item: &DecodedObject<'_>) -> Option<&'static Provider> {
     match item.body {
         ObjectSpec::CloudProfile(_) => provider::find(json["spec"]["type"].as_str()?),
         ObjectSpec::NamespacedCloudProfile(_) => {
-            let name = json["spec"]["providerConfig"]["apiVersion"]
-                .as_str()?
-                .to_owned();
-            provider::ALL
-                .iter()
-                .find(|provider| provider.api_version == name)
-                .copied()
+            let name = json["spec"]["providerConfig"]["apiVersion"].as_str()?.to_owned();
+            provider::ALL.iter().find(|provider| provider.api_version == name).copied()
         }
         ObjectSpec::Shoot(_) => None,
     }
@@ -174,10 +155,7 @@ fn provider_of(item: &DecodedObject<'_>) -> Option<&'static Provider> {
 /// Compares schema and decoder on each object. Returns the total and the number that both reject.
 fn compare(schemas: &Schemas, name: &str, text: &str) -> (usize, usize) {
     let mut sources = Sources::default();
-    let inputs = [InputFile {
-        file: sources.add(Source::new("object.yaml", text)),
-        fault: None,
-    }];
+    let inputs = [InputFile { file: sources.add(Source::new("object.yaml", text)), fault: None }];
     let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let mut counts = (0, 0);
@@ -228,19 +206,14 @@ fn recorded_objects() {
         let (all, rejected) = compare(&schemas, &id, &text);
         counts = (counts.0 + all, counts.1 + rejected);
     }
-    println!(
-        "recorded objects: {}, rejected by both: {}",
-        counts.0, counts.1
-    );
+    println!("recorded objects: {}, rejected by both: {}", counts.0, counts.1);
     assert!(counts.0 > 1000 && counts.1 > 5, "{counts:?}");
 }
 
 #[test]
 fn schemas_agree_with_the_decoder_on_extension_configs() {
     let schemas = Schemas::new();
-    let cases = ["extension-configs", "addon-configs"]
-        .map(recorded::cases)
-        .concat();
+    let cases = ["extension-configs", "addon-configs"].map(recorded::cases).concat();
     let rejected = cases.iter().step_by(3).map(|case| {
         let text = case["input"]["object"].as_str().unwrap();
         compare(&schemas, &case["id"].to_string(), text).1
@@ -264,10 +237,7 @@ fn schemas_agree_with_the_decoder_on_public_files() {
         );
         counts = (counts.0 + all, counts.1 + rejected);
     }
-    println!(
-        "objects of real files: {}, rejected by both: {}",
-        counts.0, counts.1
-    );
+    println!("objects of real files: {}, rejected by both: {}", counts.0, counts.1);
     assert!(counts.0 > 20, "{counts:?}");
 }
 
@@ -288,10 +258,7 @@ fn mutated_objects() {
         let text = std::fs::read_to_string(crate::common::root().join("testdata/small").join(file))
             .unwrap();
         let mut sources = Sources::default();
-        let inputs = [InputFile {
-            file: sources.add(Source::new(file, text)),
-            fault: None,
-        }];
+        let inputs = [InputFile { file: sources.add(Source::new(file, text)), fault: None }];
         let files = parse_files(&sources, &inputs);
         let landscape = Landscape::new(&files);
         for item in &landscape.items {
@@ -299,9 +266,8 @@ fn mutated_objects() {
             let mut paths = Vec::new();
             pointers(&object, String::new(), &mut paths);
             // Changing `apiVersion` or `kind` would select a different schema.
-            for path in paths
-                .iter()
-                .filter(|path| !["", "/kind", "/apiVersion"].contains(&path.as_str()))
+            for path in
+                paths.iter().filter(|path| !["", "/kind", "/apiVersion"].contains(&path.as_str()))
             {
                 for value in mutants(object.pointer(path).unwrap()) {
                     let mut mutant = object.clone();
@@ -313,10 +279,7 @@ fn mutated_objects() {
             }
         }
     }
-    println!(
-        "mutated objects: {}, rejected by both: {}",
-        counts.0, counts.1
-    );
+    println!("mutated objects: {}, rejected by both: {}", counts.0, counts.1);
     assert!(counts.0 > 2000 && counts.1 > 1000, "{counts:?}");
 }
 
@@ -387,10 +350,8 @@ fn formatted_strings() {
     };
     let mut counts = [0, 0];
     for case in recorded::cases("values") {
-        let (what, text) = (
-            case["input"]["what"].as_str().unwrap(),
-            case["input"]["text"].as_str().unwrap(),
-        );
+        let (what, text) =
+            (case["input"]["what"].as_str().unwrap(), case["input"]["text"].as_str().unwrap());
         let (cpu, time, timeout) = match what {
             "quantity" => (text, "2026-01-01T00:00:00Z", "1h"),
             "time" => ("1", text, "1h"),
@@ -433,11 +394,8 @@ fn patterns_are_portable() {
         let built = Regex::new(pattern);
         assert!(built.is_ok(), "{pattern}: {built:?}");
         assert!(!pattern.contains("(?"), "{pattern}");
-        let escaped = |rest: &str| {
-            [".", "+", "xA0", "x85"]
-                .iter()
-                .any(|known| rest.starts_with(known))
-        };
+        let escaped =
+            |rest: &str| [".", "+", "xA0", "x85"].iter().any(|known| rest.starts_with(known));
         assert!(pattern.split('\\').skip(1).all(escaped), "{pattern}");
     }
 }
@@ -460,24 +418,11 @@ fn the_pattern_of_quantities_is_exact() {
         }
     }
     texts.extend(
-        [
-            "e-9",
-            "e-10",
-            "1e-10",
-            "e-09",
-            "0e00",
-            "128974848",
-            "12e6Gi",
-            "1.5Gi ",
-        ]
-        .map(str::to_owned),
+        ["e-9", "e-10", "1e-10", "e-09", "0e00", "128974848", "12e6Gi", "1.5Gi "]
+            .map(str::to_owned),
     );
     let recorded = recorded::cases("values");
-    texts.extend(
-        recorded
-            .iter()
-            .map(|case| case["input"]["text"].as_str().unwrap().to_owned()),
-    );
+    texts.extend(recorded.iter().map(|case| case["input"]["text"].as_str().unwrap().to_owned()));
     for text in texts {
         let read = Quantity::decode(&text);
         assert_eq!(pattern.is_match(&text), read.is_ok(), "{text:?}: {read:?}");
@@ -515,12 +460,7 @@ fn enum_values_are_suggested() {
         classification["anyOf"][0]["enum"],
         json!(["preview", "supported", "deprecated", "expired"])
     );
-    assert!(
-        classification["description"]
-            .as_str()
-            .unwrap()
-            .contains("preview")
-    );
+    assert!(classification["description"].as_str().unwrap().contains("preview"));
     assert_eq!(
         field("v1beta1.MachineImageVersion", "architectures")["items"]["anyOf"][0]["enum"],
         json!(["amd64", "arm64"])

@@ -39,18 +39,14 @@ fn follow_rollout_guide(dir: &Dir) {
                 let output = ran.stdout + &ran.stderr;
                 assert_eq!(ran.exit.code(), 0, "{command}\n{output}");
                 if args[0] == "check" {
-                    assert!(
-                        output.contains("1 changed since main"),
-                        "{command}\n{output}"
-                    );
+                    assert!(output.contains("1 changed since main"), "{command}\n{output}");
                     checks += 1;
                 }
                 edits += usize::from(args.contains(&"--write"));
             }
-            ["git", "commit", ..] => drop(git(
-                dir.path(),
-                &["commit", "--allow-empty", "-qam", "Edit"],
-            )),
+            ["git", "commit", ..] => {
+                drop(git(dir.path(), &["commit", "--allow-empty", "-qam", "Edit"]))
+            }
             ["git", args @ ..] => drop(git(dir.path(), args)),
             ["cp", ..] => write_export("upgraded"),
             ["cat" | "cd", ..] => {}
@@ -83,15 +79,9 @@ fn rollout_with_plain_manifests() {
         let items = list["versions"].as_array().unwrap().iter();
         items.map(|item| item["version"].clone()).collect()
     };
-    assert_eq!(
-        versions(&spec["kubernetes"]),
-        ["1.34.4", "1.34.3", "1.33.7"]
-    );
+    assert_eq!(versions(&spec["kubernetes"]), ["1.34.4", "1.34.3", "1.33.7"]);
     assert_eq!(versions(&spec["machineImages"][0]), ["1877.3.0"]);
-    assert_eq!(
-        spec["machineImages"][0]["versions"][0]["classification"],
-        "supported"
-    );
+    assert_eq!(spec["machineImages"][0]["versions"][0]["classification"], "supported");
     assert!(profile.contains("version: '1.34.3' # default"), "{profile}");
 }
 
@@ -99,16 +89,10 @@ fn rollout_with_plain_manifests() {
 #[ignore = "requires kustomize"]
 fn rollout_with_kustomize() {
     let dir = Dir::with(&[
-        (
-            ".cpcap.yaml",
-            "landscapes: [{name: live, sources: [{kustomize: live}]}]\n",
-        ),
+        (".cpcap.yaml", "landscapes: [{name: live, sources: [{kustomize: live}]}]\n"),
         ("base/kustomization.yaml", "resources: [profile.yaml]\n"),
         ("base/profile.yaml", &commented_profile()),
-        (
-            "live/kustomization.yaml",
-            "resources: [../base]\ncommonAnnotations: {stage: live}\n",
-        ),
+        ("live/kustomization.yaml", "resources: [../base]\ncommonAnnotations: {stage: live}\n"),
     ]);
     follow_rollout_guide(&dir);
     assert_eq!(read(&dir, "base/profile.yaml"), plain_result());
@@ -126,10 +110,7 @@ fn rollout_with_helm() {
             ".cpcap.yaml",
             "landscapes: [{name: live, sources: [{helm: {chart: chart, values: [live.yaml]}}]}]\n",
         ),
-        (
-            "chart/Chart.yaml",
-            "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
-        ),
+        ("chart/Chart.yaml", "apiVersion: v2\nname: profiles\nversion: 1.0.0\n"),
         ("chart/templates/profile.yaml", &template),
         ("chart/values.yaml", &values(&profile)),
         ("live.yaml", &values(&profile)),
@@ -154,10 +135,7 @@ fn add_with_faulty_renderer(fault: &str, nth: usize) -> (bool, String) {
         ("live/kustomization.yaml", overlay),
     ]);
     let bin = Dir::new();
-    let (calls, base) = (
-        bin.path().join("calls"),
-        dir.path().join("base/profile.yaml"),
-    );
+    let (calls, base) = (bin.path().join("calls"), dir.path().join("base/profile.yaml"));
     bin.write(
         "script",
         format!(
@@ -166,20 +144,11 @@ fn add_with_faulty_renderer(fault: &str, nth: usize) -> (bool, String) {
         ),
     );
     // A file that this process wrote can still be open in a child that another test has forked.
-    let install = Command::new("install")
-        .args(["script", "kustomize"])
-        .current_dir(bin.path())
-        .status();
+    let install =
+        Command::new("install").args(["script", "kustomize"]).current_dir(bin.path()).status();
     assert!(install.unwrap().success());
     let output = Command::new(env!("CARGO_BIN_EXE_cpcap"))
-        .args([
-            "add",
-            "kubernetes",
-            "1.35.0",
-            "--write",
-            "--now",
-            "2026-11-27",
-        ])
+        .args(["add", "kubernetes", "1.35.0", "--write", "--now", "2026-11-27"])
         .env("PATH", bin.path())
         .env("TMPDIR", bin.path())
         .current_dir(dir.path())
@@ -224,22 +193,13 @@ fn an_interrupt_does_not_separate_the_files_of_one_edit() {
     while child.try_wait().unwrap().is_none() {
         if is_edited(&names[0]) {
             let kill = format!("kill -TERM {}", child.id());
-            assert!(
-                Command::new("sh")
-                    .args(["-c", &kill])
-                    .status()
-                    .unwrap()
-                    .success()
-            );
+            assert!(Command::new("sh").args(["-c", &kill]).status().unwrap().success());
             break;
         }
         std::thread::sleep(std::time::Duration::from_millis(1));
     }
     let status = child.wait().unwrap();
-    assert!(
-        status.success() || status.signal() == Some(SIGTERM),
-        "{status}"
-    );
+    assert!(status.success() || status.signal() == Some(SIGTERM), "{status}");
     assert!(names.iter().all(is_edited));
     assert_eq!(fs::read_dir(dir.path()).unwrap().count(), names.len());
 }

@@ -40,29 +40,14 @@ fn json(text: &str) -> Value {
 fn lint_findings(text: &str, args: &[&str]) -> (Vec<String>, u64) {
     let dir = Dir::with(&[("profile.yaml", text)]);
     let report = json(
-        &dir.run(
-            &[
-                &["lint", "--level", "note", "-f", "json", "profile.yaml"],
-                args,
-            ]
-            .concat(),
-        )
-        .stdout,
+        &dir.run(&[&["lint", "--level", "note", "-f", "json", "profile.yaml"], args].concat())
+            .stdout,
     );
     let line = |finding: &Value| {
-        format!(
-            "{} {}",
-            finding["span"]["start"]["line"],
-            finding["rule"].as_str().unwrap()
-        )
+        format!("{} {}", finding["span"]["start"]["line"], finding["rule"].as_str().unwrap())
     };
     (
-        report["findings"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(line)
-            .collect(),
+        report["findings"].as_array().unwrap().iter().map(line).collect(),
         report["summary"]["ignored"].as_u64().unwrap(),
     )
 }
@@ -73,9 +58,7 @@ fn with(places: &[(usize, &str)]) -> String {
     let mut out = String::new();
     for (number, line) in PROFILE.lines().enumerate() {
         let here = |end: bool| {
-            places
-                .iter()
-                .filter(move |(at, text)| *at == number + 1 && text.ends_with('\n') == end)
+            places.iter().filter(move |(at, text)| *at == number + 1 && text.ends_with('\n') == end)
         };
         here(true).for_each(|(_, text)| out.push_str(text));
         out.push_str(line);
@@ -98,10 +81,7 @@ fn comments_suppress_their_line_or_the_next() {
     );
     let negative = vec![format!("19 {NEGATIVE}")];
     assert_eq!(lint_findings(&with(&[(9, behind)]), &[]), (negative, 1));
-    assert_eq!(
-        lint_findings(&with(&[(9, before)]), &[]),
-        (vec![format!("20 {NEGATIVE}")], 1)
-    );
+    assert_eq!(lint_findings(&with(&[(9, before)]), &[]), (vec![format!("20 {NEGATIVE}")], 1));
     let stacked = "  # cpcap: ignore[lifecycle/dropped-on-create] known\n  # it is\n";
     assert_eq!(lint_findings(&with(&[(9, stacked)]), &[]).1, 1);
     // A trailing comment does not apply to the next line, and no comment applies to an earlier
@@ -126,11 +106,7 @@ fn comments_suppress_findings_in_a_file() {
     assert_eq!(lint_findings(&with(&[(1, whole)]), &[]), (vec![], 2));
     let text = with(&[(1, whole)]);
     let other = format!("{PROFILE}---\n{text}");
-    assert_eq!(
-        lint_findings(&other, &["--ignore", "metadata"]).1,
-        4,
-        "all documents of the file"
-    );
+    assert_eq!(lint_findings(&other, &["--ignore", "metadata"]).1, 4, "all documents of the file");
 }
 
 #[test]
@@ -157,11 +133,7 @@ fn annotations_suppress_findings_in_an_object() {
     );
     assert_eq!(
         findings,
-        [
-            "6 suppression/unused",
-            "6 suppression/unused",
-            "21 cloudprofile/negative-quantity"
-        ]
+        ["6 suppression/unused", "6 suppression/unused", "21 cloudprofile/negative-quantity"]
     );
 }
 
@@ -184,14 +156,8 @@ fn a_directive_without_effect_is_reported() {
             .cloned()
             .collect::<Vec<_>>()
     };
-    assert_eq!(
-        output(" # cpcap: ignore[design] x", &[]),
-        ["21 suppression/unused"]
-    );
-    assert_eq!(
-        output(" # cpcap: ignore[design, desing] x", &[]),
-        ["21 suppression/unused"; 2]
-    );
+    assert_eq!(output(" # cpcap: ignore[design] x", &[]), ["21 suppression/unused"]);
+    assert_eq!(output(" # cpcap: ignore[design, desing] x", &[]), ["21 suppression/unused"; 2]);
     assert_eq!(
         output(" # cpcap: ignore[design]", &[]),
         ["21 suppression/missing-reason", "21 suppression/unused"]
@@ -218,81 +184,46 @@ fn a_directive_without_effect_is_reported() {
         );
     }
     for other in [": see the rules", " ignores this", " is a tool", "-ignore"] {
-        assert_eq!(
-            output(&format!(" # cpcap{other}"), &[]),
-            Vec::<String>::new(),
-            "{other}"
-        );
+        assert_eq!(output(&format!(" # cpcap{other}"), &[]), Vec::<String>::new(), "{other}");
     }
     // A suppression of a rule that did not run is not reported as unused.
     assert_eq!(
-        output(
-            " # cpcap: ignore[design] x",
-            &["--select", "lifecycle,suppression"]
-        ),
+        output(" # cpcap: ignore[design] x", &["--select", "lifecycle,suppression"]),
         Vec::<String>::new()
     );
     assert_eq!(
-        output(
-            " # cpcap: ignore[design] x",
-            &["--ignore", "design/boolean-values"]
-        ),
+        output(" # cpcap: ignore[design] x", &["--ignore", "design/boolean-values"]),
         Vec::<String>::new()
     );
-    assert_eq!(
-        output(" # cpcap: ignore[change/immutable-metadata] x", &[]),
-        Vec::<String>::new()
-    );
-    assert_eq!(
-        output(" # cpcap: ignore[namespaced/changed-parent] x", &[]),
-        Vec::<String>::new()
-    );
-    assert_eq!(
-        output(" # cpcap: ignore[cloudprofile/in-use] x", &[]),
-        Vec::<String>::new()
-    );
+    assert_eq!(output(" # cpcap: ignore[change/immutable-metadata] x", &[]), Vec::<String>::new());
+    assert_eq!(output(" # cpcap: ignore[namespaced/changed-parent] x", &[]), Vec::<String>::new());
+    assert_eq!(output(" # cpcap: ignore[cloudprofile/in-use] x", &[]), Vec::<String>::new());
     // A file-level comment can suppress findings about other suppressions.
     let quiet = with(&[
-        (
-            1,
-            "# cpcap: ignore-file[suppression/missing-reason] here nobody explains\n",
-        ),
+        (1, "# cpcap: ignore-file[suppression/missing-reason] here nobody explains\n"),
         (9, " # cpcap: ignore[lifecycle]"),
     ]);
-    assert_eq!(
-        lint_findings(&quiet, &[]),
-        (vec![format!("20 {NEGATIVE}")], 2)
-    );
+    assert_eq!(lint_findings(&quiet, &[]), (vec![format!("20 {NEGATIVE}")], 2));
 }
 
 /// Other commands model the API server, which ignores comments.
 #[test]
 fn only_lint_honours_suppressions() {
-    let child = include_str!("../../../testdata/examples/namespaced.yaml").replace(
-        "spec:",
-        "# cpcap: ignore-file[all] x\nspec:\n  regions: [{}]",
-    );
+    let child = include_str!("../../../testdata/examples/namespaced.yaml")
+        .replace("spec:", "# cpcap: ignore-file[all] x\nspec:\n  regions: [{}]");
     let dir = Dir::with(&[
         ("child.yaml", &child),
-        (
-            "parent.yaml",
-            include_str!("../../../testdata/examples/valid.yaml"),
-        ),
+        ("parent.yaml", include_str!("../../../testdata/examples/valid.yaml")),
     ]);
-    let codes = |command| {
-        dir.run(&[command, "child.yaml", "--with", "parent.yaml"])
-            .exit
-            .code()
-    };
+    let codes = |command| dir.run(&[command, "child.yaml", "--with", "parent.yaml"]).exit.code();
     assert_eq!((codes("lint"), codes("render")), (0, 1));
 }
 
 #[test]
 fn the_fix_removes_an_unused_suppression() {
-    for (comment, line) in [
-        ("  # cpcap: ignore[design] x", 21),
-        ("    # cpcap: ignore[design] x\n", 21),
-    ] {
+    for (comment, line) in
+        [("  # cpcap: ignore[design] x", 21), ("    # cpcap: ignore[design] x\n", 21)]
+    {
         let text = with(&[(line, comment)]);
         let dir = Dir::with(&[("profile.yaml", &text)]);
         let report = json(
@@ -310,10 +241,7 @@ fn the_fix_removes_an_unused_suppression() {
         );
         let edit = &report["findings"][0]["fix"]["edits"][0];
         let at = |key: &str| usize::try_from(edit[key].as_u64().unwrap()).unwrap();
-        assert_eq!(
-            format!("{}{}", &text[..at("start")], &text[at("end")..]),
-            PROFILE
-        );
+        assert_eq!(format!("{}{}", &text[..at("start")], &text[at("end")..]), PROFILE);
     }
 }
 
@@ -323,16 +251,7 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
     let lint = |args: &[&str]| {
         dir.run(
             &[
-                &[
-                    "lint",
-                    "--level",
-                    "note",
-                    "-f",
-                    "compact",
-                    "--baseline",
-                    "base.json",
-                    "sub",
-                ],
+                &["lint", "--level", "note", "-f", "compact", "--baseline", "base.json", "sub"],
                 args,
             ]
             .concat(),
@@ -350,39 +269,21 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
     );
     let written = lint(&["--write-baseline"]);
     assert_eq!(
-        (
-            written.exit.code(),
-            written.stdout.as_str(),
-            written.stderr.as_str()
-        ),
+        (written.exit.code(), written.stdout.as_str(), written.stderr.as_str()),
         (0, "", "wrote 2 findings to base.json\n")
     );
     let text = std::fs::read_to_string(dir.path().join("base.json")).unwrap();
     crate::common::golden("testdata/golden/baseline.json", &text);
     let schema = json(&dir.run(&["schema", "baseline"]).stdout);
-    assert!(
-        jsonschema::validator_for(&schema)
-            .unwrap()
-            .is_valid(&json(&text))
-    );
+    assert!(jsonschema::validator_for(&schema).unwrap().is_valid(&json(&text)));
 
     let accepted = lint(&[]);
     assert_eq!((accepted.exit.code(), accepted.stdout.as_str()), (0, ""));
-    assert_eq!(
-        accepted.stderr,
-        "no findings in 1 file, 1 document, 2 suppressed\n"
-    );
+    assert_eq!(accepted.stderr, "no findings in 1 file, 1 document, 2 suppressed\n");
     // Baseline paths do not depend on the working directory.
     let below = crate::common::run_in(
         &dir.path().join("sub"),
-        &[
-            "lint",
-            "--level",
-            "note",
-            "--baseline",
-            "../base.json",
-            "profile.yaml",
-        ],
+        &["lint", "--level", "note", "--baseline", "../base.json", "profile.yaml"],
         "",
         &[],
     );
@@ -396,33 +297,21 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
     dir.write("sub/profile.yaml", moved);
     let more = lint(&[]);
     assert_eq!(more.stdout.lines().count(), 1, "{}", more.stdout);
-    assert!(
-        more.stdout.contains("spec.machineTypes[0].cpu"),
-        "{}",
-        more.stdout
-    );
+    assert!(more.stdout.contains("spec.machineTypes[0].cpu"), "{}", more.stdout);
 
     dir.write("sub/profile.yaml", PROFILE.replace("'-2'", "'2'"));
     let removed = lint(&[]);
     assert_eq!(removed.exit.code(), 0);
     assert!(
         removed.stdout.starts_with("base.json:")
-            && removed
-                .stdout
-                .contains("warning[suppression/outdated-baseline]"),
+            && removed.stdout.contains("warning[suppression/outdated-baseline]"),
         "{}",
         removed.stdout
     );
-    assert_eq!(
-        lint(&["--select", "lifecycle,suppression"]).stdout,
-        "",
-        "the rule was not chosen"
-    );
+    assert_eq!(lint(&["--select", "lifecycle,suppression"]).stdout, "", "the rule was not chosen");
     dir.write(
         "other.yaml",
-        PROFILE
-            .replace("'-2'", "'2'")
-            .replace("'2026-01-01T00:00:00Z'", "'2036-01-01T00:00:00Z'"),
+        PROFILE.replace("'-2'", "'2'").replace("'2026-01-01T00:00:00Z'", "'2036-01-01T00:00:00Z'"),
     );
     let elsewhere = dir.run(&[
         "lint",
@@ -438,10 +327,5 @@ fn a_baseline_suppresses_existing_findings_until_they_are_fixed() {
 
     dir.write(".cpcap.yaml", "baseline: base.json\n");
     dir.write("sub/profile.yaml", PROFILE);
-    assert_eq!(
-        crate::common::run_in(&dir.path().join("sub"), &["lint"], "", &[])
-            .exit
-            .code(),
-        0
-    );
+    assert_eq!(crate::common::run_in(&dir.path().join("sub"), &["lint"], "", &[]).exit.code(), 0);
 }

@@ -27,11 +27,7 @@ const FORMS: &[(&str, &str, &[&str])] = &[
     ("flavors-colour", FLAVORS, &["--color", "always"]),
     ("flavors-expanded", FLAVORS, &["--expand"]),
     ("flavors-by-flavor", FLAVORS, &["--by", "flavor"]),
-    (
-        "flavors-by-flavor-ascii",
-        FLAVORS,
-        &["--by", "flavor", "--ascii"],
-    ),
+    ("flavors-by-flavor-ascii", FLAVORS, &["--by", "flavor", "--ascii"]),
     ("flavors-by-image", FLAVORS, &["--by", "image"]),
     ("flavors-availability", FLAVORS, &["--availability"]),
     ("flavors-volumes", FLAVORS, &["--availability=volumes"]),
@@ -46,11 +42,7 @@ const FORMS: &[(&str, &str, &[&str])] = &[
     ("aws-regions", AWS, &["--regions"]),
     ("aws-regions-ascii", AWS, &["--regions", "--ascii"]),
     ("aws-regions-expanded", AWS, &["--regions", "--expand"]),
-    (
-        "aws-regions-arm64",
-        AWS,
-        &["--regions", "--architecture", "arm64", "--version", "2.*"],
-    ),
+    ("aws-regions-arm64", AWS, &["--regions", "--architecture", "arm64", "--version", "2.*"]),
     ("child-regions", CHILD, &["--regions", "--with", AWS]),
     ("openstack-regions", OPENSTACK, &["--regions"]),
     ("gcp-regions", GCP, &["--regions"]),
@@ -68,9 +60,7 @@ fn json(text: &str) -> Value {
 fn plain(line: &str) -> String {
     let mut parts = line.split('\u{1b}');
     let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| {
-        text + part.split_once('m').map_or("", |(_, rest)| rest)
-    })
+    parts.fold(first, |text, part| text + part.split_once('m').map_or("", |(_, rest)| rest))
 }
 
 #[test]
@@ -80,19 +70,13 @@ fn every_table_fits_the_terminal() {
             let ran = table(Some(width), path, args);
             assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{name}");
             for line in ran.stdout.lines() {
-                assert!(
-                    plain(line).chars().count() <= width,
-                    "{name} at {width}: {line}"
-                );
+                assert!(plain(line).chars().count() <= width, "{name} at {width}: {line}");
                 assert!(
                     *name == "flavors-colour" || line.trim_end() == line,
                     "{name}: a blank at the end of {line:?}"
                 );
             }
-            golden(
-                format!("testdata/golden/table/{name}-{width}.txt"),
-                &ran.stdout,
-            );
+            golden(format!("testdata/golden/table/{name}-{width}.txt"), &ran.stdout);
         }
     }
 }
@@ -109,33 +93,17 @@ fn document_and_machine_readable_formats() {
     for (format, extension) in [("markdown", "md"), ("csv", "csv"), ("json", "json")] {
         for (kind, args) in kinds {
             let ran = table(None, FLAVORS, &[&["--format", format], args].concat());
-            assert_eq!(
-                (ran.exit.code(), ran.stderr.as_str()),
-                (0, ""),
-                "{format} {kind}"
-            );
-            golden(
-                format!("testdata/golden/table/{kind}.{extension}"),
-                &ran.stdout,
-            );
+            assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{format} {kind}");
+            golden(format!("testdata/golden/table/{kind}.{extension}"), &ran.stdout);
         }
     }
-    for (name, path) in [
-        ("aws-regions", AWS),
-        ("openstack-regions", OPENSTACK),
-        ("gcp-regions", GCP),
-    ] {
+    for (name, path) in
+        [("aws-regions", AWS), ("openstack-regions", OPENSTACK), ("gcp-regions", GCP)]
+    {
         for (format, extension) in [("markdown", "md"), ("csv", "csv"), ("json", "json")] {
             let ran = table(None, path, &["--regions", "--format", format]);
-            assert_eq!(
-                (ran.exit.code(), ran.stderr.as_str()),
-                (0, ""),
-                "{format} {name}"
-            );
-            golden(
-                format!("testdata/golden/table/{name}.{extension}"),
-                &ran.stdout,
-            );
+            assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{format} {name}");
+            golden(format!("testdata/golden/table/{name}.{extension}"), &ran.stdout);
         }
     }
     let names = table(None, NAMES, &["--format", "csv"]);
@@ -148,17 +116,7 @@ fn document_and_machine_readable_formats() {
 fn json_keeps_its_contract() {
     let schema = json(&run_at(&root(), &["schema", "table"], "", &[], None).stdout);
     let validator = jsonschema::validator_for(&schema).unwrap();
-    for path in [
-        VALID,
-        FLAVORS,
-        LEGACY,
-        MANY,
-        NAMES,
-        AWS,
-        OPENSTACK,
-        GCP,
-        "testdata/small",
-    ] {
+    for path in [VALID, FLAVORS, LEGACY, MANY, NAMES, AWS, OPENSTACK, GCP, "testdata/small"] {
         let kinds: [&[&str]; 8] = [
             &[],
             &["--expand"],
@@ -196,18 +154,13 @@ fn grouping_changes_no_answer() {
         let grouped = pairs(&json(&table(None, path, &["--format", "json"]).stdout));
         assert_eq!(
             grouped,
-            pairs(&json(
-                &table(None, path, &["--format", "json", "--expand"]).stdout
-            )),
+            pairs(&json(&table(None, path, &["--format", "json", "--expand"]).stdout)),
             "{path}"
         );
         let lines = table(None, path, &["--format", "csv"]).stdout;
         if path != NAMES {
             assert_eq!(lines.lines().count() - 1, grouped.len(), "{path}");
-            assert_eq!(
-                lines,
-                table(None, path, &["--format", "csv", "--expand"]).stdout
-            );
+            assert_eq!(lines, table(None, path, &["--format", "csv", "--expand"]).stdout);
         }
     }
 }
@@ -237,14 +190,8 @@ fn pairs(printed: &Value) -> Vec<String> {
 #[test]
 fn filters_narrow_rows_and_columns() {
     let names = |args: &[&str]| {
-        let printed = json(
-            &table(
-                None,
-                FLAVORS,
-                &[&["--format", "json", "--expand"], args].concat(),
-            )
-            .stdout,
-        );
+        let printed =
+            json(&table(None, FLAVORS, &[&["--format", "json", "--expand"], args].concat()).stdout);
         let table = &printed["tables"][0]["table"];
         let rows: Vec<String> = table["rows"]
             .as_array()
@@ -268,10 +215,7 @@ fn filters_narrow_rows_and_columns() {
         names(&["--machine-type", "any.*,slow.large", "--image", "trial"]).0,
         "any.large, any.xlarge, slow.large"
     );
-    assert_eq!(
-        names(&["--usable"]).0,
-        "any.large, any.xlarge, scsi.large, slow.large"
-    );
+    assert_eq!(names(&["--usable"]).0, "any.large, any.xlarge, scsi.large, slow.large");
     assert_eq!(
         names(&["--image", "*gardenlinux", "--version", "1.0.*"]).1,
         "gardenlinux 1.0.0, memoryone-gardenlinux 1.0.0"
@@ -280,51 +224,23 @@ fn filters_narrow_rows_and_columns() {
         names(&["--classification", "expired,deprecated"]).1,
         "gardenlinux 1.0.0, memoryone-gardenlinux 1.0.0"
     );
-    let later = [
-        "--classification",
-        "expired",
-        "--now",
-        "2027-06-01T00:00:00Z",
-    ];
-    assert_eq!(
-        names(&later).1,
-        "gardenlinux 1.0.0, memoryone-gardenlinux 1.0.0"
-    );
-    let printed = json(
-        &table(
-            None,
-            LEGACY,
-            &["--format", "json", "--architecture", "arm64"],
-        )
-        .stdout,
-    );
+    let later = ["--classification", "expired", "--now", "2027-06-01T00:00:00Z"];
+    assert_eq!(names(&later).1, "gardenlinux 1.0.0, memoryone-gardenlinux 1.0.0");
+    let printed =
+        json(&table(None, LEGACY, &["--format", "json", "--architecture", "arm64"]).stdout);
     let table = &printed["tables"][0]["table"];
-    assert_eq!(
-        table["rows"][0]["machineTypes"],
-        serde_json::json!(["t2a-standard-2"])
-    );
+    assert_eq!(table["rows"][0]["machineTypes"], serde_json::json!(["t2a-standard-2"]));
     assert_eq!(table["rows"].as_array().unwrap().len(), 1);
     assert_eq!(table["columns"].as_array().unwrap().len(), 2);
 }
 
 #[test]
 fn filters_agree_with_match() {
-    let short = table(
-        None,
-        FLAVORS,
-        &["-m", "any.large", "-i", "trial", "--version", "0"],
-    );
+    let short = table(None, FLAVORS, &["-m", "any.large", "-i", "trial", "--version", "0"]);
     let long = table(
         None,
         FLAVORS,
-        &[
-            "--machine-type",
-            "any.large",
-            "--image",
-            "trial",
-            "--version",
-            "0.1.0",
-        ],
+        &["--machine-type", "any.large", "--image", "trial", "--version", "0.1.0"],
     );
     assert_eq!(short.exit.code(), 0, "{}", short.stderr);
     assert_eq!(short.stdout, long.stdout);
@@ -334,32 +250,17 @@ fn filters_agree_with_match() {
 #[test]
 fn several_profiles_have_a_table_each() {
     let ran = run_at(&root(), &["table", LEGACY, VALID], "", &[], Some(80));
-    let titles: Vec<&str> = ran
-        .stdout
-        .lines()
-        .filter(|line| line.starts_with("CloudProfile"))
-        .collect();
+    let titles: Vec<&str> =
+        ran.stdout.lines().filter(|line| line.starts_with("CloudProfile")).collect();
     assert_eq!(
         titles,
-        [
-            format!("CloudProfile example ({VALID})"),
-            format!("CloudProfile legacy ({LEGACY})")
-        ]
+        [format!("CloudProfile example ({VALID})"), format!("CloudProfile legacy ({LEGACY})")]
     );
     let other = run_at(&root(), &["table", VALID, LEGACY], "", &[], Some(80));
     assert_eq!(ran.stdout, other.stdout);
-    let csv = run_at(
-        &root(),
-        &["table", LEGACY, VALID, "--format", "csv"],
-        "",
-        &[],
-        None,
-    );
+    let csv = run_at(&root(), &["table", LEGACY, VALID, "--format", "csv"], "", &[], None);
     assert_eq!(
-        csv.stdout
-            .lines()
-            .filter(|line| line.starts_with("file,"))
-            .count(),
+        csv.stdout.lines().filter(|line| line.starts_with("file,")).count(),
         1,
         "one heading for all"
     );
@@ -377,28 +278,20 @@ fn symbols_need_neither_colour_nor_unicode() {
         assert!(ran.stdout.is_ascii(), "{}", ran.stdout);
     }
     let colour = table(Some(80), FLAVORS, &["--color", "always"]).stdout;
-    let lines: Vec<String> = colour
-        .lines()
-        .map(|line| plain(line).trim_end().to_owned() + "\n")
-        .collect();
+    let lines: Vec<String> =
+        colour.lines().map(|line| plain(line).trim_end().to_owned() + "\n").collect();
     assert_eq!(lines.concat(), table(Some(80), FLAVORS, &[]).stdout);
     assert!(
-        !table(None, FLAVORS, &["--format", "csv", "--color", "always"])
-            .stdout
-            .contains('\u{1b}')
+        !table(None, FLAVORS, &["--format", "csv", "--color", "always"]).stdout.contains('\u{1b}')
     );
 }
 
 /// Very narrow terminals and unusual names must not cause a failure.
 #[test]
 fn narrow_terminals() {
-    for path in [
-        "testdata/small",
-        "testdata/examples",
-        "testdata/table",
-        "testdata/regions",
-        "docs/rules",
-    ] {
+    for path in
+        ["testdata/small", "testdata/examples", "testdata/table", "testdata/regions", "docs/rules"]
+    {
         let kinds: [&[&str]; 6] = [
             &[],
             &["--by=flavor"],
@@ -423,10 +316,7 @@ fn narrow_terminals() {
 /// A NamespacedCloudProfile is shown as merged into its parent.
 #[test]
 fn a_child_is_shown_merged() {
-    let (child, parent) = (
-        "testdata/uses/projects/child.yaml",
-        "testdata/uses/profile.yaml",
-    );
+    let (child, parent) = ("testdata/uses/projects/child.yaml", "testdata/uses/profile.yaml");
     let ran = run_at(&root(), &["table", child, "--with", parent], "", &[], None);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     assert!(
@@ -438,20 +328,11 @@ fn a_child_is_shown_merged() {
         ran.stdout
     );
     let printed = json(
-        &run_at(
-            &root(),
-            &["table", child, "--with", parent, "--format", "json"],
-            "",
-            &[],
-            None,
-        )
-        .stdout,
+        &run_at(&root(), &["table", child, "--with", parent, "--format", "json"], "", &[], None)
+            .stdout,
     );
     assert_eq!(
-        (
-            &printed["tables"][0]["namespace"],
-            &printed["tables"][0]["parent"]
-        ),
+        (&printed["tables"][0]["namespace"], &printed["tables"][0]["parent"]),
         (&"garden-x".into(), &"example".into())
     );
     let alone = run_at(&root(), &["table", child], "", &[], None);
@@ -501,46 +382,21 @@ fn cells(printed: &Value) -> Vec<String> {
 fn grouping_changes_no_artifact() {
     for path in [AWS, OPENSTACK] {
         let printed = |args: &[&str]| {
-            json(
-                &table(
-                    None,
-                    path,
-                    &[&["--regions", "--format", "json"], args].concat(),
-                )
-                .stdout,
-            )
+            json(&table(None, path, &[&["--regions", "--format", "json"], args].concat()).stdout)
         };
         let (grouped, expanded) = (printed(&[]), printed(&["--expand"]));
         assert_eq!(cells(&grouped), cells(&expanded), "{path}");
         let placed = |printed: &Value| {
-            let rows = printed["tables"][0]["table"]["rows"]
-                .as_array()
-                .unwrap()
-                .clone();
-            let artifacts = rows
-                .iter()
-                .flat_map(|row| row["artifacts"].as_array().unwrap());
-            artifacts
-                .map(|placed| placed["regions"].as_array().unwrap().len())
-                .sum::<usize>()
+            let rows = printed["tables"][0]["table"]["rows"].as_array().unwrap().clone();
+            let artifacts = rows.iter().flat_map(|row| row["artifacts"].as_array().unwrap());
+            artifacts.map(|placed| placed["regions"].as_array().unwrap().len()).sum::<usize>()
         };
-        let with = cells(&grouped)
-            .iter()
-            .filter(|cell| !cell.ends_with("\"none\""))
-            .count();
-        assert_eq!(
-            (placed(&grouped), placed(&expanded)),
-            (with, with),
-            "{path}"
-        );
+        let with = cells(&grouped).iter().filter(|cell| !cell.ends_with("\"none\"")).count();
+        assert_eq!((placed(&grouped), placed(&expanded)), (with, with), "{path}");
         let lines = table(None, path, &["--regions", "--format", "csv"]).stdout;
         assert_eq!(lines.lines().count() - 1, cells(&grouped).len(), "{path}");
         assert_eq!(
-            lines
-                .lines()
-                .filter(|line| !line.ends_with(",none,,"))
-                .count()
-                - 1,
+            lines.lines().filter(|line| !line.ends_with(",none,,")).count() - 1,
             with,
             "{path}"
         );
@@ -554,34 +410,17 @@ fn the_table_by_regions_agrees_with_match() {
         &table(
             None,
             AWS,
-            &[
-                "--regions",
-                "--format",
-                "json",
-                "--image",
-                "gardenlinux",
-                "--version",
-                "2.*",
-            ],
+            &["--regions", "--format", "json", "--image", "gardenlinux", "--version", "2.*"],
         )
         .stdout,
     );
-    let with: Vec<String> = cells(&printed)
-        .into_iter()
-        .filter(|cell| cell.ends_with("\"artifact\""))
-        .collect();
+    let with: Vec<String> =
+        cells(&printed).into_iter().filter(|cell| cell.ends_with("\"artifact\"")).collect();
     assert_eq!(with.len(), 10, "{with:?}");
     for (machine_type, architecture) in [("m7i.large", "amd64"), ("m7g.large", "arm64")] {
-        for region in [
-            "eu-west-1",
-            "eu-central-1",
-            "us-east-1",
-            "us-west-2",
-            "ap-south-1",
-        ] {
-            let there = with
-                .iter()
-                .any(|cell| cell.contains(architecture) && cell.contains(region));
+        for region in ["eu-west-1", "eu-central-1", "us-east-1", "us-west-2", "ap-south-1"] {
+            let there =
+                with.iter().any(|cell| cell.contains(architecture) && cell.contains(region));
             let ran = run_at(
                 &root(),
                 &[
@@ -653,27 +492,12 @@ fn the_region_table_requires_a_readable_provider_config() {
     );
     rejected(&["typo.yaml"], "did you mean `gcp`?");
     rejected(&["own.yaml"], "known providers: alicloud, aws,");
-    rejected(
-        &["metal.yaml"],
-        "metal-stack profiles do not list provider images",
-    );
-    rejected(
-        &["none.yaml"],
-        "it has no spec.providerConfig, which defines the provider images",
-    );
-    rejected(
-        &["strange.yaml"],
-        "`providerConfig` contains the unknown field `machineImage`",
-    );
+    rejected(&["metal.yaml"], "metal-stack profiles do not list provider images");
+    rejected(&["none.yaml"], "it has no spec.providerConfig, which defines the provider images");
+    rejected(&["strange.yaml"], "`providerConfig` contains the unknown field `machineImage`");
     rejected(&["aws.yaml"], "it has no regions");
-    rejected(
-        &["gcp.yaml", "--provider-rules", "off"],
-        "--provider-rules is off",
-    );
-    rejected(
-        &["gcp.yaml", "--image", "gardenlinx"],
-        "did you mean `gardenlinux`?",
-    );
+    rejected(&["gcp.yaml", "--provider-rules", "off"], "--provider-rules is off");
+    rejected(&["gcp.yaml", "--image", "gardenlinx"], "did you mean `gardenlinux`?");
     rejected(
         &["gcp.yaml", "--classification", "expired"],
         "no image version matches --classification expired",
@@ -686,23 +510,16 @@ fn the_region_table_requires_a_readable_provider_config() {
     rejected(&["gcp.yaml", "--by", "image"], "--by");
     rejected(&["gcp.yaml", "--availability"], "--availability");
     // Global artifacts need no regions.
+    assert_eq!(dir.run(&["table", "--regions", "empty.yaml"]).exit.code(), 0);
     assert_eq!(
-        dir.run(&["table", "--regions", "empty.yaml"]).exit.code(),
-        0
-    );
-    assert_eq!(
-        dir.run(&["table", "--regions", "own.yaml", "--provider-rules", "gcp"])
-            .exit
-            .code(),
+        dir.run(&["table", "--regions", "own.yaml", "--provider-rules", "gcp"]).exit.code(),
         0
     );
     let both = dir.run(&["table", "--regions", "gcp.yaml", "own.yaml"]);
     assert_eq!(both.exit.code(), 0);
     assert!(
         both.stdout.contains("all regions")
-            && both
-                .stderr
-                .contains("cannot read `providerConfig` of unknown provider `example`"),
+            && both.stderr.contains("cannot read `providerConfig` of unknown provider `example`"),
         "{}",
         both.stderr
     );

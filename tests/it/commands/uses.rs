@@ -21,11 +21,7 @@ fn golden_files() {
         let ran = uses(&[&all[..], args].concat());
         let coverage = "cpcap: read 6 Shoots in manifests, and no export of the live Shoots\n";
         assert_eq!(ran.exit.code(), 0, "{name}");
-        assert!(
-            ["", coverage].contains(&ran.stderr.as_str()),
-            "{name}: {}",
-            ran.stderr
-        );
+        assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/uses/{name}"), &ran.stdout);
     }
     let narrow = run_at(&root(), &["uses", "testdata/uses"], "", &[], Some(60));
@@ -39,13 +35,8 @@ fn json_keeps_its_contract() {
     };
     let validator = jsonschema::validator_for(&json(&["schema", "uses"])).unwrap();
     for args in [&[][..], &["--used"], &["--unused"]] {
-        let printed = json(
-            &[
-                &["uses", "-f", "json", "testdata/uses", "testdata/small"],
-                args,
-            ]
-            .concat(),
-        );
+        let printed =
+            json(&[&["uses", "-f", "json", "testdata/uses", "testdata/small"], args].concat());
         let errors: Vec<String> = validator
             .iter_errors(&printed)
             .map(|error| format!("{}: {error}", error.instance_path()))
@@ -67,29 +58,14 @@ fn json_keeps_its_contract() {
     };
     // A child's Shoot uses the parent's version and the child's machine type, but not the shadowed
     // machine type.
-    assert_eq!(
-        entry(0, "imageVersion", "1443.5.0")["users"][1]["throughChild"],
-        true
-    );
-    assert_eq!(
-        entry(0, "machineType", "m5.xlarge")["users"]
-            .as_array()
-            .unwrap()
-            .len(),
-        1
-    );
-    assert_eq!(
-        entry(1, "machineType", "m5.xlarge")["users"][0]["workerPool"],
-        "shadow"
-    );
+    assert_eq!(entry(0, "imageVersion", "1443.5.0")["users"][1]["throughChild"], true);
+    assert_eq!(entry(0, "machineType", "m5.xlarge")["users"].as_array().unwrap().len(), 1);
+    assert_eq!(entry(1, "machineType", "m5.xlarge")["users"][0]["workerPool"], "shadow");
     assert!(entry(0, "machineType", "x1.large").is_null());
     assert_eq!(entry(0, "machineType", "m5.huge")["presence"], "missing");
     // A version prefix counts as the version that the API server resolves it to.
     assert!(entry(0, "kubernetesVersion", "1.34").is_null());
-    assert_eq!(
-        entry(0, "kubernetesVersion", "1.34.1")["users"][0]["written"],
-        "1.34"
-    );
+    assert_eq!(entry(0, "kubernetesVersion", "1.34.1")["users"][0]["written"], "1.34");
     assert_eq!(printed["dangling"][0]["name"], "lost");
 }
 
@@ -119,10 +95,7 @@ fn shoots_use_the_nearest_profile() {
             .map(|shoot| shoot["name"].clone())
             .collect::<Vec<_>>()
     };
-    assert_eq!(
-        (shoots(0), shoots(1)),
-        (vec!["one".into()], vec!["two".into()])
-    );
+    assert_eq!((shoots(0), shoots(1)), (vec!["one".into()], vec!["two".into()]));
 }
 
 /// A missing NamespacedCloudProfile may override any version, and its Shoots may use the parent's
@@ -143,18 +116,14 @@ spec:
     let named = "machine: {type: m1, image: {name: linux, version: 1.0.1}}, volume: {type: slow}";
     let begun = "machine: {type: m2, image: {name: linux}}";
     let (child, other) = ("kind: NamespacedCloudProfile, name: mine", "name: other");
-    let for_named = [
-        "1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m1", "slow",
-    ];
+    let for_named = ["1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m1", "slow"];
     for (reference, version, worker, expected) in [
         (child, "1.34.0", named, &for_named[..]),
         (
             child,
             "\"1.34\"",
             begun,
-            &[
-                "1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m2",
-            ],
+            &["1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m2"],
         ),
         (other, "1.34.0", named, &[]),
     ] {
@@ -167,11 +136,7 @@ spec:
         let json: serde_json::Value =
             serde_json::from_str(&dir.run(&["uses", "-f", "json"]).stdout).unwrap();
         let entries = json["profiles"][0]["entries"].as_array().unwrap();
-        assert!(
-            entries
-                .iter()
-                .all(|item| item["users"] == serde_json::json!([]))
-        );
+        assert!(entries.iter().all(|item| item["users"] == serde_json::json!([])));
         let open = entries.iter().filter(|item| item["mayBeUsed"] == true);
         let open: Vec<&str> = open.map(|item| item["name"].as_str().unwrap()).collect();
         assert_eq!(open, expected, "{shoot}");
@@ -182,10 +147,7 @@ spec:
                 "json" => ("\"mayBeUsed\": true", expected.len()),
                 "csv" => (",true,", expected.len()),
                 "markdown" => (remark, expected.len()),
-                _ => (
-                    "  Usage unknown: may be used by Shoots",
-                    usize::from(!expected.is_empty()),
-                ),
+                _ => ("  Usage unknown: may be used by Shoots", usize::from(!expected.is_empty())),
             };
             assert_eq!(output.matches(mark).count(), lines, "{format}: {output}");
             if matches!(format.as_str(), "table" | "markdown") {

@@ -26,29 +26,16 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     for key in ["firstPass", "refused"] {
         for errors in expected[key].as_object_mut().unwrap().values_mut() {
             let describe = |error: &Value| {
-                format!(
-                    "{} {}",
-                    error["type"].as_str().unwrap(),
-                    error["field"].as_str().unwrap()
-                )
+                format!("{} {}", error["type"].as_str().unwrap(), error["field"].as_str().unwrap())
             };
-            *errors = json!(
-                errors
-                    .as_array()
-                    .unwrap()
-                    .iter()
-                    .map(describe)
-                    .collect::<BTreeSet<_>>()
-            );
+            *errors =
+                json!(errors.as_array().unwrap().iter().map(describe).collect::<BTreeSet<_>>());
         }
     }
     let actual = replay(case)?;
     for key in ["before", "firstPass", "refused", "outcome", "after"] {
         if actual[key] != expected[key] {
-            return Err(format!(
-                "{key}: expected {}, got {}",
-                expected[key], actual[key]
-            ));
+            return Err(format!("{key}: expected {}, got {}", expected[key], actual[key]));
         }
     }
     if input["earlier"] == json!([]) && input["maintenanceAfter"].is_null() {
@@ -61,11 +48,7 @@ fn replay(case: &Value) -> Result<Value, String> {
     let input = &case["input"];
     let mut sources = Sources::default();
     sources.deployment_mut().apply_mode = apply_mode(case);
-    let texts = input["earlier"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .chain([&input["old"], &input["new"]]);
+    let texts = input["earlier"].as_array().unwrap().iter().chain([&input["old"], &input["new"]]);
     let inputs: Vec<_> = texts
         .map(|text| InputFile {
             file: sources.add(Source::new("landscape.yaml", text.as_str().unwrap())),
@@ -82,10 +65,7 @@ fn replay(case: &Value) -> Result<Value, String> {
             .items
             .iter()
             .map(|manifest| ApplyRequest {
-                id: names
-                    .iter()
-                    .position(|name| *name == *manifest.object.meta.name)
-                    .unwrap(),
+                id: names.iter().position(|name| *name == *manifest.object.meta.name).unwrap(),
                 manifest,
             })
             .collect();
@@ -136,28 +116,17 @@ fn replay(case: &Value) -> Result<Value, String> {
 fn rejected_objects(results: &[AppliedObject<'_>]) -> Value {
     let rejected = results.iter().filter(|result| result.is_rejected());
     rejected
-        .map(|result| {
-            (
-                *result.request.manifest.object.meta.name,
-                field_errors(&result.findings),
-            )
-        })
+        .map(|result| (*result.request.manifest.object.meta.name, field_errors(&result.findings)))
         .collect()
 }
 
 fn field_errors(findings: &[Finding]) -> Value {
-    let reported = findings
-        .iter()
-        .filter(|finding| is_rejection(finding) && !finding.afterwards);
+    let reported = findings.iter().filter(|finding| is_rejection(finding) && !finding.afterwards);
     let errors = reported.filter_map(|finding| match finding.rule {
         "change/field-conflict" => {
             Some(format!("FieldManagerConflict {}", finding.value.as_ref()?))
         }
-        _ => Some(format!(
-            "{} {}",
-            finding.error_type?.as_str(),
-            finding.field
-        )),
+        _ => Some(format!("{} {}", finding.error_type?.as_str(), finding.field)),
     });
     json!(errors.collect::<BTreeSet<_>>())
 }
@@ -169,13 +138,8 @@ fn stored_shoots(store: &Store<'_>, names: &BTreeSet<&str>) -> Value {
         pool
     };
     let shoots = names.iter().enumerate().filter_map(|(id, name)| {
-        let shoot = store
-            .to_json(id)
-            .filter(|object| object["kind"] == "Shoot")?;
-        let workers = shoot["spec"]["provider"]["workers"]
-            .as_array()
-            .into_iter()
-            .flatten();
+        let shoot = store.to_json(id).filter(|object| object["kind"] == "Shoot")?;
+        let workers = shoot["spec"]["provider"]["workers"].as_array().into_iter().flatten();
         let workers: Value = workers.map(describe_pool).collect();
         Some((
             *name,
@@ -190,22 +154,8 @@ fn diff_report(case: &Value, mode: ApplyMode, flags: &[&str]) -> Value {
     let [old, new, export] =
         ["old", "new", "export"].map(|key| case["input"][key].as_str().unwrap_or_default());
     let now = case["now"].as_str().unwrap();
-    let command = [
-        "diff",
-        "old",
-        "new",
-        "-f",
-        "json",
-        "--now",
-        now,
-        "--apply-mode",
-        mode.as_str(),
-    ];
-    let files = [
-        ("old/all.yaml", old),
-        ("new/all.yaml", new),
-        ("live.json", export),
-    ];
+    let command = ["diff", "old", "new", "-f", "json", "--now", now, "--apply-mode", mode.as_str()];
+    let files = [("old/all.yaml", old), ("new/all.yaml", new), ("live.json", export)];
     let ran = Dir::with(&files).run(&[&command, flags].concat());
     serde_json::from_str(&ran.stdout).expect(&ran.stderr)
 }
@@ -222,10 +172,7 @@ fn compare_verdict(case: &Value) -> Result<(), String> {
     if report["verdict"] == expected {
         Ok(())
     } else {
-        Err(format!(
-            "diff: expected {expected}, got {}",
-            report["verdict"]
-        ))
+        Err(format!("diff: expected {expected}, got {}", report["verdict"]))
     }
 }
 
@@ -264,11 +211,7 @@ pub fn assert_manifest_verdicts(is_flux: bool) {
     cases.retain(|case| case["expect"][key].is_string());
     let (mut unknown, mut wrong) = (Vec::new(), Vec::new());
     for case in recorded::sample(&cases) {
-        let mode = if is_flux {
-            ApplyMode::Flux
-        } else {
-            apply_mode(case)
-        };
+        let mode = if is_flux { ApplyMode::Flux } else { apply_mode(case) };
         let verdict = &diff_report(case, mode, &[])["verdict"];
         if repeats_window_rotation(case) {
             assert_ne!(verdict, "accepted", "{}", case["id"]);
@@ -280,8 +223,5 @@ pub fn assert_manifest_verdicts(is_flux: bool) {
     }
     assert!(cases.len() > 300, "only {} cases", cases.len());
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(
-        unknown.len() * 100 <= cases.len() * 3,
-        "more than 3 % are unknown: {unknown:#?}"
-    );
+    assert!(unknown.len() * 100 <= cases.len() * 3, "more than 3 % are unknown: {unknown:#?}");
 }

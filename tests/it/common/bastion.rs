@@ -12,10 +12,7 @@ use super::errors::settings;
 pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let text = case["input"]["object"].as_str().unwrap();
-    let inputs = [InputFile {
-        file: sources.add(Source::new("object.yaml", text)),
-        fault: None,
-    }];
+    let inputs = [InputFile { file: sources.add(Source::new("object.yaml", text)), fault: None }];
     let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let ObjectSpec::CloudProfile(profile) = &landscape.items[0].body else {
@@ -49,9 +46,6 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     if got == case["expect"] {
         Ok(())
     } else {
-        Err(format!(
-            "\n  Gardener: {}\n  cpcap:    {got}",
-            case["expect"]
-        ))
+        Err(format!("\n  Gardener: {}\n  cpcap:    {got}", case["expect"]))
     }
 }

@@ -138,12 +138,7 @@ pub fn find_impacts<'r>(report: &'r Value, kind: &str) -> Vec<&'r Value> {
 }
 
 pub fn find_rejections<'r>(report: &'r Value, rule: &str) -> Vec<&'r Value> {
-    report["refused"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|finding| finding["rule"] == rule)
-        .collect()
+    report["refused"].as_array().unwrap().iter().filter(|finding| finding["rule"] == rule).collect()
 }
 
 pub fn without(text: &str, from: &str, to: &str) -> String {

@@ -43,11 +43,7 @@ fn is_cleared_namespace(error: &Value) -> bool {
 /// appear in the message or the help.
 pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<(), String> {
     let normalise = |field: &str| {
-        if any_index {
-            mask_architecture_index(field)
-        } else {
-            field.to_owned()
-        }
+        if any_index { mask_architecture_index(field) } else { field.to_owned() }
     };
     let mut wanted: Vec<(String, String)> = Vec::new();
     for error in expected
@@ -86,10 +82,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
     let mut got: Vec<(String, String)> = found
         .iter()
         .map(|finding| {
-            (
-                finding.error_type.unwrap().as_str().to_owned(),
-                normalise(&finding.field.to_string()),
-            )
+            (finding.error_type.unwrap().as_str().to_owned(), normalise(&finding.field.to_string()))
         })
         .collect();
     wanted.sort();
@@ -109,11 +102,7 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
             .map(|(kind, field)| format!("{kind} {field}"))
             .collect::<Vec<_>>()
     };
-    Err(format!(
-        "missing {:?}, too many {:?}",
-        minus(&wanted, &got),
-        minus(&got, &wanted)
-    ))
+    Err(format!("missing {:?}, too many {:?}", minus(&wanted, &got), minus(&got, &wanted)))
 }
 
 /// Whether `text` contains `value` as a whole word: `1.33.10` does not match `1.33.1`.

@@ -15,10 +15,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
     let mut input = |name: &str| {
         let text = case["input"][name].as_str().unwrap();
-        InputFile {
-            file: sources.add(Source::new(format!("{name}.yaml"), text)),
-            fault: None,
-        }
+        InputFile { file: sources.add(Source::new(format!("{name}.yaml"), text)), fault: None }
     };
     let inputs = ["profile", "object"].map(&mut input);
     let files = parse_files(&sources, &inputs);
@@ -35,10 +32,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     if got == case["expect"] {
         Ok(())
     } else {
-        Err(format!(
-            "\n  Gardener: {}\n  cpcap:    {got}",
-            case["expect"]
-        ))
+        Err(format!("\n  Gardener: {}\n  cpcap:    {got}", case["expect"]))
     }
 }
 
@@ -62,16 +56,11 @@ fn plan_to_json(cluster: &Cluster<'_>, plan: &MaintenancePlan<'_>) -> Value {
         }
     }
     answer.insert("images".to_owned(), Value::Object(images));
-    answer.insert(
-        "kubernetes".to_owned(),
-        kubernetes(cluster.kubernetes, &plan.kubernetes.outcome),
-    );
+    answer
+        .insert("kubernetes".to_owned(), kubernetes(cluster.kubernetes, &plan.kubernetes.outcome));
     let own = cluster.pools.iter().zip(&plan.workers_kubernetes);
     let own = own.filter_map(|(pool, step)| {
-        Some((
-            pool.name.to_owned(),
-            kubernetes(pool.kubernetes?, &step.outcome),
-        ))
+        Some((pool.name.to_owned(), kubernetes(pool.kubernetes?, &step.outcome)))
     });
     answer.insert("workersKubernetes".to_owned(), Value::Object(own.collect()));
     Value::Object(answer)

@@ -1,10 +1,5 @@
 //! Shared helpers for the integration tests.
-#![allow(
-    dead_code,
-    clippy::unwrap_used,
-    clippy::print_stdout,
-    clippy::disallowed_methods
-)]
+#![allow(dead_code, clippy::unwrap_used, clippy::print_stdout, clippy::disallowed_methods)]
 
 pub mod apply;
 pub mod bastion;
@@ -30,19 +25,13 @@ pub use crate::support::*;
 /// The `--format` values of a command, read from its definition so that tests cover new formats.
 pub fn formats(command: &str) -> Vec<String> {
     let cpcap = cpcap::cli::Cli::command();
-    let found = cpcap.find_subcommand(command).and_then(|command| {
-        command
-            .get_arguments()
-            .find(|arg| *arg.get_id() == "format")
-    });
-    let values = found
-        .unwrap_or_else(|| panic!("`{command}` has no --format"))
-        .get_possible_values();
+    let found = cpcap
+        .find_subcommand(command)
+        .and_then(|command| command.get_arguments().find(|arg| *arg.get_id() == "format"));
+    let values =
+        found.unwrap_or_else(|| panic!("`{command}` has no --format")).get_possible_values();
     assert!(values.len() > 1, "the formats of `{command}`: {values:?}");
-    values
-        .iter()
-        .map(|value| value.get_name().to_owned())
-        .collect()
+    values.iter().map(|value| value.get_name().to_owned()).collect()
 }
 
 /// Like [`formats`], but without `others`, which must exist.

@@ -32,29 +32,17 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     };
     let inputs =
         ["parent", "object", "old"].map(|name| input(name).into_iter().collect::<Vec<_>>());
-    let files = inputs
-        .each_ref()
-        .map(|inputs| parse_files(&sources, inputs));
+    let files = inputs.each_ref().map(|inputs| parse_files(&sources, inputs));
     let [context, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let item = &landscape.items[0];
     let old = stored.items.first();
-    let settings = settings(
-        case,
-        if old.is_some() {
-            Operation::Update
-        } else {
-            Operation::Create
-        },
-    );
+    let settings =
+        settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
     let expect = &case["expect"];
 
     let by_itself = lint(&sources, &inputs[1], &inputs[2], &settings);
-    compare(
-        &expect["static"],
-        &server_errors(&without_parent_lookup(by_itself.findings)),
-        true,
-    )
-    .map_err(|error| format!("static: {error}"))?;
+    compare(&expect["static"], &server_errors(&without_parent_lookup(by_itself.findings)), true)
+        .map_err(|error| format!("static: {error}"))?;
     let own_errors = parent_errors(&context.items[0], &settings);
     compare(&expect["parentErrors"], &server_errors(&own_errors), true)
         .map_err(|error| format!("parent: {error}"))?;
@@ -69,23 +57,13 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         (parents.find(item, child, &sources), &parents),
         &settings,
     );
-    let stored = old.map(|item| StoredNamespaced {
-        item,
-        child: as_namespaced(item).unwrap(),
-    });
+    let stored = old.map(|item| StoredNamespaced { item, child: as_namespaced(item).unwrap() });
     let view = NamespacedView::new(item, child, child.spec.clone(), stored, &settings);
-    compare_admission(
-        &expect["admission"],
-        validated.stage,
-        &validated.admission,
-        &view,
-    )?;
+    compare_admission(&expect["admission"], validated.stage, &validated.admission, &view)?;
     match expect.get("merged") {
-        Some(wanted) => compare_merged(
-            wanted,
-            &ParentProfile::new(&context.items[0]).unwrap(),
-            &view,
-        ),
+        Some(wanted) => {
+            compare_merged(wanted, &ParentProfile::new(&context.items[0]).unwrap(), &view)
+        }
         None => Ok(()),
     }
 }
@@ -94,13 +72,10 @@ pub fn agrees(case: &Value) -> Result<(), String> {
 /// images and the merged result must still be reported.
 pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
     let wanted = &case["expect"]["admission"];
-    let stage = wanted["stage"]
-        .as_str()
-        .filter(|stage| ["overrides", "merged"].contains(stage))?;
+    let stage = wanted["stage"].as_str().filter(|stage| ["overrides", "merged"].contains(stage))?;
     let text = case["input"]["object"].as_str()?;
-    let (head, rest) = text
-        .split_once("\nspec:\n")
-        .filter(|(_, rest)| !rest.contains("kubernetes"))?;
+    let (head, rest) =
+        text.split_once("\nspec:\n").filter(|(_, rest)| !rest.contains("kubernetes"))?;
     let broken = format!(
         "{head}\nspec:\n  kubernetes: {{versions: [{{version: 0.0.1, expirationDate: \
          \"2099-01-01T00:00:00Z\"}}]}}\n{rest}"
@@ -118,19 +93,11 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
         input("object", Some(&broken)),
         input("old", case["input"]["old"].as_str()),
     ];
-    let files = inputs
-        .each_ref()
-        .map(|inputs| parse_files(&sources, inputs));
+    let files = inputs.each_ref().map(|inputs| parse_files(&sources, inputs));
     let [context, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let (item, old) = (&landscape.items[0], stored.items.first());
-    let settings = settings(
-        case,
-        if old.is_some() {
-            Operation::Update
-        } else {
-            Operation::Create
-        },
-    );
+    let settings =
+        settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
     let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
     let child = as_namespaced(item).unwrap();
     let validated = validate_child(
@@ -172,16 +139,8 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
             .collect()
     };
     let (wanted, got) = (untouched(wanted), untouched(got));
-    let agrees = if stage == "merged" {
-        got == wanted
-    } else {
-        got.is_superset(&wanted)
-    };
-    Some(if agrees {
-        Ok(())
-    } else {
-        Err(format!("afterwards: expected {wanted:?}, got {got:?}"))
-    })
+    let agrees = if stage == "merged" { got == wanted } else { got.is_superset(&wanted) };
+    Some(if agrees { Ok(()) } else { Err(format!("afterwards: expected {wanted:?}, got {got:?}")) })
 }
 
 /// The validation errors of the stored parent.
@@ -189,9 +148,7 @@ fn parent_errors(
     item: &DecodedObject<'_>,
     settings: &cpcap::base::config::Settings,
 ) -> Vec<Finding> {
-    let ObjectSpec::CloudProfile(written) = &item.body else {
-        panic!("not a CloudProfile")
-    };
+    let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     let profile = effective::stored(written);
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     let view = ProfileView {
@@ -245,9 +202,7 @@ fn compare_admission(
             .iter()
             .map(|finding| format!("{:?} {}", finding.error_type, finding.field))
             .collect();
-        return Err(format!(
-            "admission: expected {wanted}, got {name:?} {errors:?}"
-        ));
+        return Err(format!("admission: expected {wanted}, got {name:?} {errors:?}"));
     }
     if let Some(errors_wanted) = wanted.get("errors") {
         return compare(errors_wanted, &errors, true)
@@ -278,9 +233,7 @@ fn compare_admission(
     if wanted["version"] == version {
         Ok(())
     } else {
-        Err(format!(
-            "admission: expected {wanted}, got version {version}"
-        ))
+        Err(format!("admission: expected {wanted}, got version {version}"))
     }
 }
 
@@ -293,14 +246,8 @@ fn compare_merged(
     let raw = |item: &DecodedObject<'_>| item.object.node;
     let got = merge::render(
         &together.merged,
-        RawObject {
-            tree: &parent.item.document.tree,
-            node: raw(parent.item),
-        },
-        RawObject {
-            tree: &view.item.document.tree,
-            node: raw(view.item),
-        },
+        RawObject { tree: &parent.item.document.tree, node: raw(parent.item) },
+        RawObject { tree: &view.item.document.tree, node: raw(view.item) },
     );
     let mut got = Value::Object(got);
     for version in got["machineImages"]
@@ -337,11 +284,7 @@ fn describe_difference(path: &str, wanted: &Value, got: &Value) -> String {
             format!("{path}.{} is too much", more.map_or("", |key| key.as_str()))
         }
         (Value::Array(a), Value::Array(b)) if a.len() == b.len() => {
-            let at = a
-                .iter()
-                .zip(b)
-                .position(|(a, b)| a != b)
-                .unwrap_or_default();
+            let at = a.iter().zip(b).position(|(a, b)| a != b).unwrap_or_default();
             describe_difference(&format!("{path}[{at}]"), &a[at], &b[at])
         }
         _ => format!("{path}: expected {wanted}, got {got}"),
@@ -352,9 +295,7 @@ fn describe_difference(path: &str, wanted: &Value, got: &Value) -> String {
 /// skipped that step, so this converts findings to what validation alone reports.
 fn without_parent_lookup(mut findings: Vec<Finding>) -> Vec<Finding> {
     use cpcap::base::finding::{ErrorType, Stage};
-    let lookup_fails = findings
-        .iter()
-        .any(|finding| finding.stage == Some(Stage::Mutation));
+    let lookup_fails = findings.iter().any(|finding| finding.stage == Some(Stage::Mutation));
     for finding in findings.iter_mut().filter(|_| lookup_fails) {
         match finding.rule {
             "namespaced/unsupported-parent-kind" => {

@@ -15,16 +15,9 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         ["old", "object"].map(|key| format!("{}\n---\n{}", text("profile"), text(key)));
     let dir = Dir::with(&[("old.yaml", &old), ("new.yaml", &new)]);
     let gates = case["gates"].as_object().unwrap().iter();
-    let gates: Vec<String> = gates
-        .map(|(name, on)| format!("--feature-gate={name}={on}"))
-        .collect();
-    let mut args = vec![
-        "diff",
-        "old.yaml",
-        "new.yaml",
-        "--format=json",
-        "--apply-mode=replace",
-    ];
+    let gates: Vec<String> =
+        gates.map(|(name, on)| format!("--feature-gate={name}={on}")).collect();
+    let mut args = vec!["diff", "old.yaml", "new.yaml", "--format=json", "--apply-mode=replace"];
     args.extend(["--now", case["now"].as_str().unwrap()]);
     args.extend(gates.iter().map(String::as_str));
     let report: Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
@@ -47,11 +40,7 @@ fn reported_pools(report: &Value) -> BTreeMap<&str, PoolResult> {
             let sizes = json!({"before": bounds(&zone["before"]), "after": bounds(&zone["after"])});
             (zone["name"].as_str().unwrap(), sizes)
         });
-        let result = (
-            pool["action"].clone(),
-            pool["kubeletRestart"] == true,
-            zones.collect(),
-        );
+        let result = (pool["action"].clone(), pool["kubeletRestart"] == true, zones.collect());
         (pool["pool"].as_str().unwrap(), result)
     });
     pools.collect()
@@ -67,12 +56,8 @@ fn affected_pools(case: &Value) -> BTreeMap<&str, PoolResult> {
             let is_affected = pool["action"] != "none"
                 || restarts
                 || zones.any(|zone| zone["before"] != zone["after"]);
-            is_affected.then(|| {
-                (
-                    name.as_str(),
-                    (pool["action"].clone(), restarts, pool["zones"].clone()),
-                )
-            })
+            is_affected
+                .then(|| (name.as_str(), (pool["action"].clone(), restarts, pool["zones"].clone())))
         })
         .collect()
 }

@@ -26,31 +26,24 @@ use serde_json::{Value, json};
 /// Whether an object in the case has a duplicate name outside `providerConfig`. The API server
 /// rejects such an object, so it does not matter which duplicate the webhooks use.
 pub fn repeats_a_name(case: &Value) -> bool {
-    ["object", "parent"]
-        .iter()
-        .filter_map(|name| case["input"][*name].as_str())
-        .any(|text| {
-            let mut sources = Sources::default();
-            let inputs = [InputFile {
-                file: sources.add(Source::new("object.yaml", text)),
-                fault: None,
-            }];
-            let files = parse_files(&sources, &inputs);
-            let landscape = Landscape::new(&files);
-            landscape.items.iter().any(|item| match &item.body {
-                ObjectSpec::CloudProfile(profile) => repeats_in(profile),
-                ObjectSpec::NamespacedCloudProfile(child) => repeats_in(&child.spec),
-                ObjectSpec::Shoot(_) => false,
-            })
+    ["object", "parent"].iter().filter_map(|name| case["input"][*name].as_str()).any(|text| {
+        let mut sources = Sources::default();
+        let inputs =
+            [InputFile { file: sources.add(Source::new("object.yaml", text)), fault: None }];
+        let files = parse_files(&sources, &inputs);
+        let landscape = Landscape::new(&files);
+        landscape.items.iter().any(|item| match &item.body {
+            ObjectSpec::CloudProfile(profile) => repeats_in(profile),
+            ObjectSpec::NamespacedCloudProfile(child) => repeats_in(&child.spec),
+            ObjectSpec::Shoot(_) => false,
         })
+    })
 }
 
 fn repeats_in(profile: &CloudProfile<'_>) -> bool {
     fn twice<'t>(names: impl Iterator<Item = &'t str>) -> bool {
         let mut seen = BTreeSet::new();
-        names
-            .filter(|name| !name.is_empty())
-            .any(|name| !seen.insert(name))
+        names.filter(|name| !name.is_empty()).any(|name| !seen.insert(name))
     }
     twice(profile.machine_images.iter().map(|image| *image.name))
         || profile
@@ -58,12 +51,7 @@ fn repeats_in(profile: &CloudProfile<'_>) -> bool {
             .iter()
             .any(|image| twice(image.versions.iter().map(|version| *version.version())))
         || twice(profile.machine_types.iter().map(|item| *item.name))
-        || twice(
-            profile
-                .machine_capabilities
-                .iter()
-                .map(|capability| *capability.name),
-        )
+        || twice(profile.machine_capabilities.iter().map(|capability| *capability.name))
 }
 
 /// The mutating webhook, then the validating one.
@@ -83,12 +71,7 @@ pub fn cloudprofile(case: &Value) -> Result<(), String> {
 /// The validating webhook alone.
 pub fn validator(case: &Value) -> Result<(), String> {
     on_profile(case, |provider, item, written| {
-        compare_validation(
-            provider,
-            written,
-            part(item, provider).as_ref(),
-            &case["expect"],
-        )
+        compare_validation(provider, written, part(item, provider).as_ref(), &case["expect"])
     })
 }
 
@@ -110,16 +93,9 @@ pub fn with_child<T>(
     then: impl FnOnce(&DecodedObject<'_>, &NamespacedCloudProfile<'_>, &ParentProfile<'_>) -> T,
 ) -> T {
     let mut sources = Sources::default();
-    let inputs = ["parent", "object"].map(|name| {
-        [input(
-            &mut sources,
-            name,
-            case["input"][name].as_str().unwrap(),
-        )]
-    });
-    let files = inputs
-        .each_ref()
-        .map(|inputs| parse_files(&sources, inputs));
+    let inputs = ["parent", "object"]
+        .map(|name| [input(&mut sources, name, case["input"][name].as_str().unwrap())]);
+    let files = inputs.each_ref().map(|inputs| parse_files(&sources, inputs));
     let [context, landscape] = files.each_ref().map(|files| Landscape::new(files));
     let item = &landscape.items[0];
     let parent = ParentProfile::with_provider(&context.items[0], rules).unwrap();
@@ -127,10 +103,7 @@ pub fn with_child<T>(
 }
 
 fn input(sources: &mut Sources, name: &str, text: &str) -> InputFile {
-    InputFile {
-        file: sources.add(Source::new(name, text)),
-        fault: None,
-    }
+    InputFile { file: sources.add(Source::new(name, text)), fault: None }
 }
 
 /// Lints the case's object, or `object` if given.
@@ -139,10 +112,8 @@ pub fn lint(case: &Value, object: Option<&str>, settings: &Settings) -> LintOutc
     let object = object.or(case["input"]["object"].as_str()).unwrap();
     let object = [input(&mut sources, "object", object)];
     let parent = case["input"]["parent"].as_str();
-    let parent: Vec<InputFile> = parent
-        .map(|text| input(&mut sources, "parent", text))
-        .into_iter()
-        .collect();
+    let parent: Vec<InputFile> =
+        parent.map(|text| input(&mut sources, "parent", text)).into_iter().collect();
     lint_with_context(&sources, &object, &parent, &[], settings)
 }
 
@@ -168,9 +139,7 @@ fn compare_child(
     // The mutator looks up the parent, and skips objects that have none.
     if mutator
         && refers_to_parent
-        && provider
-            .mutate_child(&mut profile, &parent.vocabulary, part.as_ref())
-            .is_ok()
+        && provider.mutate_child(&mut profile, &parent.vocabulary, part.as_ref()).is_ok()
     {
         compare_images(expect, &child.spec, &profile)?;
     }
@@ -204,11 +173,7 @@ fn compare_child(
     let got =
         cpcap::gardener::provider::merge::render(provider, &merged, &parent_part, &part).unwrap();
     let (wanted, got) = (sorted(wanted), sorted(&got));
-    if wanted == got {
-        Ok(())
-    } else {
-        Err(format!("merged: expected {wanted}, got {got}"))
-    }
+    if wanted == got { Ok(()) } else { Err(format!("merged: expected {wanted}, got {got}")) }
 }
 
 /// The server's order of images, versions and machine types is random.
@@ -234,11 +199,8 @@ pub fn image(case: &Value) -> Result<(), String> {
         let profile = effective::stored(written);
         let part = part(item, provider);
         let empty = ProviderImages::default();
-        let catalog = Catalog::new(
-            provider,
-            &profile,
-            part.as_ref().map_or(&empty, |part| &part.config),
-        );
+        let catalog =
+            Catalog::new(provider, &profile, part.as_ref().map_or(&empty, |part| &part.config));
         for (query, wanted) in case["input"]["queries"]
             .as_array()
             .unwrap()
@@ -246,10 +208,7 @@ pub fn image(case: &Value) -> Result<(), String> {
             .zip(case["expect"]["answers"].as_array().unwrap())
         {
             let text = |name: &str| query[name].as_str().unwrap();
-            let got = match part
-                .as_ref()
-                .and_then(|part| part.undecodable(Webhook::Controller))
-            {
+            let got = match part.as_ref().and_then(|part| part.undecodable(Webhook::Controller)) {
                 Some(_) => json!({"error": "decode"}),
                 None => artifact_to_json(&catalog.find(
                     text("image"),
@@ -292,21 +251,14 @@ fn artifact_to_json(found: &Result<Artifact<'_>, NoArtifact>) -> Value {
         answer.insert("skipMarketplaceAgreement".to_owned(), json!(skip));
     }
     if !artifact.capabilities.is_empty() {
-        answer.insert(
-            "capabilities".to_owned(),
-            capabilities(&artifact.capabilities),
-        );
+        answer.insert("capabilities".to_owned(), capabilities(&artifact.capabilities));
     }
     Value::Object(answer)
 }
 
 fn capabilities(capabilities: &Capabilities<'_>) -> Value {
     let entries = capabilities.iter().map(|capability| {
-        let values: Vec<Value> = capability
-            .values
-            .iter()
-            .map(|value| json!(value.value))
-            .collect();
+        let values: Vec<Value> = capability.values.iter().map(|value| json!(value.value)).collect();
         ((*capability.name).to_owned(), Value::Array(values))
     });
     Value::Object(entries.collect())
@@ -333,9 +285,7 @@ pub fn with_profile<T>(
     let files = parse_files(&sources, &inputs);
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
-    let ObjectSpec::CloudProfile(written) = &item.body else {
-        panic!("not a CloudProfile")
-    };
+    let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     then(item, written)
 }
 
@@ -373,11 +323,7 @@ fn compare_rejection(expect: &Value, by: &str, cause: &Undecodable) -> Result<()
     if let Some(unknown) = wanted.get_mut("unknown").and_then(Value::as_array_mut) {
         unknown.sort_by_key(ToString::to_string);
     }
-    if wanted == got {
-        Ok(())
-    } else {
-        Err(format!("expected {expect}, got the rejection {got}"))
-    }
+    if wanted == got { Ok(()) } else { Err(format!("expected {expect}, got the rejection {got}")) }
 }
 
 fn compare_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String> {
@@ -390,12 +336,7 @@ fn compare_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), Str
     let pair = |kind: &str, field: &str| format!("{kind} {field}");
     let wanted: BTreeSet<String> = wanted
         .iter()
-        .map(|error| {
-            pair(
-                error["type"].as_str().unwrap(),
-                error["field"].as_str().unwrap(),
-            )
-        })
+        .map(|error| pair(error["type"].as_str().unwrap(), error["field"].as_str().unwrap()))
         .collect();
     let got: BTreeSet<String> = faults
         .iter()
@@ -454,11 +395,7 @@ fn compare_images(
             .collect()
     };
     let (got, wanted) = (normal(&got, &wanted), normal(&wanted, &wanted));
-    if got == wanted {
-        Ok(())
-    } else {
-        Err(format!("mutated: expected {wanted:?}, got {got:?}"))
-    }
+    if got == wanted { Ok(()) } else { Err(format!("mutated: expected {wanted:?}, got {got:?}")) }
 }
 
 fn list(value: &Value) -> &[Value] {
@@ -514,10 +451,7 @@ fn compare_deferred(
     let expect = &case["expect"];
     let wanted: Option<BTreeSet<(String, String)>> = expect["errors"].as_array().map(|errors| {
         let text = |error: &Value, key: &str| error[key].as_str().unwrap().to_owned();
-        errors
-            .iter()
-            .map(|error| (text(error, "type"), text(error, "field")))
-            .collect()
+        errors.iter().map(|error| (text(error, "type"), text(error, "field"))).collect()
     });
     let by = expect["refused"]["by"].as_str();
     if case["area"] != area
@@ -571,16 +505,10 @@ fn compare_deferred(
                 && now.is_empty()
                 && is_first(&core))
             .then_some(())
-            .ok_or(format!(
-                "expected {wanted:?} afterwards, got {late:?}; now {now:?}"
-            ))
+            .ok_or(format!("expected {wanted:?} afterwards, got {late:?}; now {now:?}"))
         }
         (None, Some(by)) => {
-            let first = if is_first(&extension) {
-                "mutator"
-            } else {
-                "validator"
-            };
+            let first = if is_first(&extension) { "mutator" } else { "validator" };
             (by == first && is_first(&core) == (by == "validator"))
                 .then_some(())
                 .ok_or(format!("expected a rejection by the {by}, got the {first}"))

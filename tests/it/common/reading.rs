@@ -9,19 +9,11 @@ use serde_json::Value;
 /// # Errors
 /// Both answers, when they differ.
 pub fn agrees(case: &Value) -> Result<(), String> {
-    let text = case["input"]["text"]
-        .as_str()
-        .ok_or("a case without a text")?;
-    let expected = case["expect"]["documents"]
-        .as_array()
-        .ok_or("a case without documents")?;
+    let text = case["input"]["text"].as_str().ok_or("a case without a text")?;
+    let expected = case["expect"]["documents"].as_array().ok_or("a case without documents")?;
     let expected: Vec<Option<Value>> = expected
         .iter()
-        .map(|document| {
-            document["json"]
-                .as_str()
-                .and_then(|json| serde_json::from_str(json).ok())
-        })
+        .map(|document| document["json"].as_str().and_then(|json| serde_json::from_str(json).ok()))
         .collect();
     let actual = read_like_kubectl(text);
     if are_documents_equal(&actual, &expected) {
@@ -75,17 +67,12 @@ fn are_values_equal(left: &Value, right: &Value) -> bool {
         }
         (Value::Array(left), Value::Array(right)) => {
             left.len() == right.len()
-                && left
-                    .iter()
-                    .zip(right)
-                    .all(|(left, right)| are_values_equal(left, right))
+                && left.iter().zip(right).all(|(left, right)| are_values_equal(left, right))
         }
         (Value::Object(left), Value::Object(right)) => {
             left.len() == right.len()
                 && left.iter().all(|(key, left)| {
-                    right
-                        .get(key)
-                        .is_some_and(|right| are_values_equal(left, right))
+                    right.get(key).is_some_and(|right| are_values_equal(left, right))
                 })
         }
         _ => left == right,
@@ -95,11 +82,7 @@ fn are_values_equal(left: &Value, right: &Value) -> bool {
 fn format_documents(documents: &[Option<Value>]) -> String {
     let shown: Vec<String> = documents
         .iter()
-        .map(|document| {
-            document
-                .as_ref()
-                .map_or("unreadable".to_owned(), Value::to_string)
-        })
+        .map(|document| document.as_ref().map_or("unreadable".to_owned(), Value::to_string))
         .collect();
     format!("[{}]", shown.join(", "))
 }

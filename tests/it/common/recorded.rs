@@ -12,11 +12,7 @@ use serde_json::Value;
 pub fn directory() -> PathBuf {
     let directory = std::env::var_os("CPCAP_CONFORMANCE")
         .map_or_else(|| super::root().join("testdata/conformance"), PathBuf::from);
-    assert!(
-        directory.is_dir(),
-        "there is no directory {}",
-        directory.display()
-    );
+    assert!(directory.is_dir(), "there is no directory {}", directory.display());
     directory
 }
 
@@ -77,11 +73,7 @@ pub fn exists(name: &str) -> bool {
 /// The cases of a recording. Panics with the location of any malformed or incomplete line.
 pub fn cases(name: &str) -> Vec<Value> {
     let texts = texts(name);
-    assert!(
-        !texts.is_empty(),
-        "there is no {name}.jsonl in {}",
-        directory().display()
-    );
+    assert!(!texts.is_empty(), "there is no {name}.jsonl in {}", directory().display());
     let mut cases = Vec::new();
     for (file, text) in &texts {
         for (line, number) in text.lines().zip(1..) {
@@ -95,9 +87,7 @@ pub fn cases(name: &str) -> Vec<Value> {
 pub fn repository_cases(name: &str) -> Vec<Value> {
     let texts = texts_in(&super::root().join("testdata/conformance"), name);
     let lines = texts.iter().flat_map(|(_, text)| text.lines());
-    lines
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect()
+    lines.map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 /// Parses one line of a recording.
@@ -151,20 +141,13 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
             "expect.before",
             "expect.after",
         ],
-        "apply-webhooks" => &[
-            "input.mode",
-            "input.old",
-            "input.new",
-            "input.export",
-            "expect.outcome",
-        ],
+        "apply-webhooks" => {
+            &["input.mode", "input.old", "input.new", "input.export", "expect.outcome"]
+        }
         "cloudprofile" if has("expect.decode") => &["input.object"],
-        "cloudprofile" => &[
-            "input.object",
-            "expect.errors",
-            "expect.create.errors",
-            "expect.create.dropped",
-        ],
+        "cloudprofile" => {
+            &["input.object", "expect.errors", "expect.create.errors", "expect.create.dropped"]
+        }
         "cloudprofile-update" if has("expect.decode") => &["input.old", "input.object"],
         "cloudprofile-update" => &["input.old", "input.object", "expect.errors"],
         "namespaced" => &[
@@ -175,12 +158,9 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
             "expect.parentErrors",
         ],
         "shoot" => &["input.profile", "input.object", "expect.mutation"],
-        "shoot-whole" | "shoot-whole-update" => &[
-            "input.profile",
-            "input.object",
-            "expect.errors",
-            "expect.warnings",
-        ],
+        "shoot-whole" | "shoot-whole-update" => {
+            &["input.profile", "input.object", "expect.errors", "expect.warnings"]
+        }
         "provider-shoot" if has("expect.errors") => &["input.profile", "input.object"],
         "provider-shoot" => &["input.profile", "input.object", "expect.refused"],
         "maintenance" => &[
@@ -190,20 +170,12 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
             "expect.kubernetes",
             "expect.workersKubernetes",
         ],
-        "nodes" => &[
-            "input.profile",
-            "input.old",
-            "input.object",
-            "expect.pools",
-            "kubeletRestart",
-        ],
-        "references" => &[
-            "input.old",
-            "input.object",
-            "input.namespaced",
-            "input.shoots",
-            "expect.refusals",
-        ],
+        "nodes" => {
+            &["input.profile", "input.old", "input.object", "expect.pools", "kubeletRestart"]
+        }
+        "references" => {
+            &["input.old", "input.object", "input.namespaced", "input.shoots", "expect.refusals"]
+        }
         "bastion" if has("expect.error") => &["input.object"],
         "bastion" => &[
             "input.object",
@@ -238,12 +210,9 @@ fn required_keys(case: &Value) -> &'static [&'static str] {
         "provider-validator" if has("expect.refused") => &["input.object"],
         "provider-validator" => &["input.object", "expect.errors"],
         "provider-namespaced" if has("expect.refused") => &["input.parent", "input.object"],
-        "provider-namespaced" => &[
-            "input.parent",
-            "input.object",
-            "expect.mutated",
-            "expect.errors",
-        ],
+        "provider-namespaced" => {
+            &["input.parent", "input.object", "expect.mutated", "expect.errors"]
+        }
         "provider-namespaced-validator" if has("expect.refused") => {
             &["input.parent", "input.object"]
         }
@@ -280,11 +249,7 @@ pub fn step(interval: usize) -> usize {
 /// The directory of third-party manifests named by `CPCAP_REAL`, for tests that can use more input.
 pub fn real_files() -> Option<PathBuf> {
     let directory = PathBuf::from(std::env::var_os("CPCAP_REAL")?);
-    assert!(
-        directory.is_dir(),
-        "CPCAP_REAL: {} is not a directory",
-        directory.display()
-    );
+    assert!(directory.is_dir(), "CPCAP_REAL: {} is not a directory", directory.display());
     Some(directory)
 }
 

@@ -27,21 +27,14 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             others.push(add(format!("{list}{at}"), text));
         }
     }
-    others.extend(
-        input
-            .get("parent")
-            .map(|parent| add("parent".to_owned(), parent)),
-    );
+    others.extend(input.get("parent").map(|parent| add("parent".to_owned(), parent)));
     let [new, old, others] =
         [&new[..], &old[..], &others[..]].map(|inputs| parse_files(&sources, inputs));
     let [new, old, others] = [&new, &old, &others].map(|files| Landscape::new(files));
     let uses = collect(&new, &others, &sources);
     let entry = uses.profiles.iter().find(|profile| profile.asked).unwrap();
-    let parent = others
-        .items
-        .iter()
-        .find(|item| matches!(item.body, ObjectSpec::CloudProfile(_)))
-        .map(spec);
+    let parent =
+        others.items.iter().find(|item| matches!(item.body, ObjectSpec::CloudProfile(_))).map(spec);
     let now = settings(case, Operation::Update).now;
     let (before, after) = (spec(&old.items[0]), spec(&new.items[0]));
     let found = match new.items[0].body {
@@ -61,12 +54,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         .iter()
         .filter_map(|rejection| Some(conflict_to_json(rejection)?.to_string()))
         .collect();
-    let mut wanted: Vec<String> = case["expect"]["refusals"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(Value::to_string)
-        .collect();
+    let mut wanted: Vec<String> =
+        case["expect"]["refusals"].as_array().unwrap().iter().map(Value::to_string).collect();
     got.sort();
     wanted.sort();
     if got == wanted {
@@ -88,11 +77,7 @@ fn conflict_to_json(rejection: &UsageConflict<'_>) -> Option<Value> {
     let meta = &rejection.user.object.meta;
     let name = format!("{}/{}", *meta.namespace, *meta.name);
     let kind = rejection.user.object.kind.as_str();
-    let by = if kind == "Shoot" {
-        format!("shoot {name}")
-    } else {
-        format!("{kind} {name}")
-    };
+    let by = if kind == "Shoot" { format!("shoot {name}") } else { format!("{kind} {name}") };
     let mut answer = match &rejection.what {
         ConflictingChange::KubernetesVersion(version) => {
             json!({"what": "kubernetes-version", "name": version, "by": by})

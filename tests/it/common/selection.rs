@@ -16,11 +16,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     );
     let mut expect = case["expect"].clone();
     normalise(&mut expect);
-    if got == expect {
-        Ok(())
-    } else {
-        Err(format!("\n  Gardener: {expect}\n  cpcap:    {got}"))
-    }
+    if got == expect { Ok(()) } else { Err(format!("\n  Gardener: {expect}\n  cpcap:    {got}")) }
 }
 
 fn selection_to_json(profile: &CloudProfile<'_>) -> Value {
@@ -34,10 +30,7 @@ fn selection_to_json(profile: &CloudProfile<'_>) -> Value {
         .collect();
     let row = layout.row(machine);
     let rows: Vec<_> = flavors.iter().map(|flavor| layout.row(flavor)).collect();
-    let compatible: Vec<bool> = rows
-        .iter()
-        .map(|flavor| layout.compatible(&row, flavor))
-        .collect();
+    let compatible: Vec<bool> = rows.iter().map(|flavor| layout.compatible(&row, flavor)).collect();
     let selection = select(&layout, &row, &rows);
     // The fast path must agree with the full selection.
     assert_eq!(choose_flavor(&layout, &row, &rows), selection.selected);
@@ -60,13 +53,7 @@ fn selection_to_json(profile: &CloudProfile<'_>) -> Value {
 fn defaulted(vocabulary: &Vocabulary<'_>, capabilities: &Capabilities<'_>) -> Value {
     let entry = |name: &str| {
         let values = vocabulary.defaulted(capabilities, name).unwrap_or_default();
-        (
-            name.to_owned(),
-            values
-                .iter()
-                .map(|value| json!(value.value))
-                .collect::<Value>(),
-        )
+        (name.to_owned(), values.iter().map(|value| json!(value.value)).collect::<Value>())
     };
     Value::Object(
         vocabulary

@@ -24,14 +24,9 @@ use super::errors::settings;
 
 /// Whether this area records the static errors of a field. `shoot-whole` covers the others.
 fn is_recorded_field(path: &FieldPath) -> bool {
-    [
-        "spec.provider",
-        "spec.region",
-        "spec.kubernetes.version",
-        "spec.cloudProfile",
-    ]
-    .iter()
-    .any(|start| path.to_string().starts_with(start))
+    ["spec.provider", "spec.region", "spec.kubernetes.version", "spec.cloudProfile"]
+        .iter()
+        .any(|start| path.to_string().starts_with(start))
 }
 
 fn is_unrecorded(finding: &Finding) -> bool {
@@ -49,23 +44,15 @@ pub fn agrees(case: &Value) -> Result<(), String> {
             fault: None,
         })
     };
-    let profile_inputs: Vec<InputFile> = ["profile", "namespaced"]
-        .into_iter()
-        .filter_map(&mut input)
-        .collect();
+    let profile_inputs: Vec<InputFile> =
+        ["profile", "namespaced"].into_iter().filter_map(&mut input).collect();
     let [object, old_inputs] =
         ["object", "old"].map(|name| input(name).into_iter().collect::<Vec<_>>());
     let files = [&profile_inputs, &object, &old_inputs].map(|inputs| parse_files(&sources, inputs));
     let [profiles, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
     let nothing = Landscape::default();
-    let settings = settings(
-        case,
-        if old_inputs.is_empty() {
-            Operation::Create
-        } else {
-            Operation::Update
-        },
-    );
+    let settings =
+        settings(case, if old_inputs.is_empty() { Operation::Create } else { Operation::Update });
     let parents = ParentIndex::new(&profiles, &nothing, &settings.provider_rules);
     let effective_profiles: Vec<EffectiveProfile<'_>> = profiles
         .items
@@ -73,10 +60,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         .filter_map(|item| EffectiveProfile::new(item, &parents, &sources))
         .map(Result::unwrap)
         .collect();
-    let matchers: Vec<Matcher<'_, '_>> = effective_profiles
-        .iter()
-        .map(|effective| Matcher::new(&effective.profile))
-        .collect();
+    let matchers: Vec<Matcher<'_, '_>> =
+        effective_profiles.iter().map(|effective| Matcher::new(&effective.profile)).collect();
     let catalogs: Vec<ProfileCatalog<'_>> = effective_profiles
         .iter()
         .zip(&matchers)
@@ -121,18 +106,10 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         };
     }
     let before = stored.shoots().next();
-    let old = before.as_ref().map(|(item, old)| {
-        (
-            old,
-            find_profile(old.profile(), *item.object.meta.namespace),
-        )
-    });
-    let request = ShootRequest {
-        profile,
-        old,
-        create: old.is_none(),
-        gates: settings.gates,
-    };
+    let old = before
+        .as_ref()
+        .map(|(item, old)| (old, find_profile(old.profile(), *item.object.meta.namespace)));
+    let request = ShootRequest { profile, old, create: old.is_none(), gates: settings.gates };
     let validated = admit_shoot(&shoot, request);
 
     if let (Some(old), Some(admitted)) = (&validated.old, expect.get("oldAdmitted")) {
@@ -148,10 +125,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     match &expect["mutation"] {
         Value::Null if validated.mutation.is_empty() => {}
         Value::Null => {
-            return Err(format!(
-                "mutation: expected nothing, got {:?}",
-                validated.mutation
-            ));
+            return Err(format!("mutation: expected nothing, got {:?}", validated.mutation));
         }
         wanted if wanted["error"] == true => {
             return if rejected {
@@ -169,20 +143,13 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     )?;
     compare_value("workers", &expect["workers"], &workers(&validated.shoot))?;
     let is_recorded_error = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
-    let statics: Vec<ShootError<'_>> = validated
-        .statics
-        .iter()
-        .filter(is_recorded_error)
-        .cloned()
-        .collect();
+    let statics: Vec<ShootError<'_>> =
+        validated.statics.iter().filter(is_recorded_error).cloned().collect();
     compare("static", &expect["static"], &statics)?;
     if let Some(wanted) = expect.get("admission") {
         return compare("admission", wanted, &validated.admission);
     }
-    let rejected = validated
-        .admission
-        .iter()
-        .any(|fault| fault.error.is_none());
+    let rejected = validated.admission.iter().any(|fault| fault.error.is_none());
     if expect.get("admissionError").is_some() && !rejected {
         return Err(format!(
             "admission: expected a rejection without a field path, got {:?}",
@@ -222,18 +189,10 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
         .into_iter()
         .filter_map(|name| input(name, case["input"][name].as_str()))
         .collect();
-    let (object, old) = (
-        input("object", Some(&broken)),
-        input("old", case["input"]["old"].as_str()),
-    );
-    let settings = settings(
-        case,
-        if old.is_some() {
-            Operation::Update
-        } else {
-            Operation::Create
-        },
-    );
+    let (object, old) =
+        (input("object", Some(&broken)), input("old", case["input"]["old"].as_str()));
+    let settings =
+        settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
     let (object, old): (Vec<InputFile>, Vec<InputFile>) =
         (object.into_iter().collect(), old.into_iter().collect());
     let findings = lint_with_context(&sources, &object, &profiles, &old, &settings).findings;
@@ -273,9 +232,7 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
         })
         .collect();
     // The API server validates no pools if the profile has a different provider type.
-    let for_other = wanted
-        .iter()
-        .any(|(_, field)| field == "spec.provider.type");
+    let for_other = wanted.iter().any(|(_, field)| field == "spec.provider.type");
     // Within a pool, the API server stops at the first failing machine check.
     let is_within = |field: &str| {
         wanted.iter().any(|(_, failed)| {
@@ -286,10 +243,7 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
             })
         })
     };
-    let more_is_known = || {
-        got.difference(&wanted)
-            .all(|(_, field)| for_other || is_within(field))
-    };
+    let more_is_known = || got.difference(&wanted).all(|(_, field)| for_other || is_within(field));
     let agrees = got.is_superset(&wanted) && more_is_known();
     Some(match (for_mutator, agrees) {
         (1, true) => Ok(()),
@@ -310,9 +264,7 @@ pub fn compare_deferred_on_machine_type(case: &Value) -> Option<Result<(), Strin
     let documents = cpcap::base::yaml::read(text);
     let tree = &documents.first()?.tree;
     let mut object = tree.to_json(tree.root()?);
-    let machine = object
-        .pointer_mut("/spec/provider/workers/0/machine")?
-        .as_object_mut()?;
+    let machine = object.pointer_mut("/spec/provider/workers/0/machine")?.as_object_mut()?;
     machine.insert("type".to_owned(), json!("nothing-like-it"));
     for (name, key) in [("image", "image"), ("architecture", "architecture")] {
         machine.insert(name.to_owned(), filled.get(key)?.clone());
@@ -338,36 +290,24 @@ pub fn compare_deferred_on_machine_type(case: &Value) -> Option<Result<(), Strin
     let reported: Vec<(&str, String)> = findings
         .iter()
         .filter(|finding| finding.afterwards && !is_rejected(finding))
-        .filter(|finding| {
-            finding
-                .field
-                .to_string()
-                .starts_with(&format!("{pool}.machine.image"))
-        })
+        .filter(|finding| finding.field.to_string().starts_with(&format!("{pool}.machine.image")))
         .filter_map(|finding| Some((finding.error_type?.as_str(), finding.field.to_string())))
         .collect();
     let recorded = expect["admission"].as_array()?;
     let is_recorded = |(error, field): &(&str, String)| {
-        recorded
-            .iter()
-            .any(|item| item["type"] == *error && item["field"] == *field)
+        recorded.iter().any(|item| item["type"] == *error && item["field"] == *field)
     };
     // The API server skips the image if the machine type is invalid, and skips all pools if the
     // provider type differs or the version is unparsable.
     let ended = recorded.iter().any(|item| {
         let field = item["field"].as_str().unwrap();
-        [".machine.type", ".machine.architecture"]
-            .iter()
-            .any(|end| field == format!("{pool}{end}"))
+        [".machine.type", ".machine.architecture"].iter().any(|end| field == format!("{pool}{end}"))
             || ["spec.provider.type", "spec.kubernetes.version"].contains(&field)
     });
     if !findings.iter().any(is_rejected) || reported.is_empty() || ended {
         return None;
     }
-    let unknown: Vec<_> = reported
-        .iter()
-        .filter(|reported| !is_recorded(reported))
-        .collect();
+    let unknown: Vec<_> = reported.iter().filter(|reported| !is_recorded(reported)).collect();
     Some(if unknown.is_empty() {
         Ok(())
     } else {
@@ -403,10 +343,7 @@ fn compare_findings(expect: &Value, findings: &[Finding]) -> Result<(), String> 
         }
         // Either the rejection has no field, or the profile is missing from the input.
         mutation if mutation["error"] == true => return Ok(()),
-        mutation => (
-            mutation["errors"].as_array().unwrap_or(&none).clone(),
-            Vec::new(),
-        ),
+        mutation => (mutation["errors"].as_array().unwrap_or(&none).clone(), Vec::new()),
     };
     let shoot_part =
         |finding: &&Finding| finding.rule.starts_with("shoot/") && !is_unrecorded(finding);
@@ -434,10 +371,7 @@ fn compare_findings(expect: &Value, findings: &[Finding]) -> Result<(), String> 
                 finding.field == error["field"].as_str().unwrap() && finding.message.contains(cause)
             });
             if !named {
-                return Err(format!(
-                    "findings: {} does not mention {cause}",
-                    error["field"]
-                ));
+                return Err(format!("findings: {} does not mention {cause}", error["field"]));
             }
         }
     }
@@ -445,11 +379,7 @@ fn compare_findings(expect: &Value, findings: &[Finding]) -> Result<(), String> 
 }
 
 fn compare_value(label: &str, wanted: &Value, got: &Value) -> Result<(), String> {
-    if wanted == got {
-        Ok(())
-    } else {
-        Err(format!("{label}: expected {wanted}, got {got}"))
-    }
+    if wanted == got { Ok(()) } else { Err(format!("{label}: expected {wanted}, got {got}")) }
 }
 
 fn workers(shoot: &Shoot<'_>) -> Value {
@@ -483,18 +413,11 @@ fn compare(stage: &str, wanted: &Value, faults: &[ShootError<'_>]) -> Result<(),
     let minus = |a: &[Value], b: &[Value]| {
         let mut left = b.to_vec();
         let only = a.iter().filter(|item| {
-            left.iter()
-                .position(|other| other == *item)
-                .map(|at| left.swap_remove(at))
-                .is_none()
+            left.iter().position(|other| other == *item).map(|at| left.swap_remove(at)).is_none()
         });
         only.map(Value::to_string).collect::<Vec<_>>().join(" ")
     };
-    Err(format!(
-        "{stage}: missing {}; too many {}",
-        minus(&wanted, &got),
-        minus(&got, &wanted)
-    ))
+    Err(format!("{stage}: missing {}; too many {}", minus(&wanted, &got), minus(&got, &wanted)))
 }
 
 fn shown(fault: &ShootError<'_>) -> Value {
@@ -517,9 +440,7 @@ fn supported(reason: &ShootErrorReason<'_>) -> Vec<String> {
     let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
     match reason {
         ShootErrorReason::UnknownWord { supported, .. } => owned(supported),
-        ShootErrorReason::KubernetesVersion {
-            supported, preview, ..
-        } => {
+        ShootErrorReason::KubernetesVersion { supported, preview, .. } => {
             let shown = |name: &&str| {
                 if preview.contains(name) {
                     format!("{name} (preview)")
@@ -534,12 +455,9 @@ fn supported(reason: &ShootErrorReason<'_>) -> Vec<String> {
         | ShootErrorReason::UnknownMachineType(names)
         | ShootErrorReason::UnknownVolumeType(names) => owned(names),
         ShootErrorReason::UnknownZone { zones, .. } => owned(zones),
-        ShootErrorReason::UnknownImage {
-            image, supported, ..
-        } => supported
-            .iter()
-            .map(|version| format!("{image}:{version}"))
-            .collect(),
+        ShootErrorReason::UnknownImage { image, supported, .. } => {
+            supported.iter().map(|version| format!("{image}:{version}")).collect()
+        }
         _ => Vec::new(),
     }
 }
@@ -576,10 +494,7 @@ pub fn with_provider_config(shoot: &str, provider: &str, zone: &str) -> String {
             format!("networks: {{vpc: {{id: vpc-1}}, zones: [{{name: {zone}, {subnet}}}]}}"),
             String::new(),
         ),
-        "azure" => (
-            format!("zoned: true, networks: {{{subnet}}}"),
-            String::new(),
-        ),
+        "azure" => (format!("zoned: true, networks: {{{subnet}}}"), String::new()),
         "gcp" => (format!("networks: {{{subnet}}}"), format!("zone: {zone}")),
         "openstack" => (
             format!("floatingPoolName: public, networks: {{{subnet}}}"),
@@ -589,10 +504,7 @@ pub fn with_provider_config(shoot: &str, provider: &str, zone: &str) -> String {
             format!("networks: {{vpc: {{id: vpc-1}}, zones: [{{name: {zone}, {subnet}}}]}}"),
             String::new(),
         ),
-        "stackit" => (
-            format!("floatingPoolName: public, networks: {{{subnet}}}"),
-            String::new(),
-        ),
+        "stackit" => (format!("floatingPoolName: public, networks: {{{subnet}}}"), String::new()),
         "metal" => (
             format!("projectID: shop, partitionID: {zone}, firewall: {{networks: [internet]}}"),
             String::new(),

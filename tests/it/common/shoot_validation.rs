@@ -25,10 +25,8 @@ fn lint(case: &Value) -> Result<Vec<Value>, String> {
         let manifest = manifest.replace("'{{ ", "'{ ").replace(" }}'", " }'");
         dir.write(&format!("{name}.yaml"), manifest);
     }
-    let mut command = format!(
-        "lint object.yaml --with=profile.yaml --format=json --now={}",
-        text(case, "now")
-    );
+    let mut command =
+        format!("lint object.yaml --with=profile.yaml --format=json --now={}", text(case, "now"));
     let is_core = case["area"] != "provider-shoot";
     if is_core {
         command += " --provider-rules=off";
@@ -124,11 +122,7 @@ fn compare(expected: &BTreeSet<String>, found: &BTreeSet<String>) -> Result<(), 
     if expected == found {
         return Ok(());
     }
-    Err(format!(
-        "missing {:?}, unexpected {:?}",
-        expected - found,
-        found - expected
-    ))
+    Err(format!("missing {:?}, unexpected {:?}", expected - found, found - expected))
 }
 
 pub fn agrees(case: &Value) -> Result<(), String> {
@@ -160,10 +154,7 @@ pub fn agrees_on_addon(case: &Value) -> Result<(), String> {
         let mut parts = text(error, "field").rsplit(".providerConfig.");
         parts.next().unwrap_or_default().to_owned()
     };
-    compare(
-        &errors.map(relative_field).collect(),
-        &warnings.map(relative_field).collect(),
-    )
+    compare(&errors.map(relative_field).collect(), &warnings.map(relative_field).collect())
 }
 
 fn compare_response(case: &Value, findings: &[Value]) -> Result<(), String> {
@@ -171,10 +162,7 @@ fn compare_response(case: &Value, findings: &[Value]) -> Result<(), String> {
     let mut rejections = findings.iter().filter(|finding| {
         finding["severity"] == "error"
             && finding["afterwards"] != true
-            && matches!(
-                text(finding, "origin"),
-                "decode" | "static" | "admission" | "provider"
-            )
+            && matches!(text(finding, "origin"), "decode" | "static" | "admission" | "provider")
     });
     if let Some(reason) = expect.get("refused") {
         let reason = reason.as_str().unwrap();
@@ -184,16 +172,9 @@ fn compare_response(case: &Value, findings: &[Value]) -> Result<(), String> {
                 && (finding.get("type").is_none() || reason == "missing")
                 && explains(finding, reason)
         });
-        return is_rejected
-            .then_some(())
-            .ok_or(format!("expected a rejection: {reason}"));
+        return is_rejected.then_some(()).ok_or(format!("expected a rejection: {reason}"));
     }
-    let expected = expect["errors"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(error_key)
-        .collect();
+    let expected = expect["errors"].as_array().unwrap().iter().map(error_key).collect();
     compare(&expected, &rejections.map(error_key).collect())?;
     let Some(warnings) = expect["warnings"].as_array() else {
         return Ok(());
@@ -203,15 +184,10 @@ fn compare_response(case: &Value, findings: &[Value]) -> Result<(), String> {
         .filter_map(Value::as_str)
         .filter(|warning| !is_about_defaulted_secret(case, warning));
     let found = findings.iter().filter(|finding| {
-        matches!(
-            text(finding, "rule"),
-            "shoot/deprecated-setting" | "shoot/overdue-rotation"
-        )
+        matches!(text(finding, "rule"), "shoot/deprecated-setting" | "shoot/overdue-rotation")
     });
     compare(
         &expected.map(warning_field).collect(),
-        &found
-            .map(|finding| text(finding, "field").to_owned())
-            .collect(),
+        &found.map(|finding| text(finding, "field").to_owned()).collect(),
     )
 }

@@ -9,9 +9,7 @@ use serde_json::{Value, json};
 
 /// Checks one case. The error shows the expected and actual results.
 pub fn agrees(case: &Value) -> Result<(), String> {
-    let text = case["input"]["text"]
-        .as_str()
-        .ok_or("a case without text")?;
+    let text = case["input"]["text"].as_str().ok_or("a case without text")?;
     let answer = match case["input"]["what"].as_str() {
         Some("quantity") => match Quantity::parse(text) {
             Ok(quantity) => {

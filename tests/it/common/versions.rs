@@ -8,13 +8,7 @@ use serde_json::{Value, json};
 pub fn agrees(case: &Value) -> Result<(), String> {
     let texts = |list: &Value| -> Vec<String> {
         list.as_array()
-            .map(|texts| {
-                texts
-                    .iter()
-                    .filter_map(Value::as_str)
-                    .map(str::to_owned)
-                    .collect()
-            })
+            .map(|texts| texts.iter().filter_map(Value::as_str).map(str::to_owned).collect())
             .unwrap_or_default()
     };
     let versions = texts(&case["input"]["versions"]);
@@ -22,10 +16,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         .iter()
         .map(|text| Version::parse(text).map(|version| version.to_string()))
         .collect();
-    let valid: Vec<_> = versions
-        .iter()
-        .filter_map(|text| Some((text, Version::parse(text)?)))
-        .collect();
+    let valid: Vec<_> =
+        versions.iter().filter_map(|text| Some((text, Version::parse(text)?))).collect();
     let mut compare = Vec::new();
     for (i, (left_text, left)) in valid.iter().enumerate() {
         for (right_text, right) in &valid[i + 1..] {
@@ -35,10 +27,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let text = case["input"]["constraint"].as_str().unwrap_or_default();
     let constraint = Constraint::parse(text).ok().map(|constraint| {
         let check = |text: &String| Version::parse(text).map(|version| constraint.check(&version));
-        texts(&case["input"]["constraintVersions"])
-            .iter()
-            .map(check)
-            .collect::<Vec<_>>()
+        texts(&case["input"]["constraintVersions"]).iter().map(check).collect::<Vec<_>>()
     });
     let answer = json!({"parsed": parsed, "compare": compare, "constraint": constraint});
     let expected = &case["expect"];

@@ -12,9 +12,7 @@ const RELEASES: [&str; 4] = ["e5947b3", "48b4a7ca", "099c63f2", "de64ea63"];
 
 fn released_lines(file: &str) -> String {
     let path = |release| root().join(format!("testdata/releases/{release}/{file}"));
-    RELEASES
-        .map(|release| fs::read_to_string(path(release)).unwrap())
-        .concat()
+    RELEASES.map(|release| fs::read_to_string(path(release)).unwrap()).concat()
 }
 
 /// Each line has a command, a long flag, its short form and its values.
@@ -39,10 +37,7 @@ fn flags_and_their_values_exist() {
         for word in words {
             match word.strip_prefix('-') {
                 Some(short) => assert_eq!(flag.get_short(), short.chars().next(), "{line}"),
-                None => assert!(
-                    values.iter().any(|value| value.matches(word, false)),
-                    "{line}"
-                ),
+                None => assert!(values.iter().any(|value| value.matches(word, false)), "{line}"),
             }
         }
     }
@@ -63,19 +58,11 @@ fn collect_fields(schema: &Value, node: &Value, path: &str, fields: &mut BTreeSe
         single => std::slice::from_ref(single),
     };
     if let Some(reference) = node["$ref"].as_str() {
-        collect_fields(
-            schema,
-            schema.pointer(&reference[1..]).unwrap(),
-            path,
-            fields,
-        );
+        collect_fields(schema, schema.pointer(&reference[1..]).unwrap(), path, fields);
     }
     fields.extend(list("type").iter().map(|name| format!("{path}: {name}")));
     fields.extend(
-        ["enum", "const"]
-            .into_iter()
-            .flat_map(list)
-            .map(|value| format!("{path} = {value}")),
+        ["enum", "const"].into_iter().flat_map(list).map(|value| format!("{path} = {value}")),
     );
     for alternative in ["oneOf", "anyOf", "allOf"].into_iter().flat_map(list) {
         collect_fields(schema, alternative, path, fields);
@@ -101,10 +88,7 @@ fn json_fields_keep_their_types_and_values() {
             let released = fields(&fs::read_to_string(&path).unwrap());
             let current = fields(&Dir::new().run(&["schema", name]).stdout);
             let lost: Vec<_> = released.difference(&current).collect();
-            assert!(
-                released.len() > 5 && lost.is_empty(),
-                "{release} {name}: {lost:#?}"
-            );
+            assert!(released.len() > 5 && lost.is_empty(), "{release} {name}: {lost:#?}");
         }
     }
 }

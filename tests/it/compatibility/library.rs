@@ -35,10 +35,7 @@ fn calls_diff() {
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
     let told = diff(revisions, &settings, |diff| {
         let object = &diff.objects[0];
-        (
-            object.state,
-            object.impacts.iter().map(Impact::kind).collect::<Vec<_>>(),
-        )
+        (object.state, object.impacts.iter().map(Impact::kind).collect::<Vec<_>>())
     });
     assert_eq!(told, (State::Changed, vec![Kind::Removed]));
 }
@@ -56,11 +53,7 @@ fn calls_lint() {
     let file = sources.add(Source::new("gcp.yaml", text));
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
     let outcome = lint(&sources, &[Input { file, fault: None }], &[], &settings);
-    let unknown = outcome
-        .findings
-        .iter()
-        .find(|finding| finding.field == "spec.typ")
-        .unwrap();
+    let unknown = outcome.findings.iter().find(|finding| finding.field == "spec.typ").unwrap();
     assert_eq!(sources.get(file).position(unknown.place.span.start).line, 4);
 }
 
@@ -94,24 +87,12 @@ spec:
     let files = read(&sources, &[Input { file, fault: None }]);
     let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
     let start = Time::parse("2027-01-31T00:00:00Z").unwrap();
-    let asked = Asked {
-        start,
-        until: None,
-        settle: false,
-        explain: false,
-    };
+    let asked = Asked { start, until: None, settle: false, explain: false };
 
-    shoots(
-        &landscape,
-        &nothing,
-        &sources,
-        &ProviderRules::default(),
-        asked,
-        |answer| {
-            let window = &answer.report.shoots[0].windows[0];
-            assert_eq!(window.versions[0].after.as_ref().unwrap().version, "1.34.2");
-        },
-    );
+    shoots(&landscape, &nothing, &sources, &ProviderRules::default(), asked, |answer| {
+        let window = &answer.report.shoots[0].windows[0];
+        assert_eq!(window.versions[0].after.as_ref().unwrap().version, "1.34.2");
+    });
 }
 
 #[test]
@@ -134,9 +115,7 @@ spec:
     let file = sources.add(Source::new("gcp.yaml", text));
     let files = read(&sources, &[Input { file, fault: None }]);
     let landscape = Landscape::new(&files);
-    let Body::CloudProfile(written) = &landscape.items[0].body else {
-        panic!()
-    };
+    let Body::CloudProfile(written) = &landscape.items[0].body else { panic!() };
     let profile = effective::stored(written);
     let matcher = Matcher::new(&profile);
 
@@ -186,15 +165,8 @@ spec:
     machineImages: [{name: linux, versions: [{version: 1.0.0, image: a}]}]
 ";
     let mut sources = Sources::default();
-    let inputs = [Input {
-        file: sources.add(Source::new("profile.yaml", text)),
-        fault: None,
-    }];
-    let texts = Texts {
-        sources: &sources,
-        inputs: &inputs,
-        context: &[],
-    };
+    let inputs = [Input { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
+    let texts = Texts { sources: &sources, inputs: &inputs, context: &[] };
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
     let plan = plan(texts, Request::default(), &settings).unwrap();
     assert!(plan.texts[0].contains("machineCapabilities:"));
@@ -231,9 +203,7 @@ spec: {cloudProfile: {name: gcp}, kubernetes: {version: \"1.34\"}, provider: {ty
     let files = read(&sources, &[Input { file, fault: None }]);
     let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
     let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
-    let usable = Usable::new(&landscape.items[0], &parents, &sources)
-        .unwrap()
-        .unwrap();
+    let usable = Usable::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
     let matcher = Matcher::new(&usable.profile);
     let now = Time::parse("2027-01-31T00:00:00Z").unwrap();
     let profile = Prepared::new(&usable, &matcher, now);
@@ -277,15 +247,8 @@ spec:
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
 
     let item = &landscape.items[1];
-    let rendered = render(
-        item,
-        namespaced(item).unwrap(),
-        None,
-        &parents,
-        &sources,
-        &settings,
-    )
-    .unwrap();
+    let rendered =
+        render(item, namespaced(item).unwrap(), None, &parents, &sources, &settings).unwrap();
     let profile = rendered.value(Shape::CloudProfile);
     assert_eq!(profile["spec"]["regions"][0]["name"], "europe-west1");
     assert_eq!(profile["spec"]["machineTypes"][0]["name"], "large");
@@ -347,24 +310,11 @@ spec: {cloudProfile: {name: gcp}, kubernetes: {version: 1.34.0}, provider: {type
 ";
     let mut sources = Sources::default();
     let file = sources.add(Source::new("landscape.yaml", text));
-    let texts = Texts {
-        sources: &sources,
-        inputs: &[Input { file, fault: None }],
-        asked: 1,
-    };
+    let texts = Texts { sources: &sources, inputs: &[Input { file, fault: None }], asked: 1 };
     let [now, notice] =
         ["2027-01-31T00:00:00Z", "2027-05-01T00:00:00Z"].map(|at| Time::parse(at).unwrap());
-    let entry = Key {
-        what: What::KubernetesVersion,
-        image: "",
-        name: "1.34.0",
-    };
-    let request = Request {
-        entry,
-        profile: None,
-        notice,
-        replaces: false,
-    };
+    let entry = Key { what: What::KubernetesVersion, image: "", name: "1.34.0" };
+    let request = Request { entry, profile: None, notice, replaces: false };
 
     retire(texts, request, &Settings::at(now), |way| {
         assert_eq!((way.state, way.shoots.len()), (State::Announce, 1));

@@ -32,15 +32,7 @@ const EXCLUDE: &[&[&str]] = &[
     &["verbs", "new", "--old", "old"],
     &["migrate", "new"],
     &["retire", "machine-type", "m5.large", "-p", "new"],
-    &[
-        "add",
-        "kubernetes",
-        "1.34.0",
-        "--like",
-        "1.33.1",
-        "-p",
-        "new",
-    ],
+    &["add", "kubernetes", "1.34.0", "--like", "1.33.1", "-p", "new"],
     &["diff", "old", "new"],
 ];
 
@@ -64,30 +56,12 @@ fn configured_context_applies_to_every_command() {
                 run_in(&dir.path().join(cwd), &line, "", &[])
             };
             let by_file = run(&[]);
-            let by_flags = run(&[
-                "--no-config",
-                "--with",
-                "../landscape",
-                "--with",
-                "../projects",
-            ]);
+            let by_flags = run(&["--no-config", "--with", "../landscape", "--with", "../projects"]);
             let without = run(&["--no-config"]);
-            assert_eq!(
-                exit_and_output(&by_file),
-                exit_and_output(&by_flags),
-                "{args:?} {format}"
-            );
-            assert_ne!(
-                exit_and_output(&by_file),
-                exit_and_output(&without),
-                "{args:?} {format}"
-            );
+            assert_eq!(exit_and_output(&by_file), exit_and_output(&by_flags), "{args:?} {format}");
+            assert_ne!(exit_and_output(&by_file), exit_and_output(&without), "{args:?} {format}");
             let elsewhere = run(&["--config", "../.cpcap.yaml"]);
-            assert_eq!(
-                exit_and_output(&by_file),
-                exit_and_output(&elsewhere),
-                "{args:?} {format}"
-            );
+            assert_eq!(exit_and_output(&by_file), exit_and_output(&elsewhere), "{args:?} {format}");
         }
     }
 }
@@ -114,25 +88,13 @@ fn every_command_honours_exclude() {
             let run = |more: &[&str]| dir.run(&[args, &["--format", &format][..], more].concat());
             let speaks = |ran: &Ran| ran.stdout.contains("broken") || ran.stderr.contains("broken");
             let (by_file, without) = (run(&[]), run(&["--no-config"]));
-            assert!(
-                !speaks(&by_file),
-                "{args:?} {format}: {:?}",
-                exit_and_output(&by_file)
-            );
-            assert!(
-                speaks(&without),
-                "{args:?} {format}: {:?}",
-                exit_and_output(&without)
-            );
+            assert!(!speaks(&by_file), "{args:?} {format}: {:?}", exit_and_output(&by_file));
+            assert!(speaks(&without), "{args:?} {format}: {:?}", exit_and_output(&without));
         }
     }
     // A named file is still read.
     let ran = dir.run(&["table", "new/generated/broken.yaml"]);
-    assert!(
-        ran.stderr.contains("new/generated/broken.yaml:"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("new/generated/broken.yaml:"), "{}", ran.stderr);
 }
 
 /// An input file is not also loaded as context, however its path is spelled.
@@ -147,18 +109,9 @@ fn named_files_are_not_context() {
     for path in ["landscape/aws.yaml", "landscape", file.to_str().unwrap()] {
         let ran = dir.run(&["table", path, "-f", "json"]);
         let findings: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
-        assert_eq!(
-            findings["tables"].as_array().unwrap().len(),
-            1,
-            "{path}: {findings:#}"
-        );
+        assert_eq!(findings["tables"].as_array().unwrap().len(), 1, "{path}: {findings:#}");
         let ran = dir.run(&["match", "-m", "m5.large", "-q", "-p", path]);
-        assert_eq!(
-            (ran.exit.code(), ran.stderr.as_str()),
-            (0, ""),
-            "{path}: {}",
-            ran.stdout
-        );
+        assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{path}: {}", ran.stdout);
     }
 }
 
@@ -170,30 +123,14 @@ fn server_settings_apply_to_commands_other_than_lint() {
         (".cpcap.yaml", "provider-rules: off\n"),
     ]);
     for args in [
-        &[
-            "match",
-            "-m",
-            "m5.large",
-            "-i",
-            "gardenlinux",
-            "-p",
-            "aws.yaml",
-        ][..],
+        &["match", "-m", "m5.large", "-i", "gardenlinux", "-p", "aws.yaml"][..],
         &["render", "shop.yaml", "--with", "aws.yaml"],
         &["table", "--regions", "aws.yaml"],
     ] {
         let run = |more: &[&str]| dir.run(&[args, more].concat());
         let (by_file, by_flags) = (run(&[]), run(&["--no-config", "--provider-rules", "off"]));
-        assert_eq!(
-            exit_and_output(&by_file),
-            exit_and_output(&by_flags),
-            "{args:?}"
-        );
-        assert_ne!(
-            exit_and_output(&by_file),
-            exit_and_output(&run(&["--no-config"])),
-            "{args:?}"
-        );
+        assert_eq!(exit_and_output(&by_file), exit_and_output(&by_flags), "{args:?}");
+        assert_ne!(exit_and_output(&by_file), exit_and_output(&run(&["--no-config"])), "{args:?}");
     }
 }
 
@@ -201,15 +138,8 @@ fn server_settings_apply_to_commands_other_than_lint() {
 #[test]
 fn every_command_reports_a_missing_separator() {
     let other = PROFILE.replace("name: aws", "name: gcp");
-    let (both, split) = (
-        format!("{PROFILE}{other}"),
-        format!("{PROFILE}---\n{other}"),
-    );
-    let dir = Dir::with(&[
-        ("aws.yaml", PROFILE),
-        ("shop.yaml", CHILD),
-        ("web.yaml", SHOOT),
-    ]);
+    let (both, split) = (format!("{PROFILE}{other}"), format!("{PROFILE}---\n{other}"));
+    let dir = Dir::with(&[("aws.yaml", PROFILE), ("shop.yaml", CHILD), ("web.yaml", SHOOT)]);
     for args in [
         &["lint", "-"][..],
         &["table", "-"],
@@ -253,22 +183,11 @@ fn missing_inputs_are_reported_with_the_reason() {
     std::fs::create_dir_all(dir.path().join("set/.git")).unwrap();
     std::fs::create_dir_all(dir.path().join("set/none")).unwrap();
     let at = dir.path().join("set");
-    for command in [
-        &["lint"][..],
-        &["uses"],
-        &["table"],
-        &["match", "-m", "m5.large", "-p"],
-    ] {
+    for command in [&["lint"][..], &["uses"], &["table"], &["match", "-m", "m5.large", "-p"]] {
         for (path, reason) in [
-            (
-                "none",
-                "the directory contains no *.yaml, *.yml or *.json files",
-            ),
+            ("none", "the directory contains no *.yaml, *.yml or *.json files"),
             ("left", "all manifests in the directory match `exclude`"),
-            (
-                "held",
-                "hidden or git-ignored; use --no-ignore to read them",
-            ),
+            ("held", "hidden or git-ignored; use --no-ignore to read them"),
             ("mixed", "hidden, git-ignored or excluded"),
             ("gone.yaml", "no such file or directory"),
             (
@@ -296,11 +215,7 @@ fn missing_inputs_are_reported_with_the_reason() {
         );
         let ran = run_in(
             &at,
-            &[
-                command,
-                &["aws.yaml", "--no-config", "--with", "../nowhere"],
-            ]
-            .concat(),
+            &[command, &["aws.yaml", "--no-config", "--with", "../nowhere"]].concat(),
             "",
             &[],
         );

@@ -15,10 +15,7 @@ fn json(text: &str) -> Value {
 /// A directory with the files of `testdata/strangers`, and some more.
 fn mixed_directory(more: &[(&str, &str)]) -> Dir {
     let dir = Dir::with(more);
-    copy(
-        &crate::common::root().join("testdata/strangers"),
-        dir.path(),
-    );
+    copy(&crate::common::root().join("testdata/strangers"), dir.path());
     dir
 }
 
@@ -68,18 +65,13 @@ fn unrelated_files_are_skipped_and_counted() {
     // Skipped: seven chart documents (two in one file), two spiff documents, two Secrets, settings,
     // a kustomization and a list of patch operations.
     assert_eq!(
-        (
-            summary["files"].as_u64(),
-            summary["documents"].as_u64(),
-            summary["skipped"].as_u64()
-        ),
+        (summary["files"].as_u64(), summary["documents"].as_u64(), summary["skipped"].as_u64()),
         (Some(16), Some(18), Some(15))
     );
     let ran = dir.run(&["lint", "--verbose"]);
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     assert!(
-        ran.stderr
-            .contains("skipped: web/tsconfig.json (document 0): not a Kubernetes object"),
+        ran.stderr.contains("skipped: web/tsconfig.json (document 0): not a Kubernetes object"),
         "{}",
         ran.stderr
     );
@@ -89,28 +81,16 @@ fn unrelated_files_are_skipped_and_counted() {
 fn named_files_are_reported_in_full() {
     let dir = mixed_directory(&[]);
     for (path, rule) in [
-        (
-            "charts/controller/templates/deployment.yaml",
-            "yaml/unrendered-template",
-        ),
-        (
-            "charts/controller/templates/clusterrole.yaml",
-            "yaml/unrendered-template",
-        ),
+        ("charts/controller/templates/deployment.yaml", "yaml/unrendered-template"),
+        ("charts/controller/templates/clusterrole.yaml", "yaml/unrendered-template"),
         ("spiff/landscape.yaml", "yaml/bad-merge"),
         ("secrets.yaml", "yaml/duplicate-key"),
         ("web/tsconfig.json", "yaml/syntax-error"),
     ] {
         let named = found(&dir, &[path]);
-        assert!(
-            named.contains(&(path.to_owned(), rule.to_owned())),
-            "{path}: {named:?}"
-        );
+        assert!(named.contains(&(path.to_owned(), rule.to_owned())), "{path}: {named:?}");
         // This applies even if the directory search also finds the file.
-        assert!(
-            found(&dir, &[".", path]).contains(&(path.to_owned(), rule.to_owned())),
-            "{path}"
-        );
+        assert!(found(&dir, &[".", path]).contains(&(path.to_owned(), rule.to_owned())), "{path}");
     }
 }
 
@@ -166,69 +146,37 @@ fn kustomize_patches_get_only_schema_checks() {
     let note = |file: &str| (file.to_owned(), "schema/kustomize-patch".to_owned());
     assert_eq!(
         found(&dir, &["overlay"]),
-        [
-            note("overlay/patches/shoot.yaml"),
-            note("overlay/profile.yaml")
-        ]
+        [note("overlay/patches/shoot.yaml"), note("overlay/profile.yaml")]
     );
     // The kustomization is found even if only the patch is passed.
-    assert_eq!(
-        found(&dir, &["overlay/patches/shoot.yaml"]),
-        [note("overlay/patches/shoot.yaml")]
-    );
+    assert_eq!(found(&dir, &["overlay/patches/shoot.yaml"]), [note("overlay/patches/shoot.yaml")]);
     let wrong = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nspec:\n  region: 1\n  \
         nothing: x\n  provider:\n    $retainKeys: [type]\n";
     let dir = Dir::with(&[
         ("patch.yaml", wrong),
         ("kustomization.yml", "patchesStrategicMerge: [patch.yaml]\n"),
     ]);
-    let rules: Vec<String> = found(&dir, &["."])
-        .into_iter()
-        .map(|(_, rule)| rule)
-        .collect();
-    assert_eq!(
-        rules,
-        [
-            "schema/kustomize-patch",
-            "schema/wrong-type",
-            "schema/unknown-field"
-        ]
-    );
+    let rules: Vec<String> = found(&dir, &["."]).into_iter().map(|(_, rule)| rule).collect();
+    assert_eq!(rules, ["schema/kustomize-patch", "schema/wrong-type", "schema/unknown-field"]);
     // Without a kustomization or a patch directive, it is an ordinary object.
-    let dir = Dir::with(&[(
-        "patch.yaml",
-        &wrong.replace("    $retainKeys: [type]\n", "    type: x\n"),
-    )]);
-    let rules: Vec<String> = found(&dir, &["."])
-        .into_iter()
-        .map(|(_, rule)| rule)
-        .collect();
-    assert!(
-        rules.contains(&"shoot/missing-value".to_owned()),
-        "{rules:?}"
-    );
-    assert!(
-        !rules.contains(&"schema/kustomize-patch".to_owned()),
-        "{rules:?}"
-    );
+    let dir =
+        Dir::with(&[("patch.yaml", &wrong.replace("    $retainKeys: [type]\n", "    type: x\n"))]);
+    let rules: Vec<String> = found(&dir, &["."]).into_iter().map(|(_, rule)| rule).collect();
+    assert!(rules.contains(&"shoot/missing-value".to_owned()), "{rules:?}");
+    assert!(!rules.contains(&"schema/kustomize-patch".to_owned()), "{rules:?}");
 }
 
 #[cfg(unix)]
 #[test]
 fn discovery_skips_non_regular_files() {
     let dir = Dir::with(&[("valid.yaml", VALID), ("sub/valid.json", "{}")]);
-    let made = Command::new("mkfifo")
-        .arg(dir.path().join("pipe.yaml"))
-        .stderr(Stdio::null())
-        .status();
+    let made =
+        Command::new("mkfifo").arg(dir.path().join("pipe.yaml")).stderr(Stdio::null()).status();
     assert!(made.is_ok_and(|status| status.success()));
     let socket = std::os::unix::net::UnixListener::bind(dir.path().join("socket.yaml")).unwrap();
-    for (target, link) in [
-        ("/dev/zero", "zero.yaml"),
-        (".", "loop"),
-        ("..", "sub/up"),
-        ("sub", "directory.yaml"),
-    ] {
+    for (target, link) in
+        [("/dev/zero", "zero.yaml"), (".", "loop"), ("..", "sub/up"), ("sub", "directory.yaml")]
+    {
         std::os::unix::fs::symlink(target, dir.path().join(link)).unwrap();
     }
     for args in [
@@ -240,12 +188,8 @@ fn discovery_skips_non_regular_files() {
         assert_eq!(ran.exit.code(), 0, "{args:?}: {}{}", ran.stdout, ran.stderr);
         assert_eq!(json(&ran.stdout)["summary"]["files"], 2, "{args:?}");
     }
-    for args in [
-        &["uses", "."][..],
-        &["diff", ".", "."],
-        &["verbs", "**/*.yaml"],
-        &["table", "."],
-    ] {
+    for args in [&["uses", "."][..], &["diff", ".", "."], &["verbs", "**/*.yaml"], &["table", "."]]
+    {
         assert!(!dir.run(args).stderr.contains("cannot read"), "{args:?}");
     }
     drop(socket);
@@ -305,41 +249,13 @@ fn an_existing_name_is_not_a_suggestion() {
             )
     };
     for (values, names, rule, near) in [
-        (
-            "amd46",
-            "storage",
-            "capability/unregistered-value",
-            Some("amd64"),
-        ),
-        (
-            "amd64, amd46",
-            "storage",
-            "capability/unregistered-value",
-            None,
-        ),
-        (
-            "amd64",
-            "storages",
-            "capability/unregistered-name",
-            Some("storage"),
-        ),
-        (
-            "amd64",
-            "storage: [premium]\n      storages",
-            "capability/unregistered-name",
-            None,
-        ),
+        ("amd46", "storage", "capability/unregistered-value", Some("amd64")),
+        ("amd64, amd46", "storage", "capability/unregistered-value", None),
+        ("amd64", "storages", "capability/unregistered-name", Some("storage")),
+        ("amd64", "storage: [premium]\n      storages", "capability/unregistered-name", None),
     ] {
         let dir = Dir::with(&[("x.yaml", &profile(values, names))]);
-        let ran = dir.run(&[
-            "lint",
-            "--level=note",
-            "-f",
-            "json",
-            "--select",
-            rule,
-            "x.yaml",
-        ]);
+        let ran = dir.run(&["lint", "--level=note", "-f", "json", "--select", rule, "x.yaml"]);
         let finding = &json(&ran.stdout)["findings"][0];
         assert_eq!(finding["rule"], rule, "{}", ran.stdout);
         let help = finding["help"].as_str().unwrap();
@@ -366,10 +282,7 @@ fn an_unclosed_bracket_is_reported_where_it_opens() {
             .run(&["lint", "-f", "json", "--select", "yaml", "x.yaml"]);
         let finding = &json(&ran.stdout)["findings"][0];
         assert_eq!(
-            (
-                &finding["span"]["start"]["line"],
-                &finding["span"]["start"]["column"]
-            ),
+            (&finding["span"]["start"]["line"], &finding["span"]["start"]["column"]),
             (&line.into(), &column.into()),
             "{text}{finding}"
         );
@@ -390,10 +303,7 @@ fn lookalike_dashes_and_spaces_are_reported() {
         let dir = Dir::with(&[("x.yaml", &text)]);
         let ran = dir.run(&["lint", "-f", "json", "--select", "schema", "x.yaml"]);
         assert!(
-            json(&ran.stdout)["findings"][0]["help"]
-                .as_str()
-                .unwrap()
-                .contains(help),
+            json(&ran.stdout)["findings"][0]["help"].as_str().unwrap().contains(help),
             "{}",
             ran.stdout
         );
@@ -416,18 +326,8 @@ fn documents_without_kind_are_reported() {
             1,
             1,
         ),
-        (
-            "no apiVersion, nothing else",
-            "kind: NamespacedCloudProfile\n".to_owned(),
-            1,
-            1,
-        ),
-        (
-            "behind a valid object",
-            format!("{VALID}---\nregions: []\n"),
-            2,
-            1,
-        ),
+        ("no apiVersion, nothing else", "kind: NamespacedCloudProfile\n".to_owned(), 1, 1),
+        ("behind a valid object", format!("{VALID}---\nregions: []\n"), 2, 1),
         ("in front of one", format!("just: this\n---\n{VALID}"), 2, 1),
         ("a text behind one", format!("{VALID}---\nhello\n"), 2, 1),
         (
@@ -452,11 +352,7 @@ fn documents_without_kind_are_reported() {
         }
     }
     let dir = Dir::with(&[("x.yaml", &format!("{head}---\nspec:\n{spec}"))]);
-    assert!(
-        found(&dir, &["."]).contains(&missing[0]),
-        "{:?}",
-        found(&dir, &["."])
-    );
+    assert!(found(&dir, &["."]).contains(&missing[0]), "{:?}", found(&dir, &["."]));
 }
 
 /// List items are validated and queried like standalone objects.
@@ -477,10 +373,8 @@ fn a_list_of_objects_is_read() {
     let alone = found(&dir, &["alone.yaml"]);
     let rules: Vec<String> = alone.iter().map(|(_, rule)| rule.clone()).collect();
     assert!(!rules.is_empty());
-    let all: Vec<String> = found(&dir, &["list.yaml", "playbook.yaml"])
-        .into_iter()
-        .map(|(_, rule)| rule)
-        .collect();
+    let all: Vec<String> =
+        found(&dir, &["list.yaml", "playbook.yaml"]).into_iter().map(|(_, rule)| rule).collect();
     assert!(rules.iter().all(|rule| all.contains(rule)), "{all:?}");
     assert!(all.contains(&"schema/missing-kind".to_owned()), "{all:?}");
     let ran = dir.run(&["lint", "list.yaml", "-f", "json"]);
@@ -494,9 +388,7 @@ fn all_tabs_of_a_document_have_one_rule() {
     let text = text.replacen("\n    ", "\n\t", 2);
     assert_eq!(text.matches("\n\t").count(), 3, "{text}");
     let dir = Dir::with(&[("tabs.yaml", &text)]);
-    let rules: Vec<String> = found(&dir, &["tabs.yaml"])
-        .into_iter()
-        .map(|(_, rule)| rule)
-        .collect();
+    let rules: Vec<String> =
+        found(&dir, &["tabs.yaml"]).into_iter().map(|(_, rule)| rule).collect();
     assert_eq!(rules, ["yaml/syntax-error"; 3]);
 }

@@ -87,10 +87,7 @@ struct Requests {
 /// The cluster has the objects of the base. `answer` is the script that answers each dry run.
 fn run_with_answer(dir: &Dir, answer: &str, flags: &[&str]) -> (Ran, Requests) {
     let manager = json!({"manager": "deployer", "operation": "Apply", "fieldsV1": {"f:spec": {"f:region": {}}}});
-    let (profile, shoot) = (
-        profile(&["small"]),
-        web("/metadata/managedFields", json!([manager])),
-    );
+    let (profile, shoot) = (profile(&["small"]), web("/metadata/managedFields", json!([manager])));
     let tools = install_kubectl(&format!(
         "case \"$*\" in
            'get cloudprofiles'*) echo '{profile}' ;;
@@ -99,11 +96,7 @@ fn run_with_answer(dir: &Dir, answer: &str, flags: &[&str]) -> (Ran, Requests) {
            *) object=$(cat); printf '%s\\n' \"$object\" >> \"$0.sent\"; {answer} ;;
          esac"
     ));
-    let path = format!(
-        "{}:{}",
-        tools.path().display(),
-        std::env::var("PATH").unwrap()
-    );
+    let path = format!("{}:{}", tools.path().display(), std::env::var("PATH").unwrap());
     let ran = dir.run_with(&[&CHECK[..], flags].concat(), "", &[("PATH", &path)]);
     let read = |name: &str| fs::read_to_string(tools.path().join(name)).unwrap_or_default();
     let (calls, sent) = (read("kubectl.log"), read("kubectl.sent"));
@@ -126,10 +119,7 @@ fn each_apply_mode_has_its_request() {
     let apply = format!("apply {common} --prune=false --selector= --force=false");
     let forced = format!("{apply} --server-side --force-conflicts --field-manager=deployer");
     for (mode, call) in [
-        (
-            "client",
-            format!("{apply} --server-side=false --force-conflicts=false"),
-        ),
+        ("client", format!("{apply} --server-side=false --force-conflicts=false")),
         (
             "server",
             format!("{apply} --server-side --force-conflicts=false --field-manager=deployer"),
@@ -152,18 +142,9 @@ fn only_changed_and_complete_objects_of_the_three_kinds_are_sent() {
     let list = json!({"apiVersion": "v1", "kind": "List", "items": [secret, shoot("api")]});
     let dir = branch(&[
         ("list.yaml", list),
-        (
-            "items.yaml",
-            edit(shoot("items"), "/items", json!([secret])),
-        ),
-        (
-            "unknown.yaml",
-            edit(shoot("unknown"), "/spec/purpose", "${PURPOSE}"),
-        ),
-        (
-            "unplaced.yaml",
-            edit(shoot("unplaced"), "/metadata", json!({"name": "unplaced"})),
-        ),
+        ("items.yaml", edit(shoot("items"), "/items", json!([secret]))),
+        ("unknown.yaml", edit(shoot("unknown"), "/spec/purpose", "${PURPOSE}")),
+        ("unplaced.yaml", edit(shoot("unplaced"), "/metadata", json!({"name": "unplaced"}))),
         ("web.yaml", Value::Null),
     ]);
     let (ran, requests) = run_with_answer(&dir, "true", &["--format=json"]);
@@ -171,9 +152,8 @@ fn only_changed_and_complete_objects_of_the_three_kinds_are_sent() {
     let report: Value = ran.stdout.parse().unwrap();
     let results = report["serverDryRun"].as_array().unwrap().iter();
     let not_sent = results.filter(|result| result["outcome"] == "notSent");
-    let mut names: Vec<_> = not_sent
-        .map(|result| result["object"]["name"].as_str().unwrap())
-        .collect();
+    let mut names: Vec<_> =
+        not_sent.map(|result| result["object"]["name"].as_str().unwrap()).collect();
     names.sort_unstable();
     assert_eq!(names, ["items", "unknown", "unplaced", "web"]);
 }
@@ -198,19 +178,11 @@ fn the_report_weighs_the_answers() {
         format!("case $object in *'\"kind\":\"{kind}\",\"metadata'*) {answer};; esac")
     };
     let production = || ("web.yaml", web("/spec/purpose", "production"));
-    let big = || {
-        (
-            "web.yaml",
-            web("/spec/provider/workers/0/machine/type", "big"),
-        )
-    };
+    let big = || ("web.yaml", web("/spec/provider/workers/0/machine/type", "big"));
     let new_type = || ("profile.yaml", profile(&["small", "big"]));
     let without_version = || {
         let versions = json!([{"version": "1.35.4"}]);
-        (
-            "profile.yaml",
-            edit(profile(&["small"]), "/spec/kubernetes/versions", versions),
-        )
+        ("profile.yaml", edit(profile(&["small"]), "/spec/kubernetes/versions", versions))
     };
     let binding = json!({
         "apiVersion": "security.gardener.cloud/v1alpha1",
@@ -227,22 +199,10 @@ fn the_report_weighs_the_answers() {
                    * spec.region: Forbidden: no Seed";
     let cases = [
         ("Both accept", vec![production()], "true".to_owned()),
-        (
-            "Only the server rejects",
-            vec![production()],
-            forbidden("quota exceeded"),
-        ),
+        ("Only the server rejects", vec![production()], forbidden("quota exceeded")),
         ("Both reject", vec![big()], fail_with(invalid)),
-        (
-            "Only the simulation rejects",
-            vec![big()],
-            "true".to_owned(),
-        ),
-        (
-            "An entry and its use",
-            vec![new_type(), big()],
-            only("Shoot", forbidden("unknown type")),
-        ),
+        ("Only the simulation rejects", vec![big()], "true".to_owned()),
+        ("An entry and its use", vec![new_type(), big()], only("Shoot", forbidden("unknown type"))),
         (
             "An entry that is not used",
             vec![new_type(), production()],
@@ -250,14 +210,8 @@ fn the_report_weighs_the_answers() {
         ),
         (
             "An entry and its last user",
-            vec![
-                without_version(),
-                ("web.yaml", web("/spec/kubernetes/version", "1.35.4")),
-            ],
-            only(
-                "CloudProfile",
-                fail_with("Error from server (Forbidden): 1.34.6 is in use"),
-            ),
+            vec![without_version(), ("web.yaml", web("/spec/kubernetes/version", "1.35.4"))],
+            only("CloudProfile", fail_with("Error from server (Forbidden): 1.34.6 is in use")),
         ),
         (
             "A new Shoot that needs a removed entry",
@@ -270,10 +224,7 @@ fn the_report_weighs_the_answers() {
                         json!([{"version": "1.34.6"}]),
                     ),
                 ),
-                (
-                    "api.yaml",
-                    edit(shoot("api"), "/spec/kubernetes/version", "1.35.4"),
-                ),
+                ("api.yaml", edit(shoot("api"), "/spec/kubernetes/version", "1.35.4")),
             ],
             "true".to_owned(),
         ),
@@ -289,10 +240,7 @@ fn the_report_weighs_the_answers() {
             "A namespace and its first Shoot",
             vec![
                 ("namespace.yaml", namespace),
-                (
-                    "api.yaml",
-                    edit(shoot("api"), "/metadata/namespace", "garden-new"),
-                ),
+                ("api.yaml", edit(shoot("api"), "/metadata/namespace", "garden-new")),
             ],
             forbidden(no_role),
         ),
@@ -314,11 +262,7 @@ fn the_report_weighs_the_answers() {
             vec![production()],
             "echo 'Warning: the pool is too small for production' >&2".to_owned(),
         ),
-        (
-            "No server",
-            vec![production()],
-            fail_with("Unable to connect to the server: EOF"),
-        ),
+        ("No server", vec![production()], fail_with("Unable to connect to the server: EOF")),
         (
             "No webhook",
             vec![production()],
@@ -328,12 +272,7 @@ fn the_report_weighs_the_answers() {
     let mut transcript = String::new();
     for (title, edits, answer) in cases {
         let (ran, _) = run_with_answer(&branch(&edits), &answer, &[]);
-        writeln!(
-            transcript,
-            "# {title}: {:?}\n{}{}",
-            ran.exit, ran.stdout, ran.stderr
-        )
-        .unwrap();
+        writeln!(transcript, "# {title}: {:?}\n{}{}", ran.exit, ran.stdout, ran.stderr).unwrap();
     }
     golden(root().join("testdata/golden/dry-run.txt"), &transcript);
 }
@@ -354,17 +293,11 @@ fn a_rejection_is_set_aside_only_for_an_object_that_it_can_concern() {
     let with_quota = || binding("/quotas", json!([{"name": "large"}]));
     let secret = || {
         let metadata = json!({"name": "cloud", "namespace": "garden-shop"});
-        (
-            "secret.yaml",
-            json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}),
-        )
+        ("secret.yaml", json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}))
     };
     let selector = || {
         let selector = json!({"matchLabels": {"tier": "a"}});
-        (
-            "profile.yaml",
-            edit(profile(&["small"]), "/spec/seedSelector", selector),
-        )
+        ("profile.yaml", edit(profile(&["small"]), "/spec/seedSelector", selector))
     };
     let forbidden = |reason: &str| {
         format!(
@@ -394,10 +327,7 @@ fn a_rejection_is_set_aside_only_for_an_object_that_it_can_concern() {
             "binding.yaml" if other.get("quotas").is_none() => edit(other, "/quotas", json!([])),
             _ => other,
         };
-        for (name, object) in [
-            (name, other),
-            ("web.yaml", web("/spec/purpose", "production")),
-        ] {
+        for (name, object) in [(name, other), ("web.yaml", web("/spec/purpose", "production"))] {
             dir.write(name, cpcap::base::yaml::write(&object).unwrap());
         }
         let script = format!("case $object in *workers*) {};; esac", fail_with(&answer));
@@ -406,11 +336,7 @@ fn a_rejection_is_set_aside_only_for_an_object_that_it_can_concern() {
         let mut results = report["serverDryRun"].as_array().unwrap().iter();
         let shoot = results.find(|result| result["object"]["name"] == "web");
         assert_eq!(shoot.unwrap()["outcome"], outcome, "{name}: {answer}");
-        assert_eq!(
-            ran.exit == Exit::Findings,
-            outcome == "rejected",
-            "{name}: {answer}"
-        );
+        assert_eq!(ran.exit == Exit::Findings, outcome == "rejected", "{name}: {answer}");
     }
 }
 
@@ -419,11 +345,7 @@ fn a_server_that_does_not_answer_is_given_up() {
     let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
     let (ran, _) = run_with_answer(&dir, "exec sleep 600", &["--live-timeout=5"]);
     assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
-    assert!(
-        ran.stderr.contains("did not finish within 5s"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("did not finish within 5s"), "{}", ran.stderr);
 }
 
 #[test]
@@ -436,10 +358,7 @@ fn text_from_the_server_stays_text() {
         let (ran, _) = run_with_answer(&dir, &answer, &["--format", &format]);
         let text = ran.stdout + &ran.stderr;
         assert_eq!(ran.exit, Exit::Findings, "{text}");
-        assert!(
-            text.contains("injected") && !text.contains('\u{1b}'),
-            "{text}"
-        );
+        assert!(text.contains("injected") && !text.contains('\u{1b}'), "{text}");
         let mut lines = text.lines().map(str::trim_start);
         assert!(!lines.any(|line| line.starts_with("::error::")), "{text}");
         if ["html", "junit", "markdown"].contains(&format.as_str()) {
@@ -483,13 +402,7 @@ fn asks_a_real_api_server_and_writes_nothing() {
         result.is_err_and(|error| error.contains("no Seed"))
     };
     assert!((0..120).any(is_enforced));
-    let export = [
-        "get",
-        kinds,
-        "--all-namespaces",
-        "--output=json",
-        "--show-managed-fields",
-    ];
+    let export = ["get", kinds, "--all-namespaces", "--output=json", "--show-managed-fields"];
     let before = cluster.kubectl(&export, "").unwrap();
 
     let run = |edits: &[(&str, Value)], flags: &[&str]| {
@@ -502,10 +415,7 @@ fn asks_a_real_api_server_and_writes_nothing() {
     ];
     let invalid = [
         ("web.yaml", web("/spec/provider/workers/0/maximum", 10)),
-        (
-            "api.yaml",
-            edit(shoot("api"), "/spec/purpose", "production"),
-        ),
+        ("api.yaml", edit(shoot("api"), "/spec/purpose", "production")),
     ];
     for mode in ["client", "server", "flux", "replace"] {
         let ran = run(&valid, &["--apply-mode", mode]);
@@ -517,20 +427,14 @@ fn asks_a_real_api_server_and_writes_nothing() {
         assert_eq!(ran.exit, Exit::Findings, "{}{}", ran.stdout, ran.stderr);
         let report: Value = ran.stdout.parse().unwrap();
         let findings = report["findings"].as_array().unwrap();
-        let errors: Vec<_> = findings
-            .iter()
-            .filter(|finding| finding["fails"] == true)
-            .collect();
+        let errors: Vec<_> = findings.iter().filter(|finding| finding["fails"] == true).collect();
         assert_eq!(errors.len(), 2, "{errors:?}");
-        for ((name, object), (reason, field)) in invalid.iter().zip([
-            ("quota exceeded", "maximum"),
-            ("no Seed for production", "purpose"),
-        ]) {
+        for ((name, object), (reason, field)) in invalid
+            .iter()
+            .zip([("quota exceeded", "maximum"), ("no Seed for production", "purpose")])
+        {
             let error = errors.iter().find(|error| error["file"] == *name).unwrap();
-            assert!(
-                error["message"].as_str().unwrap().ends_with(reason),
-                "{error}"
-            );
+            assert!(error["message"].as_str().unwrap().ends_with(reason), "{error}");
             let text = cpcap::base::yaml::write(object).unwrap();
             let line = text.lines().position(|line| line.contains(field)).unwrap();
             assert_eq!(error["line"], line + 1, "{error}");

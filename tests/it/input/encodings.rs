@@ -25,17 +25,11 @@ spec:
 ";
 
 fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-    format!("\u{feff}{text}")
-        .encode_utf16()
-        .flat_map(to_bytes)
-        .collect()
+    format!("\u{feff}{text}").encode_utf16().flat_map(to_bytes).collect()
 }
 
 fn windows_1252(text: &str) -> Vec<u8> {
-    text.replace('–', "\u{96}")
-        .chars()
-        .map(|character| u8::try_from(character).unwrap())
-        .collect()
+    text.replace('–', "\u{96}").chars().map(|character| u8::try_from(character).unwrap()).collect()
 }
 
 /// Encodes the first line as UTF-8 and the rest as Windows-1252. Both contain `ü`.

@@ -30,11 +30,7 @@ fn fleet() -> Vec<Value> {
     let shoots = versions.iter().enumerate();
     shoots
         .map(|(number, version)| {
-            shoot(
-                &format!("garden-p{}", number / 2),
-                &format!("s{number}"),
-                version,
-            )
+            shoot(&format!("garden-p{}", number / 2), &format!("s{number}"), version)
         })
         .collect()
 }
@@ -71,10 +67,8 @@ fn to_yaml(value: &Value) -> String {
 
 /// A repository whose work tree lets Kubernetes 1.32.9 expire and removes 1.31.7.
 fn repository(manifests: &[Value], export: Option<&Value>) -> Dir {
-    let dir = Dir::with(&[
-        ("profile.yaml", &fixture("profile.yaml")),
-        (".gitignore", "live.json\n"),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", &fixture("profile.yaml")), (".gitignore", "live.json\n")]);
     for (number, shoot) in manifests.iter().enumerate() {
         dir.write(&format!("s{number}.yaml"), to_yaml(shoot));
     }
@@ -82,11 +76,7 @@ fn repository(manifests: &[Value], export: Option<&Value>) -> Dir {
         dir.write("live.json", format!("{export:#}"));
         dir.write(".cpcap.yaml", "stored: live.json\n");
     }
-    for command in [
-        &["init", "-q", "-b", "main"][..],
-        &["add", "."],
-        &["commit", "-qm", "Base"],
-    ] {
+    for command in [&["init", "-q", "-b", "main"][..], &["add", "."], &["commit", "-qm", "Base"]] {
         git(dir.path(), command);
     }
     let changed = fixture("profile.yaml")
@@ -102,10 +92,7 @@ fn answer(dir: &Dir, command: &str) -> (Exit, String) {
         r"(s\d\.yaml|live\.json)[:\d]*|(?m:^.*(in manifests|objects? checked).*$)|Shoot \S+: spec|spec|─",
     );
     let text = origin.unwrap().replace_all(&ran.stdout, "");
-    (
-        ran.exit,
-        text.split_whitespace().collect::<Vec<_>>().join(" "),
-    )
+    (ran.exit, text.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 #[test]
@@ -134,11 +121,7 @@ fn shoots_in_git_in_an_export_or_in_both_give_the_same_answers() {
         let expected = answer(&in_git, command);
         assert!(expected.1.contains(evidence), "{command}: {expected:?}");
         for (number, dir) in others.iter().enumerate() {
-            assert_eq!(
-                answer(dir, command),
-                expected,
-                "{command} in repository {number}"
-            );
+            assert_eq!(answer(dir, command), expected, "{command} in repository {number}");
         }
     }
 }
@@ -179,33 +162,15 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
     }
     let texts = [
         ("YAML", yaml.clone()),
-        (
-            "CRLF and a byte order mark",
-            format!("\u{feff}{}", yaml.replace('\n', "\r\n")),
-        ),
-        (
-            "indented items",
-            format!("# Export\nkind: List\napiVersion: v1\nitems:\n{indented}"),
-        ),
+        ("CRLF and a byte order mark", format!("\u{feff}{}", yaml.replace('\n', "\r\n"))),
+        ("indented items", format!("# Export\nkind: List\napiVersion: v1\nitems:\n{indented}")),
         ("documents", documents.join("---\n")),
-        (
-            "two YAML lists",
-            halves.each_ref().map(to_yaml).join("---\n"),
-        ),
-        (
-            "flow items",
-            format!("apiVersion: v1\nkind: List\nitems: {}\n", export["items"]),
-        ),
+        ("two YAML lists", halves.each_ref().map(to_yaml).join("---\n")),
+        ("flow items", format!("apiVersion: v1\nkind: List\nitems: {}\n", export["items"])),
         ("JSON", format!("{export:#}\n")),
         ("JSON on one line", export.to_string()),
-        (
-            "two JSON lists",
-            format!("{:#}\n{:#}\n", halves[0], halves[1]),
-        ),
-        (
-            "JSON objects",
-            items.iter().map(|item| format!("{item}\n")).collect(),
-        ),
+        ("two JSON lists", format!("{:#}\n{:#}\n", halves[0], halves[1])),
+        ("JSON objects", items.iter().map(|item| format!("{item}\n")).collect()),
         ("a JSON array", format!("{:#}", export["items"])),
         ("a ShootList", format!("{typed:#}")),
         ("a ShootList in YAML", to_yaml(&typed)),
@@ -219,41 +184,20 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
         ("a ShootList from a client library", null_types.to_string()),
         ("appended objects", documents.concat()),
         ("appended lists", format!("{first}{second}")),
-        (
-            "an object and a list",
-            documents[0].clone() + &to_yaml(&rest),
-        ),
+        ("an object and a list", documents[0].clone() + &to_yaml(&rest)),
         ("a list and an object", to_yaml(&rest) + &documents[0]),
         ("YAML and JSON", format!("{first}{:#}\n", halves[1])),
         ("JSON and YAML", format!("{:#}\n{second}", halves[0])),
-        (
-            "JSON on one line and YAML",
-            format!("{}{second}", halves[0]),
-        ),
-        (
-            "JSON with separators",
-            format!("---\n{}\n---\n{}\n...\n", halves[0], halves[1]),
-        ),
-        (
-            "JSON without line breaks",
-            items.iter().map(Value::to_string).collect(),
-        ),
+        ("JSON on one line and YAML", format!("{}{second}", halves[0])),
+        ("JSON with separators", format!("---\n{}\n---\n{}\n...\n", halves[0], halves[1])),
+        ("JSON without line breaks", items.iter().map(Value::to_string).collect()),
         ("only items", format!("{:#}", json!({"items": items}))),
         ("only items in YAML", to_yaml(&json!({"items": items}))),
         ("a YAML sequence", to_yaml(&export["items"])),
         ("an array of lists", format!("{:#}", json!(halves))),
-        (
-            "log lines in YAML",
-            format!("{log}{first}{log}{second}{log}"),
-        ),
-        (
-            "log lines in JSON",
-            format!("{log}{:#}\n{log}{:#}\n{log}", halves[0], halves[1]),
-        ),
-        (
-            "two byte order marks",
-            format!("\u{feff}{first}\u{feff}{second}"),
-        ),
+        ("log lines in YAML", format!("{log}{first}{log}{second}{log}")),
+        ("log lines in JSON", format!("{log}{:#}\n{log}{:#}\n{log}", halves[0], halves[1])),
+        ("two byte order marks", format!("\u{feff}{first}\u{feff}{second}")),
         ("two copies", yaml.repeat(2)),
         (
             "an alias across items",
@@ -261,9 +205,7 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
                 .replace("region: eu-west-1", "region: *region"),
         ),
     ];
-    let texts = texts
-        .into_iter()
-        .map(|(name, text)| (name, text.into_bytes()));
+    let texts = texts.into_iter().map(|(name, text)| (name, text.into_bytes()));
     // The emoji are surrogate pairs, of which one spans two of the decoder's chunks.
     let marked = format!("\u{feff}# {}\n{first}\u{feff}{second}", "🌱".repeat(20_000));
     let encoded = [
@@ -282,38 +224,25 @@ fn every_layout_gives_the_same_shoots() {
     let dir = repository(&[], None);
     for (name, bytes) in layouts() {
         dir.write("live.json", bytes);
-        assert_eq!(
-            answer(&dir, "maintain --until 90d --stored live.json"),
-            expected,
-            "{name}"
-        );
+        assert_eq!(answer(&dir, "maintain --until 90d --stored live.json"), expected, "{name}");
     }
 }
 
 #[test]
 fn findings_have_their_position_in_the_export() {
     let dir = repository(&[], None);
-    let reformatted = [
-        "flow items",
-        "a ShootList from a client library",
-        "an alias across items",
-    ];
+    let reformatted = ["flow items", "a ShootList from a client library", "an alias across items"];
     for (name, bytes) in layouts() {
         if reformatted.contains(&name) || name.starts_with("gzip") || name.starts_with("UTF-16") {
             continue;
         }
         dir.write("live.json", &bytes);
-        let ran = dir.run(&[
-            "lint",
-            "--stored=live.json",
-            "--target-kubernetes=1.34",
-            "--format=json",
-        ]);
+        let ran =
+            dir.run(&["lint", "--stored=live.json", "--target-kubernetes=1.34", "--format=json"]);
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
         let findings = report["findings"].as_array().unwrap().iter();
-        let findings: Vec<_> = findings
-            .filter(|finding| finding["rule"] == "shoot/upgrade-blocker")
-            .collect();
+        let findings: Vec<_> =
+            findings.filter(|finding| finding["rule"] == "shoot/upgrade-blocker").collect();
         assert_eq!(findings.len(), 4, "{name}: {}", ran.stderr);
         let text = String::from_utf8(bytes).unwrap();
         for finding in findings {
@@ -323,9 +252,7 @@ fn findings_have_their_position_in_the_export() {
             let found = &text.lines().nth(line - 1).unwrap()[column - 1..];
             assert!(text[byte..].starts_with(found), "{name}: {finding}");
             assert!(
-                found
-                    .trim_start_matches('"')
-                    .starts_with("secretBindingName"),
+                found.trim_start_matches('"').starts_with("secretBindingName"),
                 "{name}: {finding}"
             );
         }
@@ -344,10 +271,7 @@ fn a_truncated_export_is_an_error() {
                 0 => "it is empty, which usually means that kubectl failed".to_owned(),
                 line => format!("it is truncated at line {line}; export it again"),
             };
-            assert_eq!(
-                ran.stderr,
-                format!("cpcap: cannot use the export <stdin>: {reason}\n")
-            );
+            assert_eq!(ran.stderr, format!("cpcap: cannot use the export <stdin>: {reason}\n"));
         }
     }
 }
@@ -358,8 +282,7 @@ fn refuse(bytes: &[u8]) -> String {
     dir.write("live", bytes);
     let ran = dir.run(&["uses", "--stored=live"]);
     assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
-    ran.stderr
-        .replace("cpcap: cannot use the export live: ", "")
+    ran.stderr.replace("cpcap: cannot use the export live: ", "")
 }
 
 #[test]
@@ -379,20 +302,11 @@ fn binary_data_is_refused_with_its_cause() {
             &[&compressed, text.as_bytes()].concat(),
             "its gzip data is damaged (invalid gzip header)",
         ),
-        (
-            &gzip(&compressed),
-            "it is compressed with gzip twice; unpack it first",
-        ),
+        (&gzip(&compressed), "it is compressed with gzip twice; unpack it first"),
         (&gzip(tar), "it is a tar archive; unpack it first"),
-        (
-            b"\x28\xb5\x2f\xfd",
-            "it is compressed with zstd; unpack it first",
-        ),
+        (b"\x28\xb5\x2f\xfd", "it is compressed with zstd; unpack it first"),
         (b"PK\x03\x04", "it is a ZIP archive; unpack it first"),
-        (
-            &mixed,
-            "line 4 is binary data or in an unexpected encoding; save the export as UTF-8",
-        ),
+        (&mixed, "line 4 is binary data or in an unexpected encoding; save the export as UTF-8"),
         (
             b"\x1b[33mapiVersion\x1b[0m: v1\n",
             "line 1 contains terminal color codes; export it without colors",
@@ -417,23 +331,17 @@ fn a_decompression_bomb_is_refused() {
 fn a_typed_list_may_be_too_large_to_parse_at_once() {
     let mut items = fleet();
     for item in &mut items {
-        item.as_object_mut()
-            .unwrap()
-            .retain(|key, _| key == "metadata" || key == "spec");
+        item.as_object_mut().unwrap().retain(|key, _| key == "metadata" || key == "spec");
         item["status"] = json!({"conditions": [{"message": "x".repeat(9 << 18)}]});
     }
     let items = Value::Array(items);
     let kind = r#""kind": "ShootList", "apiVersion": "core.gardener.cloud/v1beta1""#;
     let dir = repository(&[], None);
-    for text in [
-        format!(r#"{{{kind}, "items": {items}}}"#),
-        format!(r#"{{"items": {items}, {kind}}}"#),
-    ] {
+    for text in
+        [format!(r#"{{{kind}, "items": {items}}}"#), format!(r#"{{"items": {items}, {kind}}}"#)]
+    {
         let ran = dir.run_with(&["uses", "--stored=-"], &text, &[]);
-        assert_eq!(
-            ran.stderr,
-            "cpcap: read 4 Shoots: 0 in manifests, 4 in <stdin>\n"
-        );
+        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 0 in manifests, 4 in <stdin>\n");
     }
 }
 
@@ -457,16 +365,11 @@ fn a_compressed_export_needs_no_flag() {
 fn the_file_size_limit_does_not_apply_to_exports() {
     let dir = repository(&[], None);
     dir.write("live.json", format!("{:#}", export()));
-    for route in [
-        &["--stored", "live.json"][..],
-        &["--with", "live.json"],
-        &["profile.yaml", "live.json"],
-    ] {
+    for route in
+        [&["--stored", "live.json"][..], &["--with", "live.json"], &["profile.yaml", "live.json"]]
+    {
         let ran = dir.run(&[&["uses", "--max-file-size=4KiB"], route].concat());
         assert_eq!(ran.exit, Exit::Success, "{route:?}: {}", ran.stderr);
-        assert_eq!(
-            ran.stderr,
-            "cpcap: read 4 Shoots: 0 in manifests, 4 in live.json\n"
-        );
+        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 0 in manifests, 4 in live.json\n");
     }
 }

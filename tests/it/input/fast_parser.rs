@@ -28,10 +28,7 @@ fn same(text: &str) -> (usize, usize) {
 }
 
 fn texts(files: &[PathBuf]) -> Vec<String> {
-    files
-        .iter()
-        .filter_map(|path| std::fs::read_to_string(path).ok())
-        .collect()
+    files.iter().filter_map(|path| std::fs::read_to_string(path).ok()).collect()
 }
 
 /// The public manifests, if available.
@@ -65,9 +62,7 @@ fn nearly_all_real_documents_use_the_fast_parser() {
     let (mut readable, mut quick) = (0, 0);
     for text in texts(&real()) {
         same(&text);
-        for document in read(&text)
-            .iter()
-            .filter(|document| document.readable() && !document.json)
+        for document in read(&text).iter().filter(|document| document.readable() && !document.json)
         {
             readable += 1;
             quick += usize::from(document.quick);
@@ -77,10 +72,7 @@ fn nearly_all_real_documents_use_the_fast_parser() {
     assert!(quick * 100 >= readable * 97, "{quick} of {readable}");
     // The test data has a higher share of unusual files.
     let mut examples = files_below("testdata");
-    examples.retain(|path| {
-        path.extension()
-            .is_some_and(|extension| extension == "yaml")
-    });
+    examples.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     let examples = texts(&examples);
     let (readable, quick) = examples
         .iter()
@@ -90,10 +82,7 @@ fn nearly_all_real_documents_use_the_fast_parser() {
             (readable + 1, quick + usize::from(document.quick))
         });
     println!("{quick} of {readable} in the repository");
-    assert!(
-        readable > 20 && quick * 100 >= readable * 85,
-        "{quick} of {readable}"
-    );
+    assert!(readable > 20 && quick * 100 >= readable * 85, "{quick} of {readable}");
 }
 
 /// Covers the syntax that `docs/reference/yaml.md` lists for the fast parser.
@@ -220,15 +209,8 @@ fn strings(value: &Value, found: &mut BTreeSet<String>) {
 #[ignore = "slow sweep"]
 fn parsers_agree_on_recorded_manifests() {
     let mut found = BTreeSet::new();
-    for name in recorded::names()
-        .into_iter()
-        .chain(recorded::mutated_names())
-    {
-        let step = if name.ends_with("reading") {
-            1
-        } else {
-            recorded::step(40)
-        };
+    for name in recorded::names().into_iter().chain(recorded::mutated_names()) {
+        let step = if name.ends_with("reading") { 1 } else { recorded::step(40) };
         for case in recorded::cases(&name).into_iter().step_by(step) {
             strings(&case["input"], &mut found);
         }
@@ -273,11 +255,7 @@ fn parsers_agree_on_mutated_files() {
     let mut corpus = texts(&real());
     corpus.extend(texts(&files_below("testdata/small")));
     corpus.extend(texts(&files_below("testdata/examples")));
-    let count = if recorded::all_cases() {
-        200_000
-    } else {
-        4_000
-    };
+    let count = if recorded::all_cases() { 200_000 } else { 4_000 };
     let seeds: Vec<u64> = (0..4).collect();
     each(&seeds, |seed| {
         let mut rng = Rng::with_seed(*seed);
@@ -287,9 +265,6 @@ fn parsers_agree_on_mutated_files() {
             (documents, quick) = (documents + found.0, quick + found.1);
         }
         // The comparison is only meaningful if both parsers are exercised.
-        assert!(
-            quick * 4 > documents && quick * 10 < documents * 9,
-            "{quick} of {documents}"
-        );
+        assert!(quick * 4 > documents && quick * 10 < documents * 9, "{quick} of {documents}");
     });
 }

@@ -18,10 +18,7 @@ fn rules_of(text: &[u8]) -> Vec<String> {
 #[track_caller]
 fn assert_reports(text: impl AsRef<[u8]>, rule: &str) {
     let rules = rules_of(text.as_ref());
-    assert!(
-        rules.iter().any(|found| found == rule),
-        "expected {rule}, got {rules:?}"
-    );
+    assert!(rules.iter().any(|found| found == rule), "expected {rule}, got {rules:?}");
 }
 
 /// Asserts that exactly these rules are reported.
@@ -34,13 +31,10 @@ fn assert_reports_only(text: impl AsRef<[u8]>, rules: &[&str]) {
 fn nesting() {
     assert_reports("[".repeat(100_000), "yaml/too-deep");
     assert_reports("{a: ".repeat(10_000), "yaml/too-deep");
-    let block: String = (0..10_000)
-        .map(|depth| format!("{}a:\n", " ".repeat(depth % 120)))
-        .collect();
+    let block: String =
+        (0..10_000).map(|depth| format!("{}a:\n", " ".repeat(depth % 120))).collect();
     assert_reports(block, "yaml/too-deep");
-    let deep: String = (0..200)
-        .map(|depth| format!("{}a:\n", " ".repeat(depth)))
-        .collect();
+    let deep: String = (0..200).map(|depth| format!("{}a:\n", " ".repeat(depth))).collect();
     assert_reports(deep, "yaml/too-deep");
     let json = "{\"a\":".repeat(10_000) + "1" + &"}".repeat(10_000);
     assert_reports(json, "yaml/too-deep");
@@ -79,10 +73,7 @@ fn sizes() {
     assert_reports_only(comments, &[]);
     let scalar = format!("a: \"{}\"\n", "x".repeat(4 << 20));
     assert_reports_only(scalar, &[]);
-    assert_reports(
-        "%TAG ! tag:x,2000:\n".repeat(80_000) + "---\na: b\n",
-        "yaml/directive",
-    );
+    assert_reports("%TAG ! tag:x,2000:\n".repeat(80_000) + "---\na: b\n", "yaml/directive");
 }
 
 #[test]
@@ -100,17 +91,8 @@ fn bytes() {
 
 #[test]
 fn the_size_cap() {
-    let dir = Dir::with(&[
-        ("large.yaml", &"# x\n".repeat(1000)),
-        ("small.yaml", "a: b\n"),
-    ]);
-    let ran = dir.run(&[
-        "lint",
-        "--max-file-size",
-        "1KiB",
-        "large.yaml",
-        "small.yaml",
-    ]);
+    let dir = Dir::with(&[("large.yaml", &"# x\n".repeat(1000)), ("small.yaml", "a: b\n")]);
+    let ran = dir.run(&["lint", "--max-file-size", "1KiB", "large.yaml", "small.yaml"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(
         ran.stderr.contains("large.yaml") && ran.stderr.contains("--max-file-size"),
@@ -137,9 +119,7 @@ fn lines(count: usize, line: impl Fn(usize) -> String) -> String {
 #[test]
 #[ignore = "slow sweep"]
 fn many_findings_of_one_kind() {
-    let reserved = lines(20_000, |n| {
-        format!("  - {{name: gardener-x{}, values: [a]}}\n", n / 2)
-    });
+    let reserved = lines(20_000, |n| format!("  - {{name: gardener-x{}, values: [a]}}\n", n / 2));
     assert_reports(
         profile(format!("  machineCapabilities:\n{reserved}")),
         "capability/reserved-name",
@@ -163,27 +143,18 @@ fn many_findings_of_one_kind() {
 #[test]
 fn pairs_of_many_supported_versions_are_one_finding_for_each_version() {
     let reported = |count: usize| {
-        let versions = lines(count, |n| {
-            format!("    - {{version: 1.31.{n}, classification: supported}}\n")
-        });
+        let versions =
+            lines(count, |n| format!("    - {{version: 1.31.{n}, classification: supported}}\n"));
         let text = profile(format!("  kubernetes:\n    versions:\n{versions}"));
         let dir = Dir::with(&[("profile.yaml", &text)]);
-        let args = [
-            "lint",
-            "profile.yaml",
-            "--select",
-            "lifecycle/several-supported",
-            "-f",
-            "json",
-        ];
+        let args =
+            ["lint", "profile.yaml", "--select", "lifecycle/several-supported", "-f", "json"];
         let report: serde_json::Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
         let findings = report["findings"].as_array().unwrap().clone();
         let for_many = |value: &&serde_json::Value| {
             let message = value["message"].as_str().unwrap();
-            message.contains(&format!(
-                "and {} other versions: only one version per minor",
-                count - 2
-            ))
+            message
+                .contains(&format!("and {} other versions: only one version per minor", count - 2))
         };
         (findings.len(), findings.iter().filter(for_many).count())
     };
@@ -205,20 +176,9 @@ fn many_stored_objects() {
     };
     dir.write(
         "list.yaml",
-        format!(
-            "apiVersion: v1\nkind: List\nitems:\n{}",
-            lines(5_000, object)
-        )
-        .as_bytes(),
+        format!("apiVersion: v1\nkind: List\nitems:\n{}", lines(5_000, object)).as_bytes(),
     );
-    let ran = dir.run(&[
-        "lint",
-        "--select",
-        "change",
-        "--old",
-        "list.yaml",
-        "list.yaml",
-    ]);
+    let ran = dir.run(&["lint", "--select", "change", "--old", "list.yaml", "list.yaml"]);
     assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
 }
 
@@ -232,13 +192,7 @@ fn many_unknown_fields() {
         text += &format!("  k{n}: v\n");
     }
     let rules = rules_of(text.as_bytes());
-    assert_eq!(
-        rules
-            .iter()
-            .filter(|rule| *rule == "schema/unknown-field")
-            .count(),
-        20_000
-    );
+    assert_eq!(rules.iter().filter(|rule| *rule == "schema/unknown-field").count(), 20_000);
 }
 
 /// Each of these multiplies: entries by versions, flavors by regions.

@@ -84,10 +84,8 @@ fn the_garden_supplies_its_version_unless_the_user_does() {
         assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
         (ran.stderr, calls.contains("gardener-info"))
     };
-    let (counts, answer) = (
-        "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster",
-        format!("echo '{info}'"),
-    );
+    let (counts, answer) =
+        ("cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster", format!("echo '{info}'"));
     let version = "Gardener 1.149.3, according to gardener-info";
     assert_eq!(run(&answer, &[]), (format!("{counts}; {version}\n"), true));
     let chosen = run(&answer, &["--gardener-version=1.150"]);
@@ -138,11 +136,7 @@ fn a_failure_of_kubectl_is_an_error() {
         ),
     ] {
         let (ran, _) = run_with_script(&script, &["uses", "--live-timeout=2"]);
-        assert_eq!(
-            (ran.exit, ran.stdout.as_str()),
-            (Exit::Failure, ""),
-            "{script}"
-        );
+        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""), "{script}");
         assert_eq!(ran.stderr, format!("cpcap: --live: {message}\n"));
     }
 }
@@ -195,18 +189,9 @@ fn one_project_does_not_vouch_for_a_removal() {
 
 #[test]
 fn a_forced_upgrade_in_other_projects_needs_notice() {
-    for (date, exit) in [
-        ("2026-12-01", Exit::Findings),
-        ("2027-06-01", Exit::Success),
-    ] {
+    for (date, exit) in [("2026-12-01", Exit::Findings), ("2027-06-01", Exit::Success)] {
         let expiring = format!("1.31.7, expirationDate: '{date}T00:00:00Z'");
-        let args = [
-            "diff",
-            "profile.yaml",
-            "new.yaml",
-            "--deny-unchecked",
-            "--now=2026-11-27",
-        ];
+        let args = ["diff", "profile.yaml", "new.yaml", "--deny-unchecked", "--now=2026-11-27"];
         let ran = run_as_member(&profile().replace("1.31.7", &expiring), &args);
         assert_eq!(ran.exit, exit, "{}{}", ran.stdout, ran.stderr);
     }
@@ -214,16 +199,8 @@ fn a_forced_upgrade_in_other_projects_needs_notice() {
 
 #[test]
 fn retire_does_not_remove_what_only_one_project_has_stopped_using() {
-    let ran = run_as_member(
-        "",
-        &[
-            "retire",
-            "kubernetes",
-            "1.31.7",
-            "profile.yaml",
-            "--format=json",
-        ],
-    );
+    let ran =
+        run_as_member("", &["retire", "kubernetes", "1.31.7", "profile.yaml", "--format=json"]);
     let plan: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(plan["state"], "announce", "{}", ran.stdout);
 }
@@ -233,9 +210,7 @@ fn commands_about_profiles_do_not_list_shoots() {
     for args in [&["table"][..], &["table", "--namespace=garden-shop"]] {
         let (ran, calls) = run_with_script(&member_script(), args);
         assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
-        let resources = calls
-            .lines()
-            .filter_map(|call| call.split([' ', '.']).nth(1));
+        let resources = calls.lines().filter_map(|call| call.split([' ', '.']).nth(1));
         assert_eq!(
             Vec::from_iter(BTreeSet::from_iter(resources)),
             ["cloudprofiles", "configmap", "namespacedcloudprofiles"]
@@ -271,10 +246,7 @@ fn a_login_prompt_is_shown_while_kubectl_waits() {
          echo '{EMPTY_LIST}'"
     ));
     let dir = Dir::with(&[("profile.yaml", &profile())]);
-    let mut user = User {
-        screen: Vec::new(),
-        token: tools.path().join("kubectl.token"),
-    };
+    let mut user = User { screen: Vec::new(), token: tools.path().join("kubectl.token") };
     let args = ["cpcap", "table", "--live", "--live-timeout=60"];
     let exit = cpcap::cli::run(
         args.map(Into::into),
@@ -339,22 +311,13 @@ impl Cluster {
         });
         let dir = Dir::with(&[
             ("kubeconfig", &kubeconfig.to_string()),
-            (
-                "tokens.csv",
-                "admin,admin,1,system:masters\nowner,owner,2\nstranger,stranger,3\n",
-            ),
+            ("tokens.csv", "admin,admin,1,system:masters\nowner,owner,2\nstranger,stranger,3\n"),
         ]);
         let start = |program: &str, args: &str| {
             let log = File::create(dir.path().join(format!("{program}.log"))).unwrap();
             let mut command = Command::new(program);
             command.args(args.split(' ')).current_dir(dir.path());
-            Server(
-                command
-                    .stdout(Stdio::null())
-                    .stderr(log)
-                    .spawn()
-                    .expect(program),
-            )
+            Server(command.stdout(Stdio::null()).stderr(log).spawn().expect(program))
         };
         let [client, peer] = [client, peer].map(|port| format!("http://127.0.0.1:{port}"));
         let etcd = format!(
@@ -370,10 +333,8 @@ impl Cluster {
              --service-account-signing-key-file=certs/apiserver.key --service-cluster-ip-range=10.0.0.0/24 \
              --disable-admission-plugins=NamespaceLifecycle --enable-priority-and-fairness=false"
         );
-        let cluster = Self {
-            _servers: [start("kube-apiserver", &api_server), start("etcd", &etcd)],
-            dir,
-        };
+        let cluster =
+            Self { _servers: [start("kube-apiserver", &api_server), start("etcd", &etcd)], dir };
         cluster.wait_for(&["get", "--raw=/readyz"]);
         cluster
     }
@@ -386,17 +347,8 @@ impl Cluster {
     pub(super) fn kubectl(&self, args: &[&str], input: &str) -> Result<String, String> {
         let mut command = Command::new("kubectl");
         command.args(args).envs(self.env()).stdin(Stdio::piped());
-        let mut child = command
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()
-            .unwrap();
-        child
-            .stdin
-            .take()
-            .unwrap()
-            .write_all(input.as_bytes())
-            .unwrap();
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
         let output = child.wait_with_output().unwrap();
         match output.status.success() {
             true => Ok(String::from_utf8(output.stdout).unwrap()),
@@ -408,31 +360,19 @@ impl Cluster {
         let started = Instant::now();
         while let Err(error) = self.kubectl(args, "") {
             let log = || fs::read_to_string(self.dir.path().join("kube-apiserver.log")).unwrap();
-            assert!(
-                started.elapsed() < Duration::from_secs(180),
-                "{error}\n{}",
-                log()
-            );
+            assert!(started.elapsed() < Duration::from_secs(180), "{error}\n{}", log());
             std::thread::sleep(Duration::from_secs(1));
         }
     }
 
     pub(super) fn create(&self, items: &[Value]) {
         let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
-        self.kubectl(
-            &["create", "--validate=false", "--filename=-"],
-            &list.to_string(),
-        )
-        .unwrap();
+        self.kubectl(&["create", "--validate=false", "--filename=-"], &list.to_string()).unwrap();
     }
 
     pub(super) fn run(&self, dir: &Dir, args: &[&str]) -> Ran {
         let env = self.env();
-        dir.run_with(
-            args,
-            "",
-            &env.each_ref().map(|(name, value)| (*name, value.as_str())),
-        )
+        dir.run_with(args, "", &env.each_ref().map(|(name, value)| (*name, value.as_str())))
     }
 }
 
@@ -473,11 +413,7 @@ pub(super) fn permissions() -> Vec<Value> {
             "profiles",
             json!({"kind": "Group", "name": "system:authenticated"}),
         ),
-        binding(
-            "RoleBinding",
-            "project",
-            json!({"kind": "User", "name": "owner"}),
-        ),
+        binding("RoleBinding", "project", json!({"kind": "User", "name": "owner"})),
     ]
 }
 
@@ -492,13 +428,10 @@ fn reads_a_real_api_server() {
     ]);
     cluster.create(&permissions());
     cluster.wait_for(&["get", "cloudprofiles,namespacedcloudprofiles,shoots"]);
-    cluster
-        .kubectl(&["create", "--validate=false", "--filename=-"], &profile())
-        .unwrap();
+    cluster.kubectl(&["create", "--validate=false", "--filename=-"], &profile()).unwrap();
     // kubectl asks for 500 objects at a time. The last Shoot is on the second page.
-    let mut shoots: Vec<Value> = (0..510)
-        .map(|number| shoot("garden-fleet", &format!("s{number}"), "1.33.4"))
-        .collect();
+    let mut shoots: Vec<Value> =
+        (0..510).map(|number| shoot("garden-fleet", &format!("s{number}"), "1.33.4")).collect();
     shoots.push(shoot("garden-shop", "web", "1.32.9"));
     cluster.create(&shoots);
 
@@ -506,16 +439,8 @@ fn reads_a_real_api_server() {
         ("old.yaml", &profile()),
         ("new.yaml", &profile().replace("- {version: 1.32.9}", "")),
     ]);
-    let ran = cluster.run(
-        &operator,
-        &[
-            "lint",
-            "new.yaml",
-            "--old=old.yaml",
-            "--live",
-            "--format=compact",
-        ],
-    );
+    let ran = cluster
+        .run(&operator, &["lint", "new.yaml", "--old=old.yaml", "--live", "--format=compact"]);
     assert_eq!(ran.exit, Exit::Findings, "{}", ran.stderr);
     assert!(
         ran.stdout.contains("change/removed-in-use") && ran.stdout.contains("garden-shop/web"),
@@ -523,27 +448,17 @@ fn reads_a_real_api_server() {
         ran.stdout
     );
     assert!(
-        ran.stderr
-            .ends_with("cpcap: read 511 Shoots: 0 in manifests, 511 in the cluster\n"),
+        ran.stderr.ends_with("cpcap: read 511 Shoots: 0 in manifests, 511 in the cluster\n"),
         "{}",
         ran.stderr
     );
 
     // The profile and the running version come from the cluster.
     let owner = Dir::with(&[
-        (
-            "web.yaml",
-            &shoot("garden-shop", "web", "1.31.7").to_string(),
-        ),
-        (
-            "other.yaml",
-            &shoot("garden-other", "api", "1.33.4").to_string(),
-        ),
+        ("web.yaml", &shoot("garden-shop", "web", "1.31.7").to_string()),
+        ("other.yaml", &shoot("garden-other", "api", "1.33.4").to_string()),
     ]);
-    let ran = cluster.run(
-        &owner,
-        &["lint", "--live", "--context=owner", "--format=compact"],
-    );
+    let ran = cluster.run(&owner, &["lint", "--live", "--context=owner", "--format=compact"]);
     assert!(
         ran.stdout.contains("shoot/kubernetes-version-step")
             && !ran.stdout.contains("unknown-profile"),
@@ -554,10 +469,8 @@ fn reads_a_real_api_server() {
     let coverage = "cpcap: read 2 Shoots: 2 in manifests, 1 in cluster owner, 1 in both; the fleet is incomplete, because only garden-shop could be read\n";
     assert!(ran.stderr.ends_with(coverage), "{}", ran.stderr);
 
-    let ran = cluster.run(
-        &Dir::new(),
-        &["maintain", "--summary", "--live", "--namespace=garden-shop"],
-    );
+    let ran =
+        cluster.run(&Dir::new(), &["maintain", "--summary", "--live", "--namespace=garden-shop"]);
     assert!(
         ran.stdout.starts_with("1 Shoot,") && ran.stderr.contains("the fleet is incomplete"),
         "{}{}",
@@ -574,22 +487,12 @@ fn reads_a_real_api_server() {
     );
 
     for (args, message) in [
-        (
-            &["--context=stranger"][..],
-            "User \"stranger\" cannot list resource \"shoots\"",
-        ),
-        (
-            &["--context=owner", "--namespace=garden-fleet"],
-            "in the namespace \"garden-fleet\"",
-        ),
+        (&["--context=stranger"][..], "User \"stranger\" cannot list resource \"shoots\""),
+        (&["--context=owner", "--namespace=garden-fleet"], "in the namespace \"garden-fleet\""),
         (&["--context=missing"], "missing"),
     ] {
         let ran = cluster.run(&owner, &[&["uses", "--live"], args].concat());
-        assert_eq!(
-            (ran.exit, ran.stdout.as_str()),
-            (Exit::Failure, ""),
-            "{args:?}"
-        );
+        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""), "{args:?}");
         assert!(
             ran.stderr.starts_with("cpcap: --live: kubectl failed: ")
                 && ran.stderr.contains(message),

@@ -48,18 +48,14 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
             let is = |item: &&Value| (item["rule"] == "yaml/unrendered-template") == is_marker;
             findings.iter().filter(is).collect()
         };
-        let mut found: Vec<&str> = item(false)
-            .iter()
-            .map(|item| item["rule"].as_str().unwrap())
-            .collect();
+        let mut found: Vec<&str> =
+            item(false).iter().map(|item| item["rule"].as_str().unwrap()).collect();
         let mut rules = rules;
         found.sort_unstable();
         rules.sort_unstable();
         assert_eq!(found, rules, "{text}");
-        let markers: Vec<&str> = item(true)
-            .iter()
-            .map(|item| item["message"].as_str().unwrap())
-            .collect();
+        let markers: Vec<&str> =
+            item(true).iter().map(|item| item["message"].as_str().unwrap()).collect();
         let expected = more.map(|more| format!("did not check this value{more}"));
         assert!(
             match (&markers[..], &expected) {
@@ -74,20 +70,12 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
     let marked = profile
         .replace("name: small", "name: \"${M}\"")
         .replace("gpu: 0", "gpu: -1")
-        .replace(
-            "{version: 1.0.0}",
-            "{version: \"${I}\", classification: suported}",
-        );
+        .replace("{version: 1.0.0}", "{version: \"${I}\", classification: suported}");
     let ran = Dir::with(&[("x.yaml", &marked)]).run(&["lint", "x.yaml", "-f", "json"]);
     let output = json(&ran.stdout);
     let findings = output["findings"].as_array().unwrap().iter();
-    let rules: Vec<&str> = findings
-        .map(|item| item["rule"].as_str().unwrap())
-        .collect();
-    for rule in [
-        "cloudprofile/negative-quantity",
-        "lifecycle/unknown-classification",
-    ] {
+    let rules: Vec<&str> = findings.map(|item| item["rule"].as_str().unwrap()).collect();
+    for rule in ["cloudprofile/negative-quantity", "lifecycle/unknown-classification"] {
         assert!(rules.contains(&rule), "{rules:?}");
     }
 }
@@ -102,10 +90,7 @@ fn malformed_lists_are_reported() {
         for (items, severity) in [
             (item.to_owned(), "error"),
             ("text".to_owned(), "error"),
-            (
-                format!("[{{apiVersion: v1, kind: List, items: [{item}]}}]"),
-                "error",
-            ),
+            (format!("[{{apiVersion: v1, kind: List, items: [{item}]}}]"), "error"),
         ] {
             let dir = Dir::with(&[("x.yaml", &format!("{kind}items: {items}\n"))]);
             let ran = dir.run(&["lint", "x.yaml", "-f", "json"]);

@@ -16,22 +16,15 @@ const SHOOT: &[u8] = b"kind: Shoot";
 fn lint_bytes(bytes: &[u8]) {
     let mut sources = Sources::default();
     let input = match yaml::decode_text(bytes.to_vec()) {
-        Ok(text) => InputFile {
-            file: sources.add(Source::new("input.yaml", text)),
-            fault: None,
-        },
-        Err((fault, text)) => InputFile {
-            file: sources.add(Source::new("input.yaml", text)),
-            fault: Some(fault),
-        },
+        Ok(text) => InputFile { file: sources.add(Source::new("input.yaml", text)), fault: None },
+        Err((fault, text)) => {
+            InputFile { file: sources.add(Source::new("input.yaml", text)), fault: Some(fault) }
+        }
     };
     let mut gates = Gates::default();
     gates.set("VersionClassificationLifecycle", true);
-    let settings = Settings {
-        gates,
-        silences: true,
-        ..Settings::at(Time::from_unix(1_795_000_000))
-    };
+    let settings =
+        Settings { gates, silences: true, ..Settings::at(Time::from_unix(1_795_000_000)) };
     let inputs = [input];
     let outcome = lint(&sources, &inputs, &[], &settings);
     let mut findings = outcome.findings;
@@ -44,11 +37,7 @@ fn lint_bytes(bytes: &[u8]) {
             std::iter::once(finding.place).chain(finding.related.iter().map(|label| label.place));
         for place in places {
             assert!(
-                sources
-                    .get(place.file)
-                    .text()
-                    .get(place.span.range())
-                    .is_some(),
+                sources.get(place.file).text().get(place.span.range()).is_some(),
                 "{}: {:?}",
                 finding.rule,
                 place.span
@@ -60,10 +49,7 @@ fn lint_bytes(bytes: &[u8]) {
 fn small_files() -> Vec<Vec<u8>> {
     let files = crate::common::files_below("testdata/small");
     assert!(files.len() >= 5);
-    files
-        .iter()
-        .map(|path| std::fs::read(path).unwrap())
-        .collect()
+    files.iter().map(|path| std::fs::read(path).unwrap()).collect()
 }
 
 #[test]
@@ -136,10 +122,8 @@ fn every_command_handles_corrupted_files() {
     let ask = &|from: usize| {
         let dir = Dir::new();
         dir.write("whole.yaml", &whole);
-        let questions: Vec<_> = QUESTIONS
-            .iter()
-            .map(|line| parse_args(&line.split(' ').collect::<Vec<_>>()))
-            .collect();
+        let questions: Vec<_> =
+            QUESTIONS.iter().map(|line| parse_args(&line.split(' ').collect::<Vec<_>>())).collect();
         let mut answered = 0;
         for (file, at) in cases.iter().skip(from).step_by(threads) {
             let mut flipped = file.to_vec();
@@ -148,11 +132,7 @@ fn every_command_handles_corrupted_files() {
                 dir.write("broken.yaml", broken);
                 for question in &questions {
                     let ran = dir.run_parsed(question);
-                    assert!(
-                        !ran.stderr.contains("Usage"),
-                        "{question:?}: {}",
-                        ran.stderr
-                    );
+                    assert!(!ran.stderr.contains("Usage"), "{question:?}: {}", ran.stderr);
                     answered += usize::from(!ran.stdout.is_empty());
                 }
             }
@@ -160,9 +140,7 @@ fn every_command_handles_corrupted_files() {
         answered
     };
     let answered: usize = std::thread::scope(|scope| {
-        let all: Vec<_> = (0..threads)
-            .map(|from| scope.spawn(move || ask(from)))
-            .collect();
+        let all: Vec<_> = (0..threads).map(|from| scope.spawn(move || ask(from))).collect();
         all.into_iter().map(|thread| thread.join().unwrap()).sum()
     });
     println!("{} texts, {answered} answers", cases.len() * 2);

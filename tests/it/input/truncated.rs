@@ -185,9 +185,7 @@ fn facts(text: &str) -> BTreeSet<String> {
     fn walk(key: &str, value: &Value, out: &mut BTreeSet<String>) {
         match value {
             Value::Array(items) => items.iter().for_each(|item| walk(key, item, out)),
-            Value::Object(entries) => entries
-                .iter()
-                .for_each(|(key, value)| walk(key, value, out)),
+            Value::Object(entries) => entries.iter().for_each(|(key, value)| walk(key, value, out)),
             scalar => drop(out.insert(format!("{key}: {scalar}"))),
         }
     }
@@ -216,10 +214,7 @@ fn broken(text: &str, at: usize, line: &str) -> String {
 fn partial_input_yields_a_subset_of_the_full_output() {
     let mut wrong = Vec::new();
     let (mut answers, mut cases) = (0, 0);
-    for (order, parts) in [[LISTS, ARTIFACTS], [ARTIFACTS, LISTS]]
-        .into_iter()
-        .enumerate()
-    {
+    for (order, parts) in [[LISTS, ARTIFACTS], [ARTIFACTS, LISTS]].into_iter().enumerate() {
         let profile = [HEAD, &parts.concat(), "\n"].concat();
         let dir = Dir::with(&[("p.yaml", &profile), ("c.yaml", CHILD), ("s.yaml", SHOOT)]);
         for command in COMMANDS {
@@ -259,12 +254,7 @@ fn partial_input_yields_a_subset_of_the_full_output() {
             }
         }
     }
-    assert!(
-        wrong.is_empty(),
-        "{} of {cases}: {}",
-        wrong.len(),
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "{} of {cases}: {}", wrong.len(), wrong.join("\n"));
     assert!(answers > 10, "{answers} answers in {cases} cases");
 }
 
@@ -274,10 +264,7 @@ fn queries_about_unreadable_parts_have_no_result() {
         let profile = [HEAD, &parts.concat(), "\n"].concat();
         let regions = profile.lines().position(|line| line == "  regions:");
         let broken = broken(&profile, regions.unwrap() + 4, line);
-        run(
-            &Dir::with(&[("p.yaml", &broken), ("s.yaml", SHOOT)]),
-            command,
-        )
+        run(&Dir::with(&[("p.yaml", &broken), ("s.yaml", SHOOT)]), command)
     };
     for line in BREAKS {
         for command in [
@@ -298,10 +285,8 @@ fn queries_about_unreadable_parts_have_no_result() {
                 ran.stderr
             );
             assert!(
-                ran.stderr
-                    .lines()
-                    .any(|line| line.starts_with("cpcap: p.yaml:")
-                        && line.contains("cannot parse the rest of")),
+                ran.stderr.lines().any(|line| line.starts_with("cpcap: p.yaml:")
+                    && line.contains("cannot parse the rest of")),
                 "{command}: {}",
                 ran.stderr
             );
@@ -317,8 +302,7 @@ fn queries_about_unreadable_parts_have_no_result() {
             ran.stdout
         );
         assert!(
-            ran.stderr
-                .contains("cannot read spec.regions; image references are omitted"),
+            ran.stderr.contains("cannot read spec.regions; image references are omitted"),
             "{}",
             ran.stderr
         );
@@ -349,17 +333,9 @@ fn a_broken_file_next_to_a_valid_one_is_reported() {
         ] {
             let ran = run(&dir, command);
             // `match` fails unless it can query every given profile.
-            let code = if is_selected && command.starts_with("match") {
-                2
-            } else {
-                0
-            };
+            let code = if is_selected && command.starts_with("match") { 2 } else { 0 };
             assert_eq!(ran.exit.code(), code, "{command}: {}", ran.stderr);
-            assert!(
-                ran.stderr.contains("bad.yaml:"),
-                "{command}: {}",
-                ran.stderr
-            );
+            assert!(ran.stderr.contains("bad.yaml:"), "{command}: {}", ran.stderr);
             assert!(!ran.stdout.is_empty(), "{command}");
         }
     }
@@ -373,10 +349,7 @@ fn a_version_is_missing_if_its_list_was_fully_read() {
     for (command, rejected) in [
         ("retire -p p.yaml -p q.yaml", "machine-type huge"),
         ("retire -p p.yaml -p q.yaml", "kubernetes 1.30.9"),
-        (
-            "add -p p.yaml -p q.yaml --like 1.30.9",
-            "kubernetes 1.30.10",
-        ),
+        ("add -p p.yaml -p q.yaml --like 1.30.9", "kubernetes 1.30.10"),
     ] {
         for (line, is_known) in [("  caBundle: [1]\n", true), ("\t- x: y\n", false)] {
             let half = other.replacen("spec:\n", &format!("spec:\n{line}"), 1);

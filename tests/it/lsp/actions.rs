@@ -19,8 +19,7 @@ fn actions(client: &mut Client, uri: &str, at: &Value, kind: u8) -> Vec<Value> {
 }
 
 fn titled<'a>(all: &'a [Value], start: &str) -> Option<&'a Value> {
-    all.iter()
-        .find(|item| item["title"].as_str().unwrap().starts_with(start))
+    all.iter().find(|item| item["title"].as_str().unwrap().starts_with(start))
 }
 
 #[test]
@@ -148,10 +147,7 @@ fn the_expiration_action_matches_retire() {
     let [text, stages] = [PROFILE, &stages].map(|text| {
         text.replace("type: local", "type: other")
             .replace("      clasification: supported\n", "")
-            .replace(
-                "    - version: 1.32.0\n",
-                "    - version: 1.32.0\n    - version: 1.33.0\n",
-            )
+            .replace("    - version: 1.32.0\n", "    - version: 1.32.0\n    - version: 1.33.0\n")
     });
     let (date, expired) = ("expirationDate: ", "classification: expired");
     let mut available = 0;
@@ -179,12 +175,7 @@ fn the_expiration_action_matches_retire() {
         };
         let retired = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
         let action = titled(&all, "deprecate ");
-        assert_eq!(
-            action.is_some(),
-            &retired != text,
-            "{all:?}\n{}",
-            ran.stderr
-        );
+        assert_eq!(action.is_some(), &retired != text, "{all:?}\n{}", ran.stderr);
         let Some(action) = action else {
             continue;
         };
@@ -192,10 +183,7 @@ fn the_expiration_action_matches_retire() {
         let title = action["title"].as_str().unwrap();
         assert!(title.contains("expire on 2027-02-25"), "{title}");
         let edited = apply_text_edits(text, &action["edit"]["changes"][&uri]);
-        assert!(
-            edited.matches(form).count() > text.matches(form).count(),
-            "{edited}"
-        );
+        assert!(edited.matches(form).count() > text.matches(form).count(), "{edited}");
         assert_eq!(edited, retired);
         // The action is not offered again once the date is set.
         client.notify(
@@ -226,22 +214,13 @@ fn unsafe_fixes_are_marked() {
             json!({"textDocument": {"uri": uri}, "range": whole, "context": {"diagnostics": []}});
         let answer = client.call("textDocument/codeAction", &params);
         let all = answer["result"].as_array().unwrap();
-        for action in all
-            .iter()
-            .filter(|item| item["title"].as_str().unwrap().contains("unsafe"))
-        {
+        for action in all.iter().filter(|item| item["title"].as_str().unwrap().contains("unsafe")) {
             assert_eq!(action["isPreferred"], false, "{action}");
             unsafe_fixes += 1;
         }
         if let Some(all) = titled(all, "apply all safe cpcap fixes") {
             let edited = apply_text_edits(text, &all["edit"]["changes"][&uri]);
-            dir.run(&[
-                "lint",
-                "profile.yaml",
-                "--fix",
-                "--now",
-                "2026-11-27T00:00:00Z",
-            ]);
+            dir.run(&["lint", "profile.yaml", "--fix", "--now", "2026-11-27T00:00:00Z"]);
             let fixed = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
             assert_eq!(edited, fixed);
         }
@@ -267,17 +246,11 @@ fn actions_are_deduplicated() {
         json!({"textDocument": {"uri": uri}, "range": range, "context": {"diagnostics": []}});
     let answer = client.call("textDocument/codeAction", &params);
     let all = answer["result"].as_array().unwrap();
-    let findings: Vec<(&Value, &Value)> = all
-        .iter()
-        .map(|item| (&item["title"], &item["edit"]))
-        .collect();
+    let findings: Vec<(&Value, &Value)> =
+        all.iter().map(|item| (&item["title"], &item["edit"])).collect();
     for (at, one) in findings.iter().enumerate() {
         assert!(!findings[..at].contains(one), "{one:?}");
     }
-    let several = |item: &&Value| {
-        item["diagnostics"]
-            .as_array()
-            .is_some_and(|all| all.len() > 1)
-    };
+    let several = |item: &&Value| item["diagnostics"].as_array().is_some_and(|all| all.len() > 1);
     assert!(all.iter().any(|item| several(&item)), "{answer}");
 }

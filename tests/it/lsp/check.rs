@@ -44,17 +44,8 @@ fn folders() -> Vec<(&'static str, Vec<(&'static str, String)>)> {
                 ("web.yaml", text(SHOOT)),
             ],
         ),
-        (
-            "others",
-            vec![
-                ("profile.yaml", text(PROFILE)),
-                ("broken.yaml", text("a: [\n")),
-            ],
-        ),
-        (
-            "nothing that can be read",
-            vec![("web.yaml", text("kind: Shoot\nspec: [\n"))],
-        ),
+        ("others", vec![("profile.yaml", text(PROFILE)), ("broken.yaml", text("a: [\n"))]),
+        ("nothing that can be read", vec![("web.yaml", text("kind: Shoot\nspec: [\n"))]),
         (
             "gaps",
             vec![
@@ -83,11 +74,7 @@ fn check_reports_what_a_folder_lacks() {
             let [output, complaints] = [&ran.stdout, &ran.stderr].map(|text| shown(text));
             assert!(too_long(&output, width).is_empty(), "{output}");
             let complete = ran.exit == Exit::Success;
-            assert_eq!(
-                complete,
-                output.contains("features are available"),
-                "{output}"
-            );
+            assert_eq!(complete, output.contains("features are available"), "{output}");
             assert_eq!(complete, complaints.is_empty() && name != "nothing");
             if width == 100 {
                 writeln!(page, "# {name}: {:?}\n{output}{complaints}", ran.exit).unwrap();

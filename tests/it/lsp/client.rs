@@ -45,12 +45,7 @@ impl Client {
                 }
             }
         });
-        Self {
-            child,
-            messages,
-            last_request_id: 0,
-            pending: Vec::new(),
-        }
+        Self { child, messages, last_request_id: 0, pending: Vec::new() }
     }
 
     /// Starts and initializes a server with `cwd` as its workspace folder.
@@ -77,10 +72,7 @@ impl Client {
 
     /// Waits for a request from the server.
     pub fn wait_for_request(&mut self, method: &str) -> Value {
-        let known = self
-            .pending
-            .iter()
-            .position(|item| item["method"] == method);
+        let known = self.pending.iter().position(|item| item["method"] == method);
         match known {
             Some(at) => self.pending.remove(at),
             None => self.wait_for_notification(method),

@@ -74,14 +74,9 @@ fn server_diagnostics(
     text: &str,
     bytes: bool,
 ) -> Vec<DiagnosticSummary> {
-    let answer = client.call(
-        "textDocument/diagnostic",
-        &json!({"textDocument": {"uri": uri}}),
-    );
+    let answer = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
     let lines = lines(text);
-    let items = answer["result"]["items"]
-        .as_array()
-        .unwrap_or_else(|| panic!("{answer}"));
+    let items = answer["result"]["items"].as_array().unwrap_or_else(|| panic!("{answer}"));
     let mut all: Vec<DiagnosticSummary> = items
         .iter()
         .map(|item| {
@@ -126,11 +121,7 @@ fn lines(text: &str) -> Vec<&str> {
     let mut rest = text;
     while let Some(at) = rest.find(['\n', '\r']) {
         all.push(&rest[..at]);
-        let end = if rest[at..].starts_with("\r\n") {
-            at + 2
-        } else {
-            at + 1
-        };
+        let end = if rest[at..].starts_with("\r\n") { at + 2 } else { at + 1 };
         rest = &rest[end..];
     }
     all.push(rest);
@@ -141,11 +132,7 @@ fn position(text: &str, at: usize, bytes: bool) -> Value {
     let before = lines(&text[..at]);
     // A position between CR and LF is invalid.
     let last = before.last().unwrap();
-    let units = if bytes {
-        last.len()
-    } else {
-        last.encode_utf16().count()
-    };
+    let units = if bytes { last.len() } else { last.encode_utf16().count() };
     json!({"line": before.len() - 1, "character": units})
 }
 
@@ -166,20 +153,14 @@ fn diagnostics_match_lint() {
     let path = dir.path().join("a.yaml");
     let encodings = [("utf-8", true), ("utf-16", false)];
     let mut clients = encodings.map(|(encoding, _)| {
-        Client::new(
-            dir.path(),
-            &json!({"general": {"positionEncodings": [encoding]}}),
-        )
+        Client::new(dir.path(), &json!({"general": {"positionEncodings": [encoding]}}))
     });
     let (mut text, mut uri, mut version, mut with_findings) = (String::new(), String::new(), 0, 0);
     for step in 0..steps {
         if step % 40 == 0 {
             if !uri.is_empty() {
                 for client in &mut clients {
-                    client.notify(
-                        "textDocument/didClose",
-                        &json!({"textDocument": {"uri": uri}}),
-                    );
+                    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": uri}}));
                 }
             }
             text.clone_from(&files[rng.usize(..files.len())]);
@@ -207,11 +188,7 @@ fn diagnostics_match_lint() {
             } else {
                 from
             };
-            let piece = if rng.u8(..5) == 0 {
-                ""
-            } else {
-                PIECES[rng.usize(..PIECES.len())]
-            };
+            let piece = if rng.u8(..5) == 0 { "" } else { PIECES[rng.usize(..PIECES.len())] };
             version += 1;
             for (client, (_, bytes)) in clients.iter_mut().zip(encodings) {
                 let range = json!({"start": position(&text, from, bytes), "end": position(&text, to, bytes)});
@@ -231,9 +208,7 @@ fn diagnostics_match_lint() {
         for (client, (_, bytes)) in clients.iter_mut().zip(encodings) {
             let server = server_diagnostics(client, &uri, &text, bytes);
             let places = |all: &[DiagnosticSummary]| -> Vec<(String, [usize; 4])> {
-                all.iter()
-                    .map(|(rule, _, at)| (rule.clone(), *at))
-                    .collect()
+                all.iter().map(|(rule, _, at)| (rule.clone(), *at)).collect()
             };
             assert_eq!(places(&server), places(&lint), "step {step}\n{text}");
             for ((_, description, _), (_, message, _)) in server.iter().zip(&lint) {

@@ -48,11 +48,7 @@ fn texts() -> Vec<String> {
         all.extend(found.into_iter().step_by(step));
     };
     let own = root().join("testdata");
-    let steps = if recorded::all_cases() {
-        [2, 6]
-    } else {
-        [20, 80]
-    };
+    let steps = if recorded::all_cases() { [2, 6] } else { [20, 80] };
     take(own.to_str().unwrap(), 6_000, steps[0]);
     take("testdata/examples", 6_000, 1);
     if let Some(real) = recorded::real_files() {
@@ -66,11 +62,7 @@ fn texts() -> Vec<String> {
 fn positions(text: &str, bytes: bool, rng: &mut Rng) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     for (line, item) in text.lines().enumerate() {
-        let end = if bytes {
-            item.len()
-        } else {
-            item.encode_utf16().count()
-        };
+        let end = if bytes { item.len() } else { item.encode_utf16().count() };
         all.extend((0..=end + 1).map(|at| (line, at)));
     }
     let most = match recorded::all_cases() {
@@ -128,10 +120,8 @@ fn every_request_is_answered_at_every_position() {
             requests.push((format!("textDocument/{method}"), params));
         }
         for chunk in requests.chunks(AT_ONCE) {
-            let ids: Vec<i64> = chunk
-                .iter()
-                .map(|(method, params)| client.request(method, params))
-                .collect();
+            let ids: Vec<i64> =
+                chunk.iter().map(|(method, params)| client.request(method, params)).collect();
             for (id, (method, params)) in ids.into_iter().zip(chunk) {
                 let answer = client.wait_for_response(id);
                 let code = answer["error"]["code"].as_i64();

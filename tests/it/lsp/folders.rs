@@ -13,10 +13,8 @@ fn codes(client: &mut Client, uri: &str) -> Vec<String> {
     let params = json!({"textDocument": {"uri": uri}});
     let answer = client.call("textDocument/diagnostic", &params);
     let items = answer["result"]["items"].as_array().unwrap();
-    let mut codes: Vec<String> = items
-        .iter()
-        .map(|item| item["code"].as_str().unwrap().to_owned())
-        .collect();
+    let mut codes: Vec<String> =
+        items.iter().map(|item| item["code"].as_str().unwrap().to_owned()).collect();
     codes.sort();
     codes
 }
@@ -24,10 +22,8 @@ fn codes(client: &mut Client, uri: &str) -> Vec<String> {
 /// A server with these folders.
 fn with_folders(cwd: &Path, folders: &[&Path]) -> Client {
     let mut client = Client::start(cwd);
-    let folders: Vec<Value> = folders
-        .iter()
-        .map(|folder| json!({"uri": uri(folder), "name": "x"}))
-        .collect();
+    let folders: Vec<Value> =
+        folders.iter().map(|folder| json!({"uri": uri(folder), "name": "x"})).collect();
     client.call(
         "initialize",
         &json!({"processId": null, "workspaceFolders": folders, "capabilities": {}}),
@@ -58,12 +54,8 @@ fn documents_without_a_file_are_distinct() {
             &json!({"textDocument": {"uri": name, "languageId": "yaml", "version": 1, "text": text}}),
         );
     }
-    let is_unknown = |codes: &[String]| {
-        codes
-            .iter()
-            .filter(|code| *code == "schema/unknown-field")
-            .count()
-    };
+    let is_unknown =
+        |codes: &[String]| codes.iter().filter(|code| *code == "schema/unknown-field").count();
     for name in names {
         let found = codes(&mut client, name);
         assert_eq!(is_unknown(&found), 1, "{name}: {found:?}");
@@ -77,10 +69,7 @@ fn documents_without_a_file_are_distinct() {
     assert_eq!(is_unknown(&codes(&mut client, names[0])), 1);
     assert_eq!(is_unknown(&codes(&mut client, names[2])), 1);
     // A closed document no longer provides context.
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": names[0]}}),
-    );
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": names[0]}}));
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), unknown_profile());
 }
@@ -95,10 +84,7 @@ fn an_open_document_is_visible_in_all_enclosing_folders() {
     let renamed = PROFILE.replace("name: shop", "name: other");
     let profile = client.open(&inner.join("profile.yaml"), &renamed);
     assert_eq!(codes(&mut client, &shoot), unknown_profile());
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": profile}}),
-    );
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": profile}}));
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
 }
 
@@ -111,10 +97,7 @@ fn folders_can_be_added_and_removed() {
     assert_eq!(codes(&mut client, &shoot), unknown_profile());
     let change = |client: &mut Client, added: &[&Path], removed: &[&Path]| {
         let all = |folders: &[&Path]| -> Vec<Value> {
-            folders
-                .iter()
-                .map(|folder| json!({"uri": uri(folder), "name": "x"}))
-                .collect()
+            folders.iter().map(|folder| json!({"uri": uri(folder), "name": "x"})).collect()
         };
         let event = json!({"event": {"added": all(added), "removed": all(removed)}});
         client.notify("workspace/didChangeWorkspaceFolders", &event);
@@ -139,28 +122,19 @@ fn excluded_files_are_visible_only_while_open() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let old = client.open(&dir.path().join("old/profile.yaml"), PROFILE);
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": old}}),
-    );
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": old}}));
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
 }
 
 #[test]
 fn invalid_configuration_hides_no_files() {
-    let dir = Dir::with(&[
-        ("profile.yaml", PROFILE),
-        ("web.yaml", SHOOT),
-        (".cpcap.yaml", "igno"),
-    ]);
+    let dir = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT), (".cpcap.yaml", "igno")]);
     let mut client = Client::new(dir.path(), &json!({}));
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let logged = |client: &Client| {
         let messages = client.pending.iter();
-        messages
-            .filter(|item| item["method"] == "window/logMessage")
-            .count()
+        messages.filter(|item| item["method"] == "window/logMessage").count()
     };
     assert_eq!(logged(&client), 1);
     // The same error is not logged twice.

@@ -17,9 +17,7 @@ fn everything() -> Value {
 fn hints(client: &mut Client, uri: &str, text: &str, bytes: bool) -> Vec<(String, String)> {
     let params = json!({"textDocument": {"uri": uri}, "range": everything()});
     let answer = client.call("textDocument/inlayHint", &params);
-    let all = answer["result"]
-        .as_array()
-        .unwrap_or_else(|| panic!("{answer}"));
+    let all = answer["result"].as_array().unwrap_or_else(|| panic!("{answer}"));
     let hint = |value: &Value| {
         let line = usize::try_from(value["position"]["line"].as_u64().unwrap()).unwrap();
         let mut left = usize::try_from(value["position"]["character"].as_u64().unwrap()).unwrap();
@@ -41,31 +39,20 @@ fn inlay_hints_show_defaulted_values() {
     let dir = landscape();
     let aws = shoot("in-part", "aws", "aws", "eu-west-1", "m7i.large");
     let parts = [
-        (
-            "image.yaml",
-            aws.replace("m7i.large", "m7i.large, image: {name: gardenlinux}"),
-        ),
+        ("image.yaml", aws.replace("m7i.large", "m7i.large, image: {name: gardenlinux}")),
         (
             "version.yaml",
-            aws.replace(
-                "m7i.large",
-                "m7i.large, image: {name: gardenlinux, version: \"2.1\"}",
-            ),
+            aws.replace("m7i.large", "m7i.large, image: {name: gardenlinux, version: \"2.1\"}"),
         ),
-        (
-            "pool.yaml",
-            aws.replace("name: blue", "name: blue, kubernetes: {version: \"1.34\"}"),
-        ),
+        ("pool.yaml", aws.replace("name: blue", "name: blue, kubernetes: {version: \"1.34\"}")),
         ("control.yaml", aws.replace("version: \"1.34\"", "")),
     ];
     for (name, text) in &parts {
         dir.write(name, text);
     }
     for (encoding, bytes) in ENCODINGS {
-        let mut client = Client::new(
-            dir.path(),
-            &json!({"general": {"positionEncodings": [encoding]}}),
-        );
+        let mut client =
+            Client::new(dir.path(), &json!({"general": {"positionEncodings": [encoding]}}));
         let mut page = String::new();
         let names = parts.iter().map(|(name, _)| (*name).to_owned());
         let provider_parts = PROVIDERS.iter().map(|(name, ..)| format!("of-{name}.yaml"));
@@ -87,20 +74,12 @@ fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
     let mut all = Vec::new();
     for (name, text) in [("profile.yaml", PROFILE), ("web.yaml", SHOOT)] {
         let uri = uri(&dir.path().join(name));
-        all.extend(
-            hints(client, &uri, text, false)
-                .into_iter()
-                .map(|item| item.1),
-        );
+        all.extend(hints(client, &uri, text, false).into_iter().map(|item| item.1));
     }
     let document = json!({"textDocument": {"uri": uri(&dir.path().join("profile.yaml"))}});
     let lenses = client.call("textDocument/codeLens", &document);
     let titles = lenses["result"].as_array().unwrap();
-    all.extend(
-        titles
-            .iter()
-            .map(|item| item["command"]["title"].as_str().unwrap().to_owned()),
-    );
+    all.extend(titles.iter().map(|item| item["command"]["title"].as_str().unwrap().to_owned()));
     all.sort();
     all.dedup();
     all
@@ -129,15 +108,9 @@ fn every_kind_of_hint_can_be_disabled() {
     };
     let docs = std::fs::read_to_string(root().join("docs/guide/editors.md")).unwrap();
     for ([group, name], removed) in kinds {
-        assert!(
-            docs.contains(&format!("| `{group}.{name}` |")),
-            "{group}.{name}"
-        );
+        assert!(docs.contains(&format!("| `{group}.{name}` |")), "{group}.{name}");
         let off = json!({group: {name: false}});
-        let rest: Vec<&str> = whole
-            .into_iter()
-            .filter(|label| *label != removed)
-            .collect();
+        let rest: Vec<&str> = whole.into_iter().filter(|label| *label != removed).collect();
         // Initialization options.
         let mut client = Client::start(dir.path());
         client.initialize(dir.path(), &json!({}), &off);
@@ -186,17 +159,11 @@ fn settings_of_the_wrong_type_are_ignored_and_logged() {
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(labels(&mut client, &dir), [FLAVOR, DATE, USES]);
-    let logged: Vec<&Value> = client
-        .pending
-        .iter()
-        .filter(|item| item["method"] == "window/logMessage")
-        .collect();
+    let logged: Vec<&Value> =
+        client.pending.iter().filter(|item| item["method"] == "window/logMessage").collect();
     let [findings] = logged[..] else {
         panic!("{logged:?}");
     };
     let findings = findings["params"]["message"].as_str().unwrap();
-    assert!(
-        findings.contains("`cpcap.inlayHints.dates` must be true or false"),
-        "{findings}"
-    );
+    assert!(findings.contains("`cpcap.inlayHints.dates` must be true or false"), "{findings}");
 }

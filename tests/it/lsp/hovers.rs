@@ -46,17 +46,9 @@ pub fn landscape() -> Dir {
         let profile = profile.replacen(&format!("- {{name: {region}}}"), &zoned, 1)
             + "  volumeTypes: [{name: ssd, class: standard}]\n";
         dir.write(&format!("{provider}.yaml"), profile);
-        let text = shoot(
-            &format!("of-{provider}"),
-            provider,
-            provider,
-            region,
-            machine,
-        );
-        let text = crate::common::shoot::with_provider_config(&text, provider, "a").replace(
-            "maximum: 2",
-            "maximum: 2, zones: [a], volume: {type: ssd, size: 50Gi}",
-        );
+        let text = shoot(&format!("of-{provider}"), provider, provider, region, machine);
+        let text = crate::common::shoot::with_provider_config(&text, provider, "a")
+            .replace("maximum: 2", "maximum: 2, zones: [a], volume: {type: ssd, size: 50Gi}");
         dir.write(&format!("of-{provider}.yaml"), text);
     }
     dir
@@ -66,10 +58,8 @@ pub fn landscape() -> Dir {
 fn entries_are_explained_for_every_provider() {
     let dir = landscape();
     for (encoding, bytes) in ENCODINGS {
-        let mut client = Client::new(
-            dir.path(),
-            &json!({"general": {"positionEncodings": [encoding]}}),
-        );
+        let mut client =
+            Client::new(dir.path(), &json!({"general": {"positionEncodings": [encoding]}}));
         let mut page = String::new();
         let mut show = |file: &str, marks: &[&str]| {
             let path = dir.path().join(file);
@@ -98,10 +88,7 @@ fn entries_are_explained_for_every_provider() {
         );
         for (provider, _, machine) in PROVIDERS {
             let machine = format!("type: {machine}");
-            show(
-                &format!("of-{provider}.yaml"),
-                &["name: bl", &machine, "version: \"1.3"],
-            );
+            show(&format!("of-{provider}.yaml"), &["name: bl", &machine, "version: \"1.3"]);
         }
         show("gcp.yaml", &["{version: 2.0", "{version: 1.0.0, im"]);
         show("openstack.yaml", &["{version: 2.0", "{version: 1.1"]);
@@ -131,10 +118,7 @@ fn worker_pool_hovers_match_resolve() {
         // Skip table rows, which wrap in a hover but not in a terminal.
         let is_row = |line: &str| line.trim_start().starts_with(['P', 'b']);
         for line in ran.stdout.lines().filter(|line| !is_row(line)) {
-            assert!(
-                joined(&findings).contains(&joined(line)),
-                "{line}\n{findings}"
-            );
+            assert!(joined(&findings).contains(&joined(line)), "{line}\n{findings}");
         }
     }
 }
@@ -154,10 +138,7 @@ fn hovers_reflect_unsaved_edits() {
     let edited = edited.replacen("- version: 3.0.0\n", "- version: 3.0.9\n", 1);
     client.open(&profile, &edited);
     let after = hovered(&mut client, &uri, &text, "name: bl", false);
-    assert!(
-        after.contains("3.0.9*") && !after.contains("3.0.0*"),
-        "{after}"
-    );
+    assert!(after.contains("3.0.9*") && !after.contains("3.0.0*"), "{after}");
 }
 
 /// Every pool's hover shows the Shoot's verdict and the pool that causes it.
@@ -169,10 +150,7 @@ fn valid_pools_point_to_the_invalid_one() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), &text);
     let findings = joined(&hovered(&mut client, &uri, &text, "- name: bl", false));
-    assert!(
-        findings.contains("The API server would reject the Shoot."),
-        "{findings}"
-    );
+    assert!(findings.contains("The API server would reject the Shoot."), "{findings}");
     let reason = "worker pool `red`: spec.provider.workers[1].machine.type: ";
     assert!(findings.contains(reason), "{findings}");
     let findings = joined(&hovered(&mut client, &uri, &text, "{name: re", false));
@@ -192,11 +170,10 @@ fn a_flavor_that_loses_to_ambiguous_ones_is_never_selected() {
     let tie = "flavors 0 and 1 are ambiguous";
     let findings = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
     assert!(
-        findings.contains(&format!(
-            "compatible with any, but other flavors are preferred: {tie}"
-        )) && findings.contains(
-            "is never selected: every compatible machine type prefers a different flavor"
-        ),
+        findings.contains(&format!("compatible with any, but other flavors are preferred: {tie}"))
+            && findings.contains(
+                "is never selected: every compatible machine type prefers a different flavor"
+            ),
         "{findings}"
     );
     let findings = joined(&hovered(&mut client, &uri, text, "- {disk: [fas", false));
@@ -213,9 +190,6 @@ fn counts_are_not_formatted_as_sizes() {
     let uri = client.open(&dir.path().join("profile.yaml"), super::PROFILE);
     for (mark, example) in [("    cp", "`4`"), ("    gp", "`4`"), ("    memo", "`16Gi`")] {
         let findings = hovered(&mut client, &uri, super::PROFILE, mark, false);
-        assert!(
-            findings.contains(&format!("such as {example}")),
-            "{findings}"
-        );
+        assert!(findings.contains(&format!("such as {example}")), "{findings}");
     }
 }

@@ -13,10 +13,7 @@ fn profiles_and_rules_are_linked() {
     let child = "# ü\napiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: {name: own, namespace: garden-a}\n\
                  spec:\n  parent: {kind: CloudProfile, name: shop} # cpcap: ignore[schema/unknown-field, namespaced, no/such]\n";
     let child_part = SHOOT
-        .replace(
-            "    kind: CloudProfile\n",
-            "    kind: NamespacedCloudProfile\n",
-        )
+        .replace("    kind: CloudProfile\n", "    kind: NamespacedCloudProfile\n")
         .replace("name: shop", "name: own");
     let legacy = SHOOT.replace(
         "  cloudProfile:\n    kind: CloudProfile\n    name: shop\n",
@@ -37,23 +34,16 @@ fn profiles_and_rules_are_linked() {
     let mut page = String::new();
     for (name, text) in files {
         let uri = client.open(&dir.path().join(name), text);
-        let answer = client.call(
-            "textDocument/documentLink",
-            &json!({"textDocument": {"uri": uri}}),
-        );
-        for link in answer["result"]
-            .as_array()
-            .unwrap_or_else(|| panic!("{answer}"))
-        {
+        let answer =
+            client.call("textDocument/documentLink", &json!({"textDocument": {"uri": uri}}));
+        for link in answer["result"].as_array().unwrap_or_else(|| panic!("{answer}")) {
             let [start, end] = ["start", "end"].map(|side| &link["range"][side]);
             let line = usize::try_from(start["line"].as_u64().unwrap()).unwrap();
             let column =
                 |value: &Value| usize::try_from(value["character"].as_u64().unwrap()).unwrap();
             let shown = &text.lines().nth(line).unwrap()[column(start)..column(end)];
-            let target = link["target"]
-                .as_str()
-                .unwrap_or("later")
-                .replace(&folder, "file:///folder");
+            let target =
+                link["target"].as_str().unwrap_or("later").replace(&folder, "file:///folder");
             writeln!(page, "{name}:{}: {shown} -> {target}", line + 1).unwrap();
             if link["target"].is_null() {
                 let resolved = client.call("documentLink/resolve", link);

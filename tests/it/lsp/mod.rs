@@ -39,11 +39,7 @@ fn after_in(text: &str, mark: &str, bytes: bool) -> Value {
     let line = text[..at].matches('\n').count();
     let start = text[..at].rfind('\n').map_or(0, |end| end + 1);
     let before = &text[start..at];
-    let column = if bytes {
-        before.len()
-    } else {
-        before.encode_utf16().count()
-    };
+    let column = if bytes { before.len() } else { before.encode_utf16().count() };
     json!({"line": line, "character": column})
 }
 
@@ -141,12 +137,7 @@ fn every_request_is_answered() {
     let folder = uri(dir.path());
     let mut show = |title: &str, answer: &Value| {
         let text = serde_json::to_string_pretty(answer).unwrap();
-        writeln!(
-            page,
-            "# {title}\n{}\n",
-            text.replace(&folder, "file:///folder")
-        )
-        .unwrap();
+        writeln!(page, "# {title}\n{}\n", text.replace(&folder, "file:///folder")).unwrap();
     };
     for _ in 0..2 {
         let findings = client.wait_for_notification("textDocument/publishDiagnostics");
@@ -159,60 +150,30 @@ fn every_request_is_answered() {
         ("a machine type", "textDocument/hover", "name: lar"),
         ("an image", "textDocument/hover", "name: lin"),
         ("an image version", "textDocument/hover", "version: 1.0."),
-        (
-            "a Kubernetes version",
-            "textDocument/hover",
-            "version: 1.31.",
-        ),
+        ("a Kubernetes version", "textDocument/hover", "version: 1.31."),
         ("a capability", "textDocument/hover", "      dis"),
         ("its value", "textDocument/hover", "disk: [slo"),
         ("a value", "textDocument/definition", "disk: [slo"),
         ("a machine type", "textDocument/references", "name: sma"),
-        (
-            "a capability",
-            "textDocument/documentHighlight",
-            "name: dis",
-        ),
-        (
-            "values of a capability",
-            "textDocument/completion",
-            "disk: [slow",
-        ),
-        (
-            "values of a field",
-            "textDocument/completion",
-            "updateStrategy: ",
-        ),
+        ("a capability", "textDocument/documentHighlight", "name: dis"),
+        ("values of a capability", "textDocument/completion", "disk: [slow"),
+        ("values of a field", "textDocument/completion", "updateStrategy: "),
     ] {
         let mut params = at(&profile, PROFILE, mark);
         params["context"] = json!({"includeDeclaration": true});
-        show(
-            &format!("{method}: {title}"),
-            &client.call(method, &params)["result"],
-        );
+        show(&format!("{method}: {title}"), &client.call(method, &params)["result"]);
     }
     for (title, method, mark) in [
         ("a machine type", "textDocument/hover", "type: sma"),
         ("a machine type", "textDocument/definition", "type: sma"),
-        (
-            "an image version",
-            "textDocument/definition",
-            "version: 1.0.",
-        ),
+        ("an image version", "textDocument/definition", "version: 1.0."),
         ("machine types", "textDocument/completion", "type: small"),
-        (
-            "versions that fit",
-            "textDocument/completion",
-            "          version: ",
-        ),
+        ("versions that fit", "textDocument/completion", "          version: "),
         ("profiles", "textDocument/completion", "    name: shop"),
         ("fields", "textDocument/completion", "      mi"),
     ] {
         let params = at(&shoot, SHOOT, mark);
-        show(
-            &format!("{method}: {title}"),
-            &client.call(method, &params)["result"],
-        );
+        show(&format!("{method}: {title}"), &client.call(method, &params)["result"]);
     }
     for (title, mark, new) in [
         ("a value", "disk: [slo", "cold"),
@@ -253,10 +214,7 @@ fn every_request_is_answered() {
         "range": {"start": position, "end": position},
         "context": {"diagnostics": []},
     });
-    show(
-        "textDocument/codeAction",
-        &client.call("textDocument/codeAction", &params)["result"],
-    );
+    show("textDocument/codeAction", &client.call("textDocument/codeAction", &params)["result"]);
     show(
         "textDocument/diagnostic",
         &client.call("textDocument/diagnostic", &whole(&shoot))["result"],
@@ -296,9 +254,7 @@ fn fix_all_matches_lint_fix() {
 #[test]
 fn suppression_actions_suppress_the_finding() {
     // Supported Kubernetes versions keep the findings independent of the date.
-    let profile = PROFILE
-        .replace("1.32.0", "1.33.0")
-        .replace("1.31.1", "1.32.1");
+    let profile = PROFILE.replace("1.32.0", "1.33.0").replace("1.31.1", "1.32.1");
     let dir = Dir::with(&[("profile.yaml", &profile)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), &profile);
@@ -328,15 +284,8 @@ fn suppression_actions_suppress_the_finding() {
     let before = rules(&profile);
     for action in silences {
         let rule = action["diagnostics"][0]["code"].as_str().unwrap();
-        let after = rules(&client::apply_text_edits(
-            &profile,
-            &action["edit"]["changes"][&uri],
-        ));
-        let others: Vec<String> = before
-            .iter()
-            .filter(|item| *item != rule)
-            .cloned()
-            .collect();
+        let after = rules(&client::apply_text_edits(&profile, &action["edit"]["changes"][&uri]));
+        let others: Vec<String> = before.iter().filter(|item| *item != rule).cloned().collect();
         assert_eq!(after, others, "{rule}");
     }
 }

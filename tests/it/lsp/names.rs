@@ -33,13 +33,7 @@ fn responses_contain_no_control_characters() {
     let range =
         json!({"start": {"line": 0, "character": 0}, "end": {"line": 9999, "character": 0}});
     let mut answers = Vec::new();
-    for method in [
-        "diagnostic",
-        "documentSymbol",
-        "codeLens",
-        "inlayHint",
-        "codeAction",
-    ] {
+    for method in ["diagnostic", "documentSymbol", "codeLens", "inlayHint", "codeAction"] {
         let params =
             json!({"textDocument": document, "range": range, "context": {"diagnostics": []}});
         answers.push(client.call(&format!("textDocument/{method}"), &params));
@@ -66,14 +60,8 @@ fn responses_contain_no_control_characters() {
 #[test]
 fn hover_shows_names_as_they_are() {
     let hostile = PROFILE
-        .replace(
-            "classification: deprecated",
-            "classification: \"x](command:foo) <img src=x>\"",
-        )
-        .replace(
-            "[fast, slow]",
-            "[\"![x](https://example.org/p.png)\", slow]",
-        );
+        .replace("classification: deprecated", "classification: \"x](command:foo) <img src=x>\"")
+        .replace("[fast, slow]", "[\"![x](https://example.org/p.png)\", slow]");
     let dir = Dir::with(&[("profile.yaml", &hostile)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), &hostile);
@@ -83,10 +71,7 @@ fn hover_shows_names_as_they_are() {
         let text = answer["result"]["contents"]["value"].as_str().unwrap();
         // Markup inside code spans is harmless.
         let outside: String = text.split('`').step_by(2).collect();
-        assert!(
-            !outside.replace("\\]", "").contains("](") && !outside.contains("<img"),
-            "{text}"
-        );
+        assert!(!outside.replace("\\]", "").contains("](") && !outside.contains("<img"), "{text}");
         assert_eq!(text.matches('`').count() % 2, 0, "{text}");
     }
 }
@@ -94,9 +79,7 @@ fn hover_shows_names_as_they_are() {
 fn labels(client: &mut Client, uri: &str, text: &str, mark: &str) -> Vec<(String, String)> {
     let params = json!({"textDocument": {"uri": uri}, "position": after(text, mark)});
     let answer = client.call("textDocument/completion", &params);
-    let items = answer["result"]
-        .as_array()
-        .unwrap_or_else(|| panic!("{answer}"));
+    let items = answer["result"].as_array().unwrap_or_else(|| panic!("{answer}"));
     items
         .iter()
         .map(|item| {
@@ -122,35 +105,17 @@ fn values_keep_their_meaning() {
 /// Covers multi-line string lists and files with several documents.
 #[test]
 fn every_document_and_every_layout_is_completed() {
-    let shoot = SHOOT.replace(
-        "    - name: blue\n",
-        "    - name: blue\n      zones:\n      - \n",
-    );
-    let text = format!(
-        "{}---\n{shoot}",
-        PROFILE.replace("disk: [fast]", "disk:\n      - \n")
-    );
+    let shoot = SHOOT.replace("    - name: blue\n", "    - name: blue\n      zones:\n      - \n");
+    let text = format!("{}---\n{shoot}", PROFILE.replace("disk: [fast]", "disk:\n      - \n"));
     let dir = Dir::with(&[("all.yaml", &text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("all.yaml"), &text);
     let names =
         |found: Vec<(String, String)>| found.into_iter().map(|item| item.0).collect::<Vec<_>>();
-    assert_eq!(
-        names(labels(&mut client, &uri, &text, "disk:\n      - ")),
-        ["fast", "slow"]
-    );
-    assert_eq!(
-        names(labels(&mut client, &uri, &text, "zones:\n      - ")),
-        ["eu-a"]
-    );
-    assert_eq!(
-        names(labels(&mut client, &uri, &text, "  region: ")),
-        ["eu"]
-    );
-    assert_eq!(
-        names(labels(&mut client, &uri, &text, "    name: sh")),
-        ["shop"]
-    );
+    assert_eq!(names(labels(&mut client, &uri, &text, "disk:\n      - ")), ["fast", "slow"]);
+    assert_eq!(names(labels(&mut client, &uri, &text, "zones:\n      - ")), ["eu-a"]);
+    assert_eq!(names(labels(&mut client, &uri, &text, "  region: ")), ["eu"]);
+    assert_eq!(names(labels(&mut client, &uri, &text, "    name: sh")), ["shop"]);
     let fields = names(labels(&mut client, &uri, &text, "      minimum: 1\n      "));
     assert!(
         fields.contains(&"volume".to_owned()) && !fields.contains(&"kind".to_owned()),
@@ -161,21 +126,16 @@ fn every_document_and_every_layout_is_completed() {
 /// Completion offers only versions that the API server accepts.
 #[test]
 fn completed_versions_satisfy_the_kubelet_constraint() {
-    let profile = PROFILE
-        .replace("      clasification: supported\n", "")
-        .replace(
-            "    - version: 1.0.0\n",
-            "    - version: 1.1.0\n      kubeletVersionConstraint: \"< 1.32\"\n      \
+    let profile = PROFILE.replace("      clasification: supported\n", "").replace(
+        "    - version: 1.0.0\n",
+        "    - version: 1.1.0\n      kubeletVersionConstraint: \"< 1.32\"\n      \
              capabilityFlavors:\n      - architecture: [amd64]\n    - version: 1.0.0\n",
-        );
+    );
     let dir = Dir::with(&[("profile.yaml", &profile), ("web.yaml", SHOOT)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), SHOOT);
     let found = labels(&mut client, &uri, SHOOT, "          version: ");
-    assert_eq!(
-        found.into_iter().map(|of| of.0).collect::<Vec<_>>(),
-        ["1.0.0"]
-    );
+    assert_eq!(found.into_iter().map(|of| of.0).collect::<Vec<_>>(), ["1.0.0"]);
 }
 
 #[test]
@@ -194,13 +154,7 @@ fn profiles_are_found_by_their_references() {
     assert_eq!(answer["result"][0]["uri"], shoot.as_str(), "{answer}");
     params["newName"] = json!("other");
     let answer = client.call("textDocument/rename", &params);
-    assert!(
-        answer["error"]["message"]
-            .as_str()
-            .unwrap()
-            .contains("is immutable"),
-        "{answer}"
-    );
+    assert!(answer["error"]["message"].as_str().unwrap().contains("is immutable"), "{answer}");
 }
 
 #[test]

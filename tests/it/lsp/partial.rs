@@ -16,20 +16,15 @@ fn prefixes_resolve_to_full_versions() {
     let texts = [PROFILE, &shoot];
     let dir = Dir::with(&[(NAMES[0], PROFILE), (NAMES[1], &shoot)]);
     let output = dir.run(&["uses", "."]);
-    assert!(
-        output.stdout.contains("resolved from 1.32"),
-        "{}",
-        output.stdout
-    );
+    assert!(output.stdout.contains("resolved from 1.32"), "{}", output.stdout);
     let mut client = Client::new(dir.path(), &json!({}));
     for (name, text) in NAMES.iter().zip(texts) {
         client.open(&dir.path().join(name), text);
     }
     // The entry in the profile, and its prefix in the Shoot.
-    for (entry, beginning) in [
-        ("version: 1.32.", "version: \"1.3"),
-        ("version: 1.0.", "          version: \"1"),
-    ] {
+    for (entry, beginning) in
+        [("version: 1.32.", "version: \"1.3"), ("version: 1.0.", "          version: \"1")]
+    {
         let line = |text: &str, mark: &str| after(text, mark)["line"].clone();
         let at = |name: usize, mark: &str| {
             let document = uri(&dir.path().join(NAMES[name]));
@@ -38,10 +33,7 @@ fn prefixes_resolve_to_full_versions() {
         for (name, mark) in [(0, entry), (1, beginning)] {
             let hover = client.call("textDocument/hover", &at(name, mark));
             let findings = hover["result"]["contents"]["value"].as_str().unwrap();
-            assert!(
-                findings.contains("Used by garden-a/web"),
-                "{mark}: {findings}"
-            );
+            assert!(findings.contains("Used by garden-a/web"), "{mark}: {findings}");
             let defined = client.call("textDocument/definition", &at(name, mark));
             let [place] = &defined["result"].as_array().unwrap()[..] else {
                 panic!("{mark}: {defined}");

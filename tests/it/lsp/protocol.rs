@@ -18,26 +18,12 @@ fn the_request_lifecycle_is_enforced() {
         || json!({"textDocument": {"uri": "file:///x"}, "position": {"line": 0, "character": 0}});
     assert_eq!(code(&client.call("textDocument/hover", &hover())), -32002);
     client.notify("textDocument/didOpen", &json!({"nonsense": true}));
-    let answer = client.call(
-        "initialize",
-        &json!({"processId": null, "rootUri": null, "capabilities": {}}),
-    );
-    assert_eq!(
-        answer["result"]["capabilities"]["positionEncoding"],
-        "utf-16"
-    );
-    assert_eq!(
-        code(&client.call("initialize", &json!({"capabilities": {}}))),
-        -32600
-    );
-    assert_eq!(
-        client.call("textDocument/hover", &hover())["result"],
-        Value::Null
-    );
-    assert_eq!(
-        code(&client.call("textDocument/hover", &json!({"position": 1}))),
-        -32602
-    );
+    let answer =
+        client.call("initialize", &json!({"processId": null, "rootUri": null, "capabilities": {}}));
+    assert_eq!(answer["result"]["capabilities"]["positionEncoding"], "utf-16");
+    assert_eq!(code(&client.call("initialize", &json!({"capabilities": {}}))), -32600);
+    assert_eq!(client.call("textDocument/hover", &hover())["result"], Value::Null);
+    assert_eq!(code(&client.call("textDocument/hover", &json!({"position": 1}))), -32602);
     assert_eq!(code(&client.call("no/such/method", &json!(null))), -32601);
     assert_eq!(client.call("shutdown", &Value::Null)["result"], Value::Null);
     assert_eq!(code(&client.call("textDocument/hover", &hover())), -32600);
@@ -59,31 +45,18 @@ fn exit_without_shutdown_is_a_failure() {
 fn malformed_messages_get_an_error_and_are_skipped() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
-    for body in [
-        "{",
-        "[]",
-        "null",
-        "{\"jsonrpc\": \"2.0\"}",
-        "\u{0}",
-        "{\"id\": {}}",
-    ] {
+    for body in ["{", "[]", "null", "{\"jsonrpc\": \"2.0\"}", "\u{0}", "{\"id\": {}}"] {
         client.send(format!("Content-Length: {}\r\n\r\n{body}", body.len()).as_bytes());
         let answer = client.next();
-        assert_eq!(
-            (code(&answer), &answer["id"]),
-            (-32700, &Value::Null),
-            "{body}"
-        );
+        assert_eq!((code(&answer), &answer["id"]), (-32700, &Value::Null), "{body}");
     }
     client.send(b"No-Length: 1\r\nContent-Type: x\r\n\r\n");
     let body = r#"{"jsonrpc":"2.0","method":"$/unknown","params":{}}"#;
     client.send(format!("content-length:    {}   \r\n\r\n{body}", body.len()).as_bytes());
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
     let position = after(PROFILE, "clasi");
-    let answer = client.call(
-        "textDocument/hover",
-        &json!({"textDocument": {"uri": uri}, "position": position}),
-    );
+    let answer = client
+        .call("textDocument/hover", &json!({"textDocument": {"uri": uri}, "position": position}));
     assert!(answer.get("error").is_none(), "{answer}");
 }
 
@@ -115,20 +88,11 @@ fn cancelled_requests_get_only_one_response() {
     }
     client.send(&all);
     let answers: Vec<Value> = (100..140).map(|id| client.wait_for_response(id)).collect();
-    assert!(
-        answers[..20]
-            .iter()
-            .all(|answer| answer.get("result").is_some())
-    );
-    let withdrawn = answers[20..]
-        .iter()
-        .filter(|answer| code(answer) == -32800)
-        .count();
+    assert!(answers[..20].iter().all(|answer| answer.get("result").is_some()));
+    let withdrawn = answers[20..].iter().filter(|answer| code(answer) == -32800).count();
     assert!(withdrawn > 0);
     assert!(
-        answers[20..]
-            .iter()
-            .all(|answer| code(answer) == -32800 || answer.get("result").is_some())
+        answers[20..].iter().all(|answer| code(answer) == -32800 || answer.get("result").is_some())
     );
 }
 
@@ -137,30 +101,17 @@ fn out_of_range_positions_are_clamped() {
     let text = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: \"ü😀\"}\nspec: {typ: x}\n";
     let dir = Dir::with(&[("profile.yaml", text)]);
     for (encodings, column) in [(json!(["utf-16"]), 21), (json!(["utf-8", "utf-16"]), 24)] {
-        let mut client = Client::new(
-            dir.path(),
-            &json!({"general": {"positionEncodings": encodings}}),
-        );
+        let mut client =
+            Client::new(dir.path(), &json!({"general": {"positionEncodings": encodings}}));
         let uri = client.open(&dir.path().join("profile.yaml"), text);
         let ask = |client: &mut Client, line: u64, character: u64| {
             let position = json!({"line": line, "character": character});
             let params = json!({"textDocument": {"uri": uri}, "position": position});
-            assert!(
-                client
-                    .call("textDocument/hover", &params)
-                    .get("error")
-                    .is_none()
-            );
+            assert!(client.call("textDocument/hover", &params).get("error").is_none());
         };
-        for (line, character) in [
-            (0, 9999),
-            (2, 19),
-            (2, 20),
-            (3, 0),
-            (4, 0),
-            (4000, 7),
-            (u64::from(u32::MAX), 0),
-        ] {
+        for (line, character) in
+            [(0, 9999), (2, 19), (2, 20), (3, 0), (4, 0), (4000, 7), (u64::from(u32::MAX), 0)]
+        {
             ask(&mut client, line, character);
         }
         // The name ends before its quote.
@@ -168,11 +119,7 @@ fn out_of_range_positions_are_clamped() {
         let place = |character: u64| json!({"line": 2, "character": character});
         let changes = [
             change(place(18), place(column), "x"),
-            change(
-                json!({"line": 3, "character": 7}),
-                json!({"line": 3, "character": 10}),
-                "type",
-            ),
+            change(json!({"line": 3, "character": 7}), json!({"line": 3, "character": 10}), "type"),
         ];
         client.notify(
             "textDocument/didChange",
@@ -181,15 +128,9 @@ fn out_of_range_positions_are_clamped() {
                 "contentChanges": changes,
             }),
         );
-        let answer = client.call(
-            "textDocument/diagnostic",
-            &json!({"textDocument": {"uri": uri}}),
-        );
+        let answer = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
         let items = answer["result"]["items"].as_array().unwrap();
-        let codes: Vec<&str> = items
-            .iter()
-            .map(|item| item["code"].as_str().unwrap())
-            .collect();
+        let codes: Vec<&str> = items.iter().map(|item| item["code"].as_str().unwrap()).collect();
         assert!(
             !codes.is_empty()
                 && !codes.contains(&"schema/unknown-field")
@@ -218,30 +159,16 @@ fn unsaved_buffers_override_files() {
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("child.yaml"), child);
     let codes = |client: &mut Client| -> Vec<String> {
-        let answer = client.call(
-            "textDocument/diagnostic",
-            &json!({"textDocument": {"uri": uri}}),
-        );
+        let answer = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
         let items = answer["result"]["items"].as_array().unwrap();
-        items
-            .iter()
-            .map(|item| item["code"].as_str().unwrap().to_owned())
-            .collect()
+        items.iter().map(|item| item["code"].as_str().unwrap().to_owned()).collect()
     };
     let before = codes(&mut client);
-    let parent = client.open(
-        &dir.path().join("profile.yaml"),
-        &PROFILE.replace("name: shop", "name: other"),
-    );
+    let parent = client
+        .open(&dir.path().join("profile.yaml"), &PROFILE.replace("name: shop", "name: other"));
     let meanwhile = codes(&mut client);
-    assert!(
-        meanwhile.contains(&"namespaced/unknown-parent".to_owned()),
-        "{meanwhile:?}"
-    );
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": parent}}),
-    );
+    assert!(meanwhile.contains(&"namespaced/unknown-parent".to_owned()), "{meanwhile:?}");
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": parent}}));
     assert_eq!(codes(&mut client), before);
     std::fs::remove_file(dir.path().join("profile.yaml")).unwrap();
     client.notify(
@@ -283,28 +210,13 @@ fn the_server_recovers_from_a_wrong_content_length() {
             // An excessive length consumes part of this message.
             client.notify("$/lost", &json!({"x": "x".repeat(5000)}));
             let answer = client.reply();
-            assert_eq!(
-                (code(&answer), &answer["id"]),
-                (-32700, &Value::Null),
-                "{length}"
-            );
+            assert_eq!((code(&answer), &answer["id"]), (-32700, &Value::Null), "{length}");
             assert_works(&mut client, &uri);
         }
-        for length in [
-            "",
-            "-5",
-            "1.5",
-            "x",
-            "99999999999999999999",
-            "18446744073709551615",
-        ] {
+        for length in ["", "-5", "1.5", "x", "99999999999999999999", "18446744073709551615"] {
             client.send(&framed(length, body.as_bytes()));
             let answer = client.reply();
-            assert_eq!(
-                (code(&answer), &answer["id"]),
-                (-32700, &Value::Null),
-                "{length}"
-            );
+            assert_eq!((code(&answer), &answer["id"]), (-32700, &Value::Null), "{length}");
             assert_works(&mut client, &uri);
         }
     }
@@ -328,11 +240,7 @@ fn invalid_and_huge_messages_get_a_response() {
     for body in bodies {
         client.send(&framed(&body.len().to_string(), body));
         let answer = client.reply();
-        assert_eq!(
-            (code(&answer), &answer["id"]),
-            (-32700, &Value::Null),
-            "{body:?}"
-        );
+        assert_eq!((code(&answer), &answer["id"]), (-32700, &Value::Null), "{body:?}");
     }
     // 64 MB.
     let huge = "x".repeat(64 << 20);
@@ -352,27 +260,11 @@ fn failed_initialization_and_early_exit() {
     let dir = Dir::new();
     let mut client = Client::start(dir.path());
     assert_eq!(code(&client.call("shutdown", &Value::Null)), -32002);
-    for params in [
-        json!(null),
-        json!([]),
-        json!({"capabilities": 5}),
-        json!({}),
-    ] {
-        assert_eq!(
-            code(&client.call("initialize", &params)),
-            -32602,
-            "{params}"
-        );
+    for params in [json!(null), json!([]), json!({"capabilities": 5}), json!({})] {
+        assert_eq!(code(&client.call("initialize", &params)), -32602, "{params}");
     }
-    let roots = [
-        "file:///no/such/folder",
-        "http://example.com/",
-        "untitled:x",
-    ];
-    let folders: Vec<Value> = roots
-        .iter()
-        .map(|uri| json!({"uri": uri, "name": "x"}))
-        .collect();
+    let roots = ["file:///no/such/folder", "http://example.com/", "untitled:x"];
+    let folders: Vec<Value> = roots.iter().map(|uri| json!({"uri": uri, "name": "x"})).collect();
     let params = json!({"processId": null, "workspaceFolders": folders, "capabilities": {}});
     let answer = client.call("initialize", &params);
     assert_eq!(answer["result"]["serverInfo"]["name"], "cpcap", "{answer}");
@@ -404,14 +296,8 @@ fn out_of_order_edits_are_tolerated() {
         })
     };
     let backwards = range(place(9, 3), place(2, 1));
-    let beyond = range(
-        place(9999, 3),
-        place(u64::from(u32::MAX), u64::from(u32::MAX)),
-    );
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": other}}),
-    );
+    let beyond = range(place(9999, 3), place(u64::from(u32::MAX), u64::from(u32::MAX)));
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": other}}));
     client.notify("textDocument/didChange", &change(&other, &beyond));
     client.notify("textDocument/didChange", &change(&uri, &backwards));
     client.notify("textDocument/didChange", &change(&uri, &beyond));
@@ -429,20 +315,11 @@ fn out_of_order_edits_are_tolerated() {
     client.open(&dir.path().join("profile.yaml"), PROFILE);
     assert_works(&mut client, &uri);
     for _ in 0..2 {
-        client.notify(
-            "textDocument/didClose",
-            &json!({"textDocument": {"uri": uri}}),
-        );
+        client.notify("textDocument/didClose", &json!({"textDocument": {"uri": uri}}));
     }
     let params = json!({"textDocument": {"uri": uri}, "position": place(0, 0)});
-    for method in [
-        "hover",
-        "completion",
-        "definition",
-        "prepareRename",
-        "codeLens",
-        "foldingRange",
-    ] {
+    for method in ["hover", "completion", "definition", "prepareRename", "codeLens", "foldingRange"]
+    {
         let answer = client.call(&format!("textDocument/{method}"), &params);
         assert_eq!(answer.get("result"), Some(&Value::Null), "{answer}");
     }
@@ -451,10 +328,7 @@ fn out_of_order_edits_are_tolerated() {
 /// A file, its directory or the workspace folder may be deleted while the document is open.
 #[test]
 fn open_documents_survive_folder_deletion() {
-    let dir = Dir::with(&[
-        ("work/a/profile.yaml", PROFILE),
-        ("work/b/x.yaml", "a: 1\n"),
-    ]);
+    let dir = Dir::with(&[("work/a/profile.yaml", PROFILE), ("work/b/x.yaml", "a: 1\n")]);
     let work = dir.path().join("work");
     let mut client = Client::new(&work, &json!({}));
     let uri = client.open(&work.join("a/profile.yaml"), PROFILE);
@@ -467,10 +341,7 @@ fn open_documents_survive_folder_deletion() {
         );
         assert_works(&mut client, &uri);
     }
-    client.notify(
-        "textDocument/didClose",
-        &json!({"textDocument": {"uri": uri}}),
-    );
+    client.notify("textDocument/didClose", &json!({"textDocument": {"uri": uri}}));
     client.open(&work.join("a/profile.yaml"), PROFILE);
     assert_works(&mut client, &uri);
     assert_eq!(client.call("shutdown", &Value::Null)["result"], Value::Null);

@@ -6,11 +6,8 @@ use super::client::Client;
 use super::{PROFILE, SHOOT};
 use crate::common::Dir;
 
-const REFRESHES: [&str; 3] = [
-    "workspace/diagnostic/refresh",
-    "workspace/inlayHint/refresh",
-    "workspace/codeLens/refresh",
-];
+const REFRESHES: [&str; 3] =
+    ["workspace/diagnostic/refresh", "workspace/inlayHint/refresh", "workspace/codeLens/refresh"];
 
 /// LSP spells the client capability in the plural: `diagnostics`.
 #[test]
@@ -44,10 +41,7 @@ fn changes_in_other_files_trigger_all_refreshes() {
     pause();
     assert_eq!(refreshes(&mut client), Vec::<String>::new());
     let changed = json!({"changes": []});
-    for (name, text) in [
-        ("profile.yaml", "a: 1\n"),
-        (".cpcap.yaml", "select: [shoot]\n"),
-    ] {
+    for (name, text) in [("profile.yaml", "a: 1\n"), (".cpcap.yaml", "select: [shoot]\n")] {
         dir.write(name, text);
         client.notify("workspace/didChangeWatchedFiles", &changed);
         for method in REFRESHES {

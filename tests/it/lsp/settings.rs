@@ -11,8 +11,7 @@ fn blocks(language: &str) -> Vec<String> {
     let (part, _) = page.split_once("\n## Schemas\n").unwrap();
     let start = format!("\n```{language}\n");
     let all = part.split(&start).skip(1);
-    all.map(|rest| rest.split_once("\n```").unwrap().0.to_owned())
-        .collect()
+    all.map(|rest| rest.split_once("\n```").unwrap().0.to_owned()).collect()
 }
 
 #[test]

@@ -18,12 +18,8 @@ fn with_dash(text: &str, mark: &str, column: usize) -> (String, String) {
 fn new_entry(client: &mut Client, uri: &str, position: &Value) -> Option<Value> {
     let params = json!({"textDocument": {"uri": uri}, "position": position});
     let answer = client.call("textDocument/completion", &params);
-    let all = answer["result"]
-        .as_array()
-        .unwrap_or_else(|| panic!("{answer}"));
-    all.iter()
-        .find(|item| item["label"].as_str().unwrap().starts_with("new "))
-        .cloned()
+    let all = answer["result"].as_array().unwrap_or_else(|| panic!("{answer}"));
+    all.iter().find(|item| item["label"].as_str().unwrap().starts_with("new ")).cloned()
 }
 
 /// Expands a snippet's placeholders as an editor would at the given indentation.
@@ -54,34 +50,14 @@ const PLACES: [(&str, &str, usize); 13] = [
     ("examples/valid.yaml", "  machineTypes:\n", 2),
     ("examples/valid.yaml", "      capabilityFlavors:\n", 6),
     ("regions/aws.yaml", "  machineTypes:\n", 2),
-    (
-        "regions/aws.yaml",
-        "  - name: gardenlinux\n    versions:\n",
-        4,
-    ),
+    ("regions/aws.yaml", "  - name: gardenlinux\n    versions:\n", 4),
     ("regions/aws.yaml", "      capabilityFlavors:\n", 6),
-    (
-        "regions/aws.yaml",
-        "    - name: gardenlinux\n      versions:\n",
-        6,
-    ),
+    ("regions/aws.yaml", "    - name: gardenlinux\n      versions:\n", 6),
     ("regions/aws.yaml", "        capabilityFlavors:\n", 8),
-    (
-        "regions/gcp.yaml",
-        "  - name: gardenlinux\n    versions:\n",
-        4,
-    ),
-    (
-        "regions/gcp.yaml",
-        "    - name: gardenlinux\n      versions:\n",
-        6,
-    ),
+    ("regions/gcp.yaml", "  - name: gardenlinux\n    versions:\n", 4),
+    ("regions/gcp.yaml", "    - name: gardenlinux\n      versions:\n", 6),
     ("regions/openstack.yaml", "    versions:\n", 4),
-    (
-        "regions/openstack.yaml",
-        "    - name: gardenlinux\n      versions:\n",
-        6,
-    ),
+    ("regions/openstack.yaml", "    - name: gardenlinux\n      versions:\n", 6),
     ("regions/openstack.yaml", "  machineTypes:\n", 2),
 ];
 
@@ -127,11 +103,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
                 let place = mark.trim_end().replace('\n', " / ");
                 writeln!(page, "# {file}: {label} below {}\n- {new}\n", place.trim()).unwrap();
             }
-            let new = if snippets {
-                filled(new, column)
-            } else {
-                new.to_owned()
-            };
+            let new = if snippets { filled(new, column) } else { new.to_owned() };
             let mut edit = entry["textEdit"].clone();
             edit["newText"] = json!(new);
             let whole = apply_text_edits(&edited, &json!([edit]));
@@ -141,11 +113,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
                 // Only the placeholder values are missing.
                 dir.write("profile.yaml", &whole);
                 let ran = dir.run(&["lint", "profile.yaml", "--select", "yaml"]);
-                assert!(
-                    ran.stdout.is_empty() || !ran.stdout.contains("yaml/"),
-                    "{}",
-                    ran.stdout
-                );
+                assert!(ran.stdout.is_empty() || !ran.stdout.contains("yaml/"), "{}", ran.stdout);
             }
         }
     }
@@ -156,11 +124,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
 fn first_entries_follow_the_capability_definitions() {
     let start = PROFILE.find("  machineTypes:").unwrap();
     let end = PROFILE.find("  machineImages:").unwrap();
-    let text = format!(
-        "{}  machineTypes:\n  - \n{}",
-        &PROFILE[..start],
-        &PROFILE[end..]
-    );
+    let text = format!("{}  machineTypes:\n  - \n{}", &PROFILE[..start], &PROFILE[end..]);
     let dir = Dir::with(&[("profile.yaml", &text)]);
     let can = json!({"textDocument": {"completion": {"completionItem": {"snippetSupport": true}}}});
     let mut client = Client::new(dir.path(), &can);
@@ -181,12 +145,7 @@ fn other_positions_have_no_snippets() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("profile.yaml"), PROFILE);
-    for mark in [
-        "  - name: ",
-        "machineCapabilities:\n  - ",
-        "values: [",
-        "    - version: ",
-    ] {
+    for mark in ["  - name: ", "machineCapabilities:\n  - ", "values: [", "    - version: "] {
         let position = after_in(PROFILE, mark, false);
         assert_eq!(new_entry(&mut client, &uri, &position), None, "{mark}");
     }

@@ -47,9 +47,7 @@ fn completed(name: &str, marked: &str) -> (String, Vec<Value>) {
 }
 
 fn labels(all: &[Value]) -> Vec<&str> {
-    all.iter()
-        .map(|item| item["label"].as_str().unwrap())
-        .collect()
+    all.iter().map(|item| item["label"].as_str().unwrap()).collect()
 }
 
 /// Replaces `old` with `new`, which contains the cursor marker `|`.
@@ -97,11 +95,7 @@ fn flow_collections_have_completions() {
     for (old, new, wanted) in [
         ("disk: [fast]", "disk: [|]", &["fast", "slow"][..]),
         ("disk: [fast]", "disk: [fast, |]", &["slow"]),
-        (
-            "architecture: [arm64]",
-            "architecture:\n      - arm64\n      - |",
-            &["amd64"],
-        ),
+        ("architecture: [arm64]", "architecture:\n      - arm64\n      - |", &["amd64"]),
         ("      disk: [fast]", "      disk: {|}", &[]),
     ] {
         let (_, all) = completed("profile.yaml", &marked(PROFILE, old, new));
@@ -122,42 +116,12 @@ fn completions_replace_whole_words() {
     for (text, old, new, label, result) in [
         (SHOOT, "type: small", "type: sm|all", "large", "type: large"),
         (SHOOT, "type: small", "type: |small", "large", "type: large"),
-        (
-            SHOOT,
-            "type: small",
-            "type: \"sm|all\"",
-            "large",
-            "type: \"large\"",
-        ),
-        (
-            SHOOT,
-            "type: small",
-            "type: sm|all # why",
-            "large",
-            "type: large # why",
-        ),
-        (
-            SHOOT,
-            "minimum: 1",
-            "mini|mum: 1",
-            "maxSurge",
-            "maxSurge: 1",
-        ),
+        (SHOOT, "type: small", "type: \"sm|all\"", "large", "type: \"large\""),
+        (SHOOT, "type: small", "type: sm|all # why", "large", "type: large # why"),
+        (SHOOT, "minimum: 1", "mini|mum: 1", "maxSurge", "maxSurge: 1"),
         (SHOOT, "minimum: 1", "|minimum: 1", "minimum", "minimum: 1"),
-        (
-            BRACKETS,
-            "type: small,",
-            "type: s|mall,",
-            "large",
-            "type: large,",
-        ),
-        (
-            BRACKETS,
-            "minimum: 1}",
-            "min|imum: 1}",
-            "maxSurge",
-            "maxSurge: 1}",
-        ),
+        (BRACKETS, "type: small,", "type: s|mall,", "large", "type: large,"),
+        (BRACKETS, "minimum: 1}", "min|imum: 1}", "maxSurge", "maxSurge: 1}"),
         (BRACKETS, "minimum: 1}", "m|}", "maximum", "maximum: }"),
         (BRACKETS, "[eu-a]", "[e|u-b]", "eu-a", "[eu-a]"),
     ] {
@@ -184,16 +148,8 @@ fn pool_and_network_configs_are_completed_without_a_header() {
     for (section, typed, expected) in [
         (pool, "kind: |", &["WorkerConfig"][..]),
         (pool, "volume:\n          |", &["iops", "throughput"]),
-        (
-            pool,
-            "instanceMetadataOptions:\n          httpTokens: |",
-            &["optional", "required"],
-        ),
-        (
-            network,
-            "apiVersion: |",
-            &["calico.networking.extensions.gardener.cloud/v1alpha1"],
-        ),
+        (pool, "instanceMetadataOptions:\n          httpTokens: |", &["optional", "required"]),
+        (network, "apiVersion: |", &["calico.networking.extensions.gardener.cloud/v1alpha1"]),
         (network, "ipam:\n        |", &["cidr", "type"]),
         (network, "backend: |", &["bird", "none", "vxlan"]),
         ("  networking:\n    ", "type: |", &["calico", "cilium"]),
@@ -214,16 +170,8 @@ fn addon_configs_are_completed_by_their_type() {
         ("acl", "rule:\n        action: |", &["ALLOW", "DENY"]),
         ("registry-cache", "|", &["apiVersion", "caches", "kind"]),
         ("registry-cache", "kind: |", &["RegistryConfig"]),
-        (
-            "registry-cache",
-            "caches:\n      - secretReferenceName: |",
-            &["login"],
-        ),
-        (
-            "registry-mirror",
-            "apiVersion: |",
-            &["mirror.extensions.gardener.cloud/v1alpha1"],
-        ),
+        ("registry-cache", "caches:\n      - secretReferenceName: |", &["login"]),
+        ("registry-mirror", "apiVersion: |", &["mirror.extensions.gardener.cloud/v1alpha1"]),
     ] {
         let text = format!("{shoot}{addon}\n    providerConfig:\n      {typed}\n");
         let (_, items) = completed("web.yaml", &text);
@@ -242,10 +190,7 @@ fn provider_sections_are_completed_without_a_header() {
     for (typed, expected) in [
         ("|", &["apiVersion", "kind", "networks"][..]),
         ("kind: |", &["InfrastructureConfig"]),
-        (
-            "apiVersion: |",
-            &["gcp.provider.extensions.gardener.cloud/v1alpha1"],
-        ),
+        ("apiVersion: |", &["gcp.provider.extensions.gardener.cloud/v1alpha1"]),
     ] {
         let (_, items) = completed("web.yaml", &format!("{shoot}{typed}\n"));
         let mut found = labels(&items);

@@ -40,11 +40,7 @@ fn package() -> &'static Path {
         let dir = Dir::new();
         let file = dir.path().join("cpcap.vsix");
         let out = file.to_str().unwrap();
-        run(
-            "npm",
-            &["run", "--silent", "package", "--", "--out", out],
-            &extension(),
-        );
+        run("npm", &["run", "--silent", "package", "--", "--out", out], &extension());
         run("npm", &["run", "--silent", "build-test"], &extension());
         (dir, file)
     });
@@ -125,9 +121,7 @@ fn the_extension_shows_fixes_completes_renames_and_restarts() {
     let args = [args[0], args[1], env!("CARGO_BIN_EXE_cpcap")];
     let output = run("node", &args, &dir.path().join("work"));
     let node = run("node", &["-p", "process.execPath"], dir.path());
-    let output = output
-        .replace(dir.path().to_str().unwrap(), "DIR")
-        .replace(node.trim(), "node");
+    let output = output.replace(dir.path().to_str().unwrap(), "DIR").replace(node.trim(), "node");
     assert_eq!(
         output,
         "starts that the editor waits for: 0\n\

@@ -16,10 +16,7 @@ fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Va
     let items = items.unwrap_or_else(|| panic!("{answer}"));
     let folder = format!("{}/", uri(dir.path()));
     let name = |value: &Value| value["uri"].as_str().unwrap().replace(&folder, "");
-    let all = items
-        .iter()
-        .map(|value| (name(value), value.clone()))
-        .collect();
+    let all = items.iter().map(|value| (name(value), value.clone())).collect();
     let id = |value: &Value| json!({"uri": value["uri"], "value": value["resultId"]});
     (all, items.iter().map(id).collect())
 }
@@ -28,19 +25,14 @@ fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Va
 fn codes(report: &Value) -> Vec<&str> {
     let items = report["items"].as_array();
     let items = items.unwrap_or_else(|| panic!("{report}"));
-    let mut codes: Vec<&str> = items
-        .iter()
-        .map(|item| item["code"].as_str().unwrap())
-        .collect();
+    let mut codes: Vec<&str> = items.iter().map(|item| item["code"].as_str().unwrap()).collect();
     codes.sort_unstable();
     codes
 }
 
 #[test]
 fn workspace_diagnostics_match_lint() {
-    let orphan = SHOOT
-        .replace("name: shop", "name: lost")
-        .replace("name: web", "name: lost");
+    let orphan = SHOOT.replace("name: shop", "name: lost").replace("name: web", "name: lost");
     let dir = Dir::with(&[
         ("profile.yaml", PROFILE),
         ("shoots/web.yaml", SHOOT),
@@ -49,29 +41,16 @@ fn workspace_diagnostics_match_lint() {
     ]);
     let mut client = Client::new(dir.path(), &json!({}));
     let (all, known) = pull(&mut client, &dir, &[]);
-    let ran = dir.run(&[
-        "lint",
-        ".",
-        "--format",
-        "json",
-        "--now",
-        "2026-11-27T00:00:00Z",
-    ]);
+    let ran = dir.run(&["lint", ".", "--format", "json", "--now", "2026-11-27T00:00:00Z"]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let mut expected: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for finding in report["findings"].as_array().unwrap() {
-        let codes = expected
-            .entry(finding["file"].as_str().unwrap())
-            .or_default();
+        let codes = expected.entry(finding["file"].as_str().unwrap()).or_default();
         codes.push(finding["rule"].as_str().unwrap());
     }
-    expected
-        .values_mut()
-        .for_each(|codes| codes.sort_unstable());
-    let found: BTreeMap<&str, Vec<&str>> = all
-        .iter()
-        .map(|(name, report)| (name.as_str(), codes(report)))
-        .collect();
+    expected.values_mut().for_each(|codes| codes.sort_unstable());
+    let found: BTreeMap<&str, Vec<&str>> =
+        all.iter().map(|(name, report)| (name.as_str(), codes(report))).collect();
     assert_eq!(found, expected);
     assert!(found.len() == 2, "{found:?}");
     // Unchanged diagnostics are not sent again.
@@ -115,10 +94,7 @@ fn configuration_files_have_diagnostics() {
         ("ignore: [\"😀\", shema]\n", "shema"),
         ("deny: sometimes\n", "sometimes"),
         ("with: [../nowhere]\n", "../nowhere"),
-        (
-            "overrides:\n- paths: [a]\n  ignore: [nothing/such]\n",
-            "nothing/such",
-        ),
+        ("overrides:\n- paths: [a]\n  ignore: [nothing/such]\n", "nothing/such"),
         ("level: error\nlevel: note\n", "level"),
         ("feature-gates: {NoSuchGate: true}\n", "NoSuchGate"),
     ] {
@@ -133,21 +109,13 @@ fn configuration_files_have_diagnostics() {
         assert_eq!(pulled["result"]["items"].as_array().unwrap(), found);
         assert!(!found.is_empty(), "{text}");
         let places: Vec<String> = found.iter().map(|item| cut(text, &item["range"])).collect();
-        assert!(
-            places.iter().any(|place| place.contains(at)),
-            "{text}: {places:?}"
-        );
+        assert!(places.iter().any(|place| place.contains(at)), "{text}: {places:?}");
         dir.write(".cpcap.yaml", text);
-        let output = joined(
-            &dir.run(&["lint", "."])
-                .stderr
-                .replace(['│', '╭', '╰', '─', '·'], " "),
-        );
+        let output =
+            joined(&dir.run(&["lint", "."]).stderr.replace(['│', '╭', '╰', '─', '·'], " "));
         for item in found {
             let message = item["message"].as_str().unwrap().lines().next().unwrap();
-            let words = message
-                .split_once(": ")
-                .map_or(message, |(_, message)| message);
+            let words = message.split_once(": ").map_or(message, |(_, message)| message);
             assert!(
                 output.contains(&joined(words)) || output.contains(&joined(message)),
                 "{message}\n{output}"
@@ -167,14 +135,8 @@ fn watched(request: &Value) -> Vec<&str> {
     let all = &request["params"]["registrations"][0]["registerOptions"]["watchers"];
     let watchers = all.as_array().unwrap_or_else(|| panic!("{request}"));
     let base = |value: &Value| value["globPattern"]["baseUri"].as_str().map(str::to_owned);
-    assert!(
-        watchers.iter().all(|value| base(value).is_some()),
-        "{request}"
-    );
-    watchers
-        .iter()
-        .map(|value| value["globPattern"]["baseUri"].as_str().unwrap())
-        .collect()
+    assert!(watchers.iter().all(|value| base(value).is_some()), "{request}");
+    watchers.iter().map(|value| value["globPattern"]["baseUri"].as_str().unwrap()).collect()
 }
 
 #[test]
@@ -182,10 +144,7 @@ fn context_outside_of_the_folder_is_watched() {
     let dir = Dir::with(&[
         ("here/web.yaml", SHOOT),
         ("here/.cpcap.yaml", "with: [../around, .]\n"),
-        (
-            "around/profile.yaml",
-            &PROFILE.replace("name: shop", "name: other"),
-        ),
+        ("around/profile.yaml", &PROFILE.replace("name: shop", "name: other")),
         ("more/profile.yaml", PROFILE),
     ]);
     let here = dir.path().join("here");
@@ -215,10 +174,7 @@ fn context_outside_of_the_folder_is_watched() {
     dir.write("here/.cpcap.yaml", "with: [../more/profile.yaml]\n");
     client.notify("workspace/didChangeWatchedFiles", &json!({"changes": []}));
     let removed = client.wait_for_request("client/unregisterCapability");
-    assert_eq!(
-        removed["params"]["unregisterations"][0]["id"],
-        "files around"
-    );
+    assert_eq!(removed["params"]["unregisterations"][0]["id"], "files around");
     let around = client.wait_for_request("client/registerCapability");
     assert_eq!(watched(&around), [uri(&dir.path().join("more"))]);
     assert_eq!(found(&mut client), 0);
@@ -242,10 +198,9 @@ fn renames_do_not_depend_on_files() {
         ("disk: [slo", "fast"),
     ] {
         let mut answers = Vec::new();
-        for (dir, name, text) in [
-            (&together, "all.yaml", one.as_str()),
-            (&apart, "profile.yaml", PROFILE),
-        ] {
+        for (dir, name, text) in
+            [(&together, "all.yaml", one.as_str()), (&apart, "profile.yaml", PROFILE)]
+        {
             let mut client = Client::new(dir.path(), &json!({}));
             let uri = client.open(&dir.path().join(name), text);
             let params = json!({"textDocument": {"uri": uri}, "position": after(text, mark), "newName": new});

@@ -27,11 +27,7 @@ fn unseen() -> Vec<char> {
         0xfff9..=0xfffb,
         0xe0041..=0xe0041,
     ];
-    ranges
-        .into_iter()
-        .flatten()
-        .filter_map(char::from_u32)
-        .collect()
+    ranges.into_iter().flatten().filter_map(char::from_u32).collect()
 }
 
 /// Encodes them for a double-quoted YAML scalar, with a title sequence and a colour that cpcap
@@ -200,10 +196,7 @@ spec: {cloudProfile: {name: <nowhere>}, region: <eu>, provider: {type: aws, work
 fn clean(args: &[&str], ran: &Ran) {
     let unseen: BTreeSet<char> = unseen().into_iter().collect();
     for output in [&ran.stdout, &ran.stderr] {
-        assert!(
-            !output.contains("\u{1b}[35m"),
-            "{args:?}: a colour of the profile"
-        );
+        assert!(!output.contains("\u{1b}[35m"), "{args:?}: a colour of the profile");
         // A JUnit failure legitimately spans several lines.
         assert!(
             !output.contains("\n\tz") || args.contains(&"junit"),
@@ -225,10 +218,7 @@ fn clean(args: &[&str], ran: &Ran) {
                 .chars()
                 .filter(|c| unseen.contains(c) || c.is_control() && *c != '\t')
                 .collect();
-            assert!(
-                found.is_empty(),
-                "{args:?} line {at}: {found:?} in {line:?}"
-            );
+            assert!(found.is_empty(), "{args:?} line {at}: {found:?} in {line:?}");
         }
     }
 }
@@ -251,13 +241,8 @@ fn everything() -> (Dir, String) {
         "new/profile.yaml",
         filled(&changed.replace("  - {name: <small>", "  - {name: <tiny>")),
     );
-    dir.write(
-        "new/child.yaml",
-        filled(&CHILD.replace("cpu: '4'", "cpu: '8'")),
-    );
-    let odd = PROFILE
-        .replace("<parent>", "<odd>")
-        .replace("memory: 8Gi", "memory: <8Gi>")
+    dir.write("new/child.yaml", filled(&CHILD.replace("cpu: '4'", "cpu: '8'")));
+    let odd = PROFILE.replace("<parent>", "<odd>").replace("memory: 8Gi", "memory: <8Gi>")
         + "  <unknown>: <value>\n";
     dir.write("odd/profile.yaml", filled(&odd));
     dir.write("legacy/profile.yaml", filled(LEGACY));
@@ -292,11 +277,7 @@ fn no_hidden_character_reaches_a_terminal() {
         commands.push(vec!["lint", "broken", "--format", format]);
         commands.push(vec!["lint", "odd", "--format", format]);
     }
-    for more in [
-        &[][..],
-        &["--unsafe-fixes", "--diff"],
-        &["--old", "new", "--diff"],
-    ] {
+    for more in [&[][..], &["--unsafe-fixes", "--diff"], &["--old", "new", "--diff"]] {
         commands.push([&["lint", "all"], more].concat());
     }
     for more in [
@@ -306,14 +287,7 @@ fn no_hidden_character_reaches_a_terminal() {
     ] {
         commands.push([&["match", "--profile", profile], more].concat());
     }
-    commands.push(vec![
-        "match",
-        "--profile",
-        "all",
-        "--quiet",
-        "--machine-type",
-        "*",
-    ]);
+    commands.push(vec!["match", "--profile", "all", "--quiet", "--machine-type", "*"]);
     commands.push(vec!["match", "--profile", "all", "--quiet", "--image", "*"]);
     for more in [
         &[][..],
@@ -357,9 +331,7 @@ fn no_hidden_character_reaches_a_terminal() {
     }
     for format in &diff {
         commands.push(vec!["diff", "all", "new", "--expand", "--format", format]);
-        commands.push(vec![
-            "diff", "new", "all", "--with", "all", "--format", format,
-        ]);
+        commands.push(vec!["diff", "new", "all", "--with", "all", "--format", format]);
         commands.push(vec!["diff", "broken", "new", "--format", format]);
     }
     let for_people = formats_but("add", &["json"]);
@@ -391,27 +363,9 @@ fn no_hidden_character_reaches_a_terminal() {
         &["legacy"][..],
         &["legacy", "--force"],
         &["legacy", "--force", "--suggested"],
-        &[
-            "legacy",
-            "--force",
-            "--suggested=generation",
-            "--drop-legacy",
-        ],
-        &[
-            "legacy",
-            "--force",
-            "--capability",
-            "a=b,c",
-            "--set",
-            "a=b:*",
-        ],
-        &[
-            "legacy/profile.yaml",
-            "--force",
-            "--with",
-            "legacy",
-            "--suggested",
-        ],
+        &["legacy", "--force", "--suggested=generation", "--drop-legacy"],
+        &["legacy", "--force", "--capability", "a=b,c", "--set", "a=b:*"],
+        &["legacy/profile.yaml", "--force", "--with", "legacy", "--suggested"],
         &["legacy", "--capability", "a=b,c", "--set", "a=b:\u{1b}[35m"],
         &["legacy", "--suggested=\u{1b}[35m\u{202e}"],
         &["legacy", "--stage", "images", "--force"],
@@ -434,18 +388,11 @@ fn no_hidden_character_reaches_a_terminal() {
     commands.push(vec!["report", "all", "odd", "broken", "-o", "site"]);
     commands.push(vec!["report", "all", "-o", "all"]);
     commands.push(vec!["verbs", "all"]);
-    for more in [
-        &[][..],
-        &["--provenance"],
-        &["--as", "cloudprofile"],
-        &["--as", "status"],
-    ] {
+    for more in [&[][..], &["--provenance"], &["--as", "cloudprofile"], &["--as", "status"]] {
         commands.push([&["render", "all"], more].concat());
     }
     commands.push(vec!["render", "all", "--diff"]);
-    for broken in [
-        "match", "uses", "table", "maintain", "resolve", "render", "verbs",
-    ] {
+    for broken in ["match", "uses", "table", "maintain", "resolve", "render", "verbs"] {
         commands.push(if broken == "match" {
             vec![broken, "--profile", "broken", "--image", "x"]
         } else {
@@ -478,10 +425,7 @@ fn no_hidden_character_reaches_a_terminal() {
         pages += 1;
     }
     assert!(pages > 2, "{pages}");
-    assert!(
-        shown > 45,
-        "only {shown} outputs show what the profile holds"
-    );
+    assert!(shown > 45, "only {shown} outputs show what the profile holds");
 }
 
 /// YAML output round-trips, and uses escapes for hidden characters.

@@ -181,10 +181,7 @@ fn titles(text: &str) -> Vec<String> {
 fn duplicate_names_are_distinguishable() {
     let dir = Dir::new();
     for landscape in ["a", "b", "c"] {
-        dir.write(
-            &format!("{landscape}/p.yaml"),
-            PROFILE.to_owned() + CHILD + CHILD,
-        );
+        dir.write(&format!("{landscape}/p.yaml"), PROFILE.to_owned() + CHILD + CHILD);
         dir.write(&format!("{landscape}/s.yaml"), SHOOT.to_owned() + SHOOT);
     }
     for (revision, version) in [("old", "1592.9.0"), ("new", "1592.8.0")] {
@@ -201,9 +198,7 @@ fn duplicate_names_are_distinguishable() {
         assert!(!ran.stdout.is_empty(), "{line}: {}", ran.stderr);
         let mut repeated = |label: &str, lines: &[&str]| {
             let mut known = BTreeMap::new();
-            lines
-                .iter()
-                .for_each(|line| *known.entry(*line).or_insert(0) += 1);
+            lines.iter().for_each(|line| *known.entry(*line).or_insert(0) += 1);
             for (row, times) in known.into_iter().filter(|(_, times)| *times > 1) {
                 writeln!(faults, "{line}: {times} {label} {row}").unwrap();
             }
@@ -212,10 +207,7 @@ fn duplicate_names_are_distinguishable() {
             repeated("rows", &rows);
         }
         let titles = titles(&ran.stdout);
-        repeated(
-            "titles",
-            &titles.iter().map(String::as_str).collect::<Vec<_>>(),
-        );
+        repeated("titles", &titles.iter().map(String::as_str).collect::<Vec<_>>());
         if line.contains(" -q") {
             repeated("lines", &ran.stdout.lines().collect::<Vec<_>>());
         }

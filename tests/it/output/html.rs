@@ -23,18 +23,13 @@ fn both(dir: &Dir, args: &[&str]) -> (String, Value) {
 /// The text of all matches of a pattern's group.
 fn all<'t>(pattern: &str, text: &'t str) -> Vec<&'t str> {
     let pattern = Regex::new(pattern).unwrap();
-    pattern
-        .captures_iter(text)
-        .map(|found| found.get(1).unwrap().as_str())
-        .collect()
+    pattern.captures_iter(text).map(|found| found.get(1).unwrap().as_str()).collect()
 }
 
 /// Returns a page's embedded JSON.
 fn data(page: &str) -> Value {
-    let [data] = all(
-        r#"(?s)<script id="data" type="application/json">(.*?)</script>"#,
-        page,
-    )[..] else {
+    let [data] = all(r#"(?s)<script id="data" type="application/json">(.*?)</script>"#, page)[..]
+    else {
         panic!("one element with data");
     };
     serde_json::from_str(data).unwrap()
@@ -59,17 +54,12 @@ fn cells(page: &str, profile_table: usize) -> Vec<Vec<(String, String)>> {
     let row = |row: &str| {
         let row = label.replace_all(row, "");
         let cells = cell.captures_iter(&row);
-        cells
-            .map(|found| (found[1].to_owned(), unescaped(&found[2])))
-            .collect()
+        cells.map(|found| (found[1].to_owned(), unescaped(&found[2]))).collect()
     };
     let [body] = all(&table, page)[..] else {
         panic!("one table {profile_table}");
     };
-    all("(?s)<tr>(.*?)</tr>", body)
-        .into_iter()
-        .map(row)
-        .collect()
+    all("(?s)<tr>(.*?)</tr>", body).into_iter().map(row).collect()
 }
 
 /// Parses a compatibility cell into its JSON form.
@@ -88,9 +78,7 @@ fn parse_compatibility(text: &str) -> Value {
         Some('✓') => {
             let (flavor, documented) = text["✓ flavor ".len()..]
                 .split_once('≠')
-                .map_or((&text["✓ flavor ".len()..], ""), |(flavor, other)| {
-                    (flavor, other)
-                });
+                .map_or((&text["✓ flavor ".len()..], ""), |(flavor, other)| (flavor, other));
             let mut compatible =
                 json!({"compatible": true, "flavor": flavor.parse::<usize>().unwrap()});
             if !documented.is_empty() {
@@ -179,15 +167,8 @@ fn cells_match_the_json() {
     }
     let kinds: BTreeSet<&str> = seen.iter().map(|(kind, _)| kind.as_str()).collect();
     assert!(kinds.len() >= 6, "{kinds:?}");
-    for (kind, sign) in [
-        ("versions", "wrong"),
-        ("versions", "mixed"),
-        ("regions", "wrong"),
-    ] {
-        assert!(
-            seen.contains(&(kind.to_owned(), sign.to_owned())),
-            "{kind} {sign}"
-        );
+    for (kind, sign) in [("versions", "wrong"), ("versions", "mixed"), ("regions", "wrong")] {
+        assert!(seen.contains(&(kind.to_owned(), sign.to_owned())), "{kind} {sign}");
     }
 }
 
@@ -200,10 +181,7 @@ fn compare(page: &str, json: &Value, profile_table: usize, seen: &mut BTreeSet<(
     for (row, expected) in rows.iter().zip(expected) {
         let cells: Vec<Value> = row.iter().map(|(_, text)| read_back(kind, text)).collect();
         assert_eq!(json!(cells), expected["cells"], "{kind}: {row:?}");
-        seen.extend(
-            row.iter()
-                .map(|(class, _)| (kind.to_owned(), class.clone())),
-        );
+        seen.extend(row.iter().map(|(class, _)| (kind.to_owned(), class.clone())));
     }
 }
 
@@ -223,34 +201,23 @@ fn a_page_may_load_nothing() {
     let [script] = all("(?s)<script>(.*?)</script>", &page)[..] else {
         panic!("one script");
     };
-    assert_eq!(
-        page.matches("<script").count(),
-        2,
-        "the script and its data"
-    );
+    assert_eq!(page.matches("<script").count(), 2, "the script and its data");
     let policy = format!(
         "default-src 'none'; script-src {}; style-src {}; base-uri 'none'; form-action 'none'",
         hash(script),
         hash(style)
     );
-    let [found] = all(
-        r#"http-equiv="Content-Security-Policy" content="([^"]*)""#,
-        &page,
-    )[..] else {
+    let [found] = all(r#"http-equiv="Content-Security-Policy" content="([^"]*)""#, &page)[..]
+    else {
         panic!("one policy");
     };
     assert_eq!(found, policy);
     for text in ["url(", "@import", "http:", "https:"] {
         assert!(!style.contains(text) && !script.contains(text), "{text}");
     }
-    for text in [
-        "innerHTML",
-        "outerHTML",
-        "insertAdjacentHTML",
-        "document.write",
-        "eval(",
-        ".style",
-    ] {
+    for text in
+        ["innerHTML", "outerHTML", "insertAdjacentHTML", "document.write", "eval(", ".style"]
+    {
         assert!(!script.contains(text), "{text}");
     }
 }
@@ -260,10 +227,8 @@ fn only_known_elements(page: &str) {
     let inner = Regex::new("(?s)<(style|script)([^>]*)>.*?</(?:style|script)>").unwrap();
     let page = inner.replace_all(page, "<$1$2></$1>");
     let tag = r#"^<(/?[a-z][a-z0-9]*)((?: [a-zA-Z0-9-]+(?:="[^"<>]*")?)*)>"#;
-    let (tag, attribute) = (
-        Regex::new(tag).unwrap(),
-        Regex::new(r#" ([a-zA-Z0-9-]+)(?:="[^"]*")?"#).unwrap(),
-    );
+    let (tag, attribute) =
+        (Regex::new(tag).unwrap(), Regex::new(r#" ([a-zA-Z0-9-]+)(?:="[^"]*")?"#).unwrap());
     let elements = [
         "a", "b", "body", "br", "wbr", "caption", "code", "dd", "details", "div", "dl", "dt",
         "footer", "h1", "h2", "h3", "h4", "head", "header", "html", "li", "main", "meta", "nav",
@@ -335,14 +300,9 @@ fn only_known_elements(page: &str) {
     for (at, _) in text.match_indices('<') {
         let rest = &text[at..];
         let near: String = rest.chars().take(80).collect();
-        let found = tag
-            .captures(rest)
-            .unwrap_or_else(|| panic!("no element: {near}"));
+        let found = tag.captures(rest).unwrap_or_else(|| panic!("no element: {near}"));
         let name = found[1].trim_start_matches('/');
-        assert!(
-            elements.contains(&name) || drawn.contains(&name),
-            "the element {name}: {near}"
-        );
+        assert!(elements.contains(&name) || drawn.contains(&name), "the element {name}: {near}");
         for item in attribute.captures_iter(&found[2]) {
             assert!(
                 attributes.contains(&&item[1]) || drawing.contains(&&item[1]),
@@ -392,16 +352,11 @@ fn hostile_profile(name: &str) -> String {
             })
         })
         .collect();
-    let regions: Vec<Value> = names
-        .iter()
-        .map(|name| json!({"name": name, "ami": name}))
-        .collect();
+    let regions: Vec<Value> = names.iter().map(|name| json!({"name": name, "ami": name})).collect();
     let provider = json!({"apiVersion": "aws.provider.extensions.gardener.cloud/v1alpha1", "kind": "CloudProfileConfig",
         "machineImages": names.iter().map(|name| json!({"name": name, "versions": names.iter().map(|name| json!({"version": name,
             "capabilityFlavors": [{"capabilities": {"architecture": ["amd64"]}, "regions": regions}]})).collect::<Vec<_>>()})).collect::<Vec<_>>()});
-    let capabilities = names
-        .iter()
-        .map(|name| json!({"name": name, "values": [name, "other"]}));
+    let capabilities = names.iter().map(|name| json!({"name": name, "values": [name, "other"]}));
     let capabilities: Vec<Value> =
         std::iter::once(json!({"name": "architecture", "values": ["amd64", "arm64"]}))
             .chain(capabilities)
@@ -427,13 +382,7 @@ fn names_are_escaped() {
         dir.write("profile.json", hostile_profile(&name));
         // Run all flags for only one profile name, since each profile contains every hostile name.
         let flags: &[&[&str]] = if name.starts_with("<img") {
-            &[
-                &[],
-                &["--by", "flavor"],
-                &["--by", "image"],
-                &["--availability"],
-                &["--regions"],
-            ]
+            &[&[], &["--by", "flavor"], &["--by", "image"], &["--availability"], &["--regions"]]
         } else {
             &[&["--availability"]]
         };
@@ -490,15 +439,10 @@ fn names_are_escaped_in_changes_and_calendars() {
 
 /// Generates a 1.5 MB AWS profile with 60,016 combinations and realistic AMI lengths.
 fn large() -> String {
-    let regions: Vec<String> = (0..20)
-        .map(|at| format!("region-{}-{at}", ["eu", "us"][at % 2]))
-        .collect();
-    let hosts = [
-        ("amd64", "virtual"),
-        ("amd64", "metal"),
-        ("arm64", "virtual"),
-        ("arm64", "metal"),
-    ];
+    let regions: Vec<String> =
+        (0..20).map(|at| format!("region-{}-{at}", ["eu", "us"][at % 2])).collect();
+    let hosts =
+        [("amd64", "virtual"), ("amd64", "metal"), ("arm64", "virtual"), ("arm64", "metal")];
     let mut text = String::from(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: large}\nspec:\n  type: aws\n  kubernetes: {versions: \
          [{version: 1.35.0}]}\n  machineCapabilities:\n  - {name: architecture, values: [amd64, arm64]}\n  - {name: host, values: [virtual, \
@@ -515,11 +459,8 @@ fn large() -> String {
             )
             .unwrap();
             for (architecture, host) in hosts {
-                writeln!(
-                    text,
-                    "      - {{architecture: [{architecture}], host: [{host}]}}"
-                )
-                .unwrap();
+                writeln!(text, "      - {{architecture: [{architecture}], host: [{host}]}}")
+                    .unwrap();
             }
         }
     }
@@ -540,21 +481,13 @@ fn large() -> String {
     for image in 0..4 {
         writeln!(text, "    - name: image{image}\n      versions:").unwrap();
         for at in 0..62 {
-            writeln!(
-                text,
-                "      - version: {}\n        capabilityFlavors:",
-                version(at)
-            )
-            .unwrap();
+            writeln!(text, "      - version: {}\n        capabilityFlavors:", version(at)).unwrap();
             for (flavor, (architecture, host)) in hosts.into_iter().enumerate() {
                 writeln!(text, "        - capabilities: {{architecture: [{architecture}], host: [{host}]}}\n          regions:").unwrap();
                 for (number, region) in regions.iter().enumerate() {
                     let number = ((image * 62 + at) * 4 + flavor) * 20 + number;
-                    writeln!(
-                        text,
-                        "          - {{name: {region}, ami: ami-0{number:016x}}}"
-                    )
-                    .unwrap();
+                    writeln!(text, "          - {{name: {region}, ami: ami-0{number:016x}}}")
+                        .unwrap();
                 }
             }
         }
@@ -576,14 +509,9 @@ fn a_large_profile_has_a_small_page() {
     let table = &json["tables"][0]["table"];
     let names = |side: &str, field: &str| -> usize {
         let all = table[side].as_array().unwrap();
-        all.iter()
-            .map(|item| item[field].as_array().unwrap().len())
-            .sum()
+        all.iter().map(|item| item[field].as_array().unwrap().len()).sum()
     };
-    assert_eq!(
-        names("rows", "machineTypes") * names("columns", "versions"),
-        60_016
-    );
+    assert_eq!(names("rows", "machineTypes") * names("columns", "versions"), 60_016);
     let reasons = &data["reasons"]["0"];
     let lengths = ["machineGroups", "versionGroups", "artifacts"]
         .map(|item| reasons[item].as_array().unwrap().len());
@@ -603,10 +531,7 @@ fn too_many_pairs_are_left_to_match() {
             0 => json!(["a"]),
             _ => json!(["a", "b"]),
         };
-        let values = bits
-            .iter()
-            .enumerate()
-            .map(|(at, name)| (name.clone(), value(at)));
+        let values = bits.iter().enumerate().map(|(at, name)| (name.clone(), value(at)));
         Value::Object(values.collect())
     };
     let page = |machines: usize, versions: usize| {
@@ -636,11 +561,7 @@ fn too_many_pairs_are_left_to_match() {
 fn calendars_of_large_changes_stay_small() {
     let profile = |name: &str, year: i32, differs: usize| {
         let date = |at: usize| {
-            let year = if at.is_multiple_of(differs) {
-                year
-            } else {
-                2027
-            };
+            let year = if at.is_multiple_of(differs) { year } else { 2027 };
             format!("{year}-0{}-15T00:00:00Z", at % 9 + 1)
         };
         let version = |at: usize| {
@@ -671,11 +592,7 @@ fn calendars_of_large_changes_stay_small() {
         .map(|section| {
             let section = section.split("</section>").next().unwrap();
             let item = |text: &str| section.matches(text).count();
-            (
-                item("\"cal-name\""),
-                item("<tr>") - 1,
-                item("id=\"cal-arrow\""),
-            )
+            (item("\"cal-name\""), item("<tr>") - 1, item("id=\"cal-arrow\""))
         })
         .collect();
     assert_eq!(found, [(80, 40, 1), (0, 400, 0), (80, 40, 0)]);
@@ -701,27 +618,19 @@ fn explanations_agree_with_match() {
     let number = |value: &Value| usize::try_from(value.as_u64().unwrap()).unwrap();
     let squeezed = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut sentences = 0;
-    for (row, machines) in table["rows"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .zip(reasons["rows"].as_array().unwrap())
+    for (row, machines) in
+        table["rows"].as_array().unwrap().iter().zip(reasons["rows"].as_array().unwrap())
     {
         let machine_type = row["machineTypes"][0].as_str().unwrap();
         // `match` prints no details for these.
         if row["usable"] == false {
             continue;
         }
-        for (column, versions) in table["columns"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .zip(reasons["columns"].as_array().unwrap())
+        for (column, versions) in
+            table["columns"].as_array().unwrap().iter().zip(reasons["columns"].as_array().unwrap())
         {
-            let (image, version) = (
-                column["image"].as_str().unwrap(),
-                column["versions"][0].as_str().unwrap(),
-            );
+            let (image, version) =
+                (column["image"].as_str().unwrap(), column["versions"][0].as_str().unwrap());
             let args = [
                 "match",
                 "-p",
@@ -761,9 +670,8 @@ fn explanations_agree_with_match() {
 
 fn names_in(dir: &Dir, site: &str) -> Vec<String> {
     let entries = std::fs::read_dir(dir.path().join(site)).unwrap();
-    let mut names: Vec<String> = entries
-        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-        .collect();
+    let mut names: Vec<String> =
+        entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     names.sort();
     names
 }
@@ -782,10 +690,7 @@ fn a_report_has_a_page_for_each_profile() {
     dir.write("index.yaml", named("index"));
     dir.write("device.yaml", named("nul.x"));
     dir.write("odd.yaml", named("'../../<b>'"));
-    dir.write(
-        "refused.yaml",
-        named("refused").replacen("cpu: \"4\"", "cpu: \"-2\"", 1),
-    );
+    dir.write("refused.yaml", named("refused").replacen("cpu: \"4\"", "cpu: \"-2\"", 1));
     dir.write(
         "many.yaml",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: [\n",
@@ -795,12 +700,7 @@ fn a_report_has_a_page_for_each_profile() {
     let names = names_in(&dir, "site/of/it");
     let plain: Vec<String> = names
         .iter()
-        .map(|name| {
-            Regex::new("-[0-9a-f]{8}[.]")
-                .unwrap()
-                .replace(name, "-#.")
-                .into_owned()
-        })
+        .map(|name| Regex::new("-[0-9a-f]{8}[.]").unwrap().replace(name, "-#.").into_owned())
         .collect();
     assert_eq!(
         plain,
@@ -828,28 +728,13 @@ fn a_report_has_a_page_for_each_profile() {
         assert!(page.contains(r#"<a href="index.html">"#), "{link}");
     }
     // The worst come first.
-    let states: Vec<String> = all("(?s)<tr><th scope=\"row\">(.*?)</tr>", &index)
-        .into_iter()
-        .map(unescaped)
-        .collect();
-    let rejected: Vec<bool> = states
-        .iter()
-        .map(|row| row.contains("✗ rejected"))
-        .collect();
-    assert_eq!(
-        rejected,
-        [true, true, false, false, false, false, false],
-        "{states:?}"
-    );
-    assert!(
-        index.contains("many.yaml"),
-        "findings without a profile stand on the index"
-    );
+    let states: Vec<String> =
+        all("(?s)<tr><th scope=\"row\">(.*?)</tr>", &index).into_iter().map(unescaped).collect();
+    let rejected: Vec<bool> = states.iter().map(|row| row.contains("✗ rejected")).collect();
+    assert_eq!(rejected, [true, true, false, false, false, false, false], "{states:?}");
+    assert!(index.contains("many.yaml"), "findings without a profile stand on the index");
     let rejected = page("refused.html");
-    assert!(
-        rejected.contains("-2") && rejected.contains("cpcap explain "),
-        "{rejected}"
-    );
+    assert!(rejected.contains("-2") && rejected.contains("cpcap explain "), "{rejected}");
 }
 
 /// Every finding appears on its profile's page or on the index.
@@ -898,18 +783,12 @@ fn a_report_includes_every_lint_finding() {
             assert!(pages.iter().any(|(_, text)| text.contains(&message)));
             for_others += 1;
         } else {
-            let (_, index) = pages
-                .iter()
-                .find(|(title, _)| title == "Profile report")
-                .unwrap();
+            let (_, index) = pages.iter().find(|(title, _)| title == "Profile report").unwrap();
             assert!(index.contains(&message), "{finding:#}");
             for_others += 1;
         }
     }
-    assert!(
-        for_profiles > 20 && for_others > 5,
-        "{for_profiles} {for_others}"
-    );
+    assert!(for_profiles > 20 && for_others > 5, "{for_profiles} {for_others}");
 }
 
 #[test]
@@ -923,22 +802,13 @@ fn names_are_escaped_in_a_report() {
     let ran = dir.run(&["report", ".", "-o", "site", "--level", "note"]);
     assert!(ran.exit.code() < 2, "{}", ran.stderr);
     let names = names_in(&dir, "site");
-    let pages: Vec<&String> = names
-        .iter()
-        .filter(|name| name.ends_with(".html"))
-        .collect();
+    let pages: Vec<&String> = names.iter().filter(|name| name.ends_with(".html")).collect();
     assert_eq!(pages.len(), 3, "{names:?}");
     for name in pages {
-        assert!(
-            name.len() < 100 && !name.contains(['<', '/', ' ', '"']),
-            "{name}"
-        );
+        assert!(name.len() < 100 && !name.contains(['<', '/', ' ', '"']), "{name}");
         let page = std::fs::read_to_string(dir.path().join("site").join(name)).unwrap();
         only_known_elements(&page);
-        assert!(
-            !page.contains(['\u{202e}', '\u{2028}', '\u{200b}', '\u{85}']),
-            "{name}"
-        );
+        assert!(!page.contains(['\u{202e}', '\u{2028}', '\u{200b}', '\u{85}']), "{name}");
     }
 }
 
@@ -952,8 +822,7 @@ fn a_report_changes_only_its_own_files() {
     let ran = run("mine");
     assert_eq!(ran.exit.code(), 2);
     assert!(
-        ran.stderr
-            .contains("mine is not empty and does not contain a cpcap report"),
+        ran.stderr.contains("mine is not empty and does not contain a cpcap report"),
         "{}",
         ran.stderr
     );
@@ -963,10 +832,7 @@ fn a_report_changes_only_its_own_files() {
     assert_eq!(run("site").exit.code(), 0);
     let before = std::fs::read(dir.path().join("site/a.html")).unwrap();
     assert_eq!(run("site").exit.code(), 0);
-    assert_eq!(
-        std::fs::read(dir.path().join("site/a.html")).unwrap(),
-        before
-    );
+    assert_eq!(std::fs::read(dir.path().join("site/a.html")).unwrap(), before);
     // Pages of deleted profiles are removed, and unrelated files are kept.
     std::fs::remove_file(dir.path().join("in/b.yaml")).unwrap();
     dir.write("site/logo.svg", "<svg/>");
@@ -975,25 +841,15 @@ fn a_report_changes_only_its_own_files() {
     let text = std::fs::read_to_string(&list).unwrap() + "../outside.html\nlogo.svg\n";
     std::fs::write(&list, text).unwrap();
     assert_eq!(run("site").exit.code(), 0);
-    assert_eq!(
-        names_in(&dir, "site"),
-        [".cpcap-report", "a.html", "index.html", "logo.svg"]
-    );
+    assert_eq!(names_in(&dir, "site"), [".cpcap-report", "a.html", "index.html", "logo.svg"]);
     assert!(dir.path().join("outside.html").exists());
     // Unrelated files are never overwritten.
     dir.write("in/c.yaml", named("c"));
     dir.write("site/c.html", "mine");
     let ran = run("site");
     assert_eq!(ran.exit.code(), 2);
-    assert!(
-        ran.stderr.contains("site/c.html was not created by cpcap"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(
-        std::fs::read(dir.path().join("site/c.html")).unwrap(),
-        b"mine"
-    );
+    assert!(ran.stderr.contains("site/c.html was not created by cpcap"), "{}", ran.stderr);
+    assert_eq!(std::fs::read(dir.path().join("site/c.html")).unwrap(), b"mine");
     let nothing = dir.run(&["report", "site", "-o", "other"]);
     assert_eq!(nothing.exit.code(), 2);
     assert!(!dir.path().join("other").exists(), "{}", nothing.stderr);

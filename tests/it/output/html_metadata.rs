@@ -30,9 +30,8 @@ fn a_calendar_ends_with_its_range_and_states_its_start() {
 #[test]
 fn a_diff_page_shows_what_it_compares() {
     let line = "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml";
-    let page = text(&run(&format!(
-        "{line} --with testdata/diff/shoot.yaml --against-now 2027-01-01"
-    )));
+    let page =
+        text(&run(&format!("{line} --with testdata/diff/shoot.yaml --against-now 2027-01-01")));
     assert!(
         page.contains(
             "Compares testdata/diff/old.yaml with testdata/diff/new.yaml as of \
@@ -83,10 +82,7 @@ fn a_report_shows_its_reference_time_and_output_errors() {
     assert_eq!(report(&["-o", "site"]).exit.code(), 0);
     let index = std::fs::read_to_string(dir.path().join("site/index.html")).unwrap();
     let index = text(&index);
-    assert!(
-        index.contains("classifications as of 2027-01-01T00:00:00Z"),
-        "{index}"
-    );
+    assert!(index.contains("classifications as of 2027-01-01T00:00:00Z"), "{index}");
     let at = |name: &str| index.find(&format!("CloudProfile {name} ")).unwrap();
     assert!(at("p-1") < at("p-9") && at("p-9") < at("p-10"), "{index}");
 
@@ -175,10 +171,7 @@ fn the_fleet_page_starts_with_the_summary_and_a_chart() {
         "<h3>Forced updates</h3>",
         r#"<details class="shoot"><summary>"#,
     ]
-    .map(|part| {
-        page.find(part)
-            .unwrap_or_else(|| panic!("{part}: {}", text(&page)))
-    });
+    .map(|part| page.find(part).unwrap_or_else(|| panic!("{part}: {}", text(&page))));
     assert!(positions.is_sorted(), "{positions:?}");
     assert_eq!(page.matches(r#"<details class="shoot">"#).count(), 4);
     let one = fleet_page("maintain --shoot garden-shop/web");

@@ -33,11 +33,7 @@ fn assert_order(page: &str, parts: [&str; 3]) {
     assert!(positions.is_sorted(), "{parts:?}: {page}");
 }
 
-const ORDER: [&str; 3] = [
-    "andscape canary",
-    "CloudProfile example",
-    "garden-shop/child",
-];
+const ORDER: [&str; 3] = ["andscape canary", "CloudProfile example", "garden-shop/child"];
 
 #[test]
 fn a_page_names_its_landscape_and_lists_parents_first() {
@@ -52,10 +48,7 @@ fn a_page_names_its_landscape_and_lists_parents_first() {
         assert_order(&dir.run(&[command, "-f", format]).stdout, ORDER);
     }
     let comment = dir.run(&["lint", "-f", "markdown"]).stdout;
-    assert!(
-        comment.contains("cpcap lint in landscape canary\n"),
-        "{comment}"
-    );
+    assert!(comment.contains("cpcap lint in landscape canary\n"), "{comment}");
 }
 
 #[test]
@@ -71,8 +64,5 @@ fn the_report_lists_a_rejected_child_after_its_parent() {
 fn an_expired_version_is_not_green() {
     let dir = create_landscape(PROFILES.split_once("---\n").unwrap().1);
     let page = dir.run(&["table", "-f", "html"]).stdout;
-    assert!(
-        page.contains(r#"<td class="yes">✓</td><td class="expired">✓</td>"#),
-        "{page}"
-    );
+    assert!(page.contains(r#"<td class="yes">✓</td><td class="expired">✓</td>"#), "{page}");
 }

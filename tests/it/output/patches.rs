@@ -18,15 +18,7 @@ spec:
 ";
 const COMMANDS: [&[&str]; 3] = [
     &["lint", "--fix", "--unsafe-fixes", "all.yaml"],
-    &[
-        "add",
-        "kubernetes",
-        "1.33.0",
-        "--like",
-        "1.34.2",
-        "-p",
-        "all.yaml",
-    ],
+    &["add", "kubernetes", "1.33.0", "--like", "1.34.2", "-p", "all.yaml"],
     &["retire", "kubernetes", "1.34.1", "-p", "all.yaml"],
 ];
 
@@ -38,17 +30,9 @@ fn check_patch(text: &str, command: &[&str]) -> bool {
     assert!(!ran.stdout.contains("hunter2"), "{}", ran.stdout);
     patched.write("edit.patch", &ran.stdout);
     let lacks_context = ran.stderr.contains("--unidiff-zero");
-    let flag = if lacks_context {
-        "--unidiff-zero"
-    } else {
-        "-v"
-    };
+    let flag = if lacks_context { "--unidiff-zero" } else { "-v" };
     git(patched.path(), &["apply", "-p0", flag, "edit.patch"]);
-    let write: &[&str] = if command[0] == "lint" {
-        &[]
-    } else {
-        &["--write", "--force"]
-    };
+    let write: &[&str] = if command[0] == "lint" { &[] } else { &["--write", "--force"] };
     written.run(&[command, write].concat());
     let read = |dir: &Dir| std::fs::read_to_string(dir.path().join("all.yaml")).unwrap();
     assert_eq!(read(&patched), read(&written));

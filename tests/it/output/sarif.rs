@@ -20,16 +20,10 @@ fn line_hash_depends_on_content_but_not_on_position_or_line_endings() {
     let hash = |manifest: &str| {
         let (run, _) = lint(manifest);
         let fingerprints = &run["results"][0]["partialFingerprints"];
-        fingerprints["primaryLocationLineHash"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        fingerprints["primaryLocationLineHash"].as_str().unwrap().to_owned()
     };
     let manifest = format!("{HEADER}  bogus: 1\n");
-    assert_eq!(
-        hash(&manifest),
-        hash(&format!("# moved\n{manifest}").replace('\n', "\r\n"))
-    );
+    assert_eq!(hash(&manifest), hash(&format!("# moved\n{manifest}").replace('\n', "\r\n")));
     assert_ne!(hash(&manifest), hash(&manifest.replace("bogus", "other")));
 }
 
@@ -37,10 +31,7 @@ fn line_hash_depends_on_content_but_not_on_position_or_line_endings() {
 fn messages_contain_no_placeholders_or_links() {
     let (run, _) = lint(&format!("{HEADER}  \"{{0}} [a](b)\": 1\n"));
     let text = run["results"][0]["message"]["text"].as_str().unwrap();
-    assert!(
-        text.contains("{{0}} [a] (b)") && !text.contains("]("),
-        "{text}"
-    );
+    assert!(text.contains("{{0}} [a] (b)") && !text.contains("]("), "{text}");
 }
 
 #[test]
@@ -54,10 +45,7 @@ fn results_above_the_limit_are_dropped_least_severe_first() {
     assert!(results.iter().all(|result| result["level"] == "error"));
     let expected = "SARIF output is limited to the 25000 most severe of 25001 findings, because \
                     GitHub rejects larger files; use --format json for all";
-    assert_eq!(
-        run["invocations"][0]["toolExecutionNotifications"][0]["message"]["text"],
-        expected
-    );
+    assert_eq!(run["invocations"][0]["toolExecutionNotifications"][0]["message"]["text"], expected);
     assert!(stderr.contains(expected), "{stderr}");
 }
 
@@ -65,11 +53,7 @@ fn results_above_the_limit_are_dropped_least_severe_first() {
 fn check_declares_the_codes_that_it_reports() {
     let profile = |zones: &str| format!("{HEADER}  regions: [{{name: eu, zones: {zones}}}]\n");
     let dir = Dir::with(&[("p.yaml", profile("[{name: a}, {name: b}]").as_str())]);
-    for args in [
-        &["init", "-qb", "main"][..],
-        &["add", "-A"],
-        &["commit", "-qm", "Base"],
-    ] {
+    for args in [&["init", "-qb", "main"][..], &["add", "-A"], &["commit", "-qm", "Base"]] {
         git(dir.path(), args);
     }
     dir.write("p.yaml", profile("[{name: a}]"));
@@ -78,11 +62,7 @@ fn check_declares_the_codes_that_it_reports() {
     let log: Value = serde_json::from_str(&ran.stdout).unwrap();
     let run = &log["runs"][0];
     let results = run["results"].as_array().unwrap();
-    assert!(
-        results
-            .iter()
-            .any(|result| result["ruleId"] == "check/policy-changed")
-    );
+    assert!(results.iter().any(|result| result["ruleId"] == "check/policy-changed"));
     for result in results {
         let rule = &run["tool"]["driver"]["rules"][result["ruleIndex"].as_u64().unwrap() as usize];
         assert_eq!(rule["id"], result["ruleId"]);
@@ -97,19 +77,12 @@ fn every_code_in_the_source_has_a_description() {
     for file in files_below("src") {
         let text = std::fs::read_to_string(&file).unwrap();
         for literal in text.split('"') {
-            let name = literal
-                .strip_prefix("check/")
-                .or(literal.strip_prefix("input/"));
+            let name = literal.strip_prefix("check/").or(literal.strip_prefix("input/"));
             let is_code = name.is_some_and(|name| {
                 !name.is_empty()
-                    && name
-                        .bytes()
-                        .all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+                    && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
             });
-            assert!(
-                !is_code || table.contains(&format!("\"{literal}\"")),
-                "{literal} in {file:?}"
-            );
+            assert!(!is_code || table.contains(&format!("\"{literal}\"")), "{literal} in {file:?}");
         }
     }
 }

@@ -13,42 +13,21 @@ const WIDTHS: [usize; 4] = [60, 80, 100, 160];
 pub const COMMANDS: &[(&str, &str)] = &[
     ("lint", "lint testdata/examples --level note"),
     ("lint-shoots", "lint testdata/maintain --level note"),
-    (
-        "lint-summary",
-        "lint testdata/maintain --level note --summary",
-    ),
+    ("lint-summary", "lint testdata/maintain --level note --summary"),
     (
         "match-machine-type",
         "match -m general-medium --profile testdata/examples/valid.yaml --explain",
     ),
-    (
-        "match-image",
-        "match -i gardenlinux --profile testdata/match/lifecycle.yaml",
-    ),
-    (
-        "match-bastion",
-        "match --bastion --profile testdata/match/bastion.yaml",
-    ),
+    ("match-image", "match -i gardenlinux --profile testdata/match/lifecycle.yaml"),
+    ("match-bastion", "match --bastion --profile testdata/match/bastion.yaml"),
     ("table", "table testdata/examples/valid.yaml"),
-    (
-        "table-flavors",
-        "table testdata/table/flavors.yaml --by flavor",
-    ),
+    ("table-flavors", "table testdata/table/flavors.yaml --by flavor"),
     ("table-regions", "table testdata/regions/aws.yaml --regions"),
-    (
-        "render",
-        "render testdata/render/child.yaml --with testdata/render/parent.yaml --diff",
-    ),
+    ("render", "render testdata/render/child.yaml --with testdata/render/parent.yaml --diff"),
     ("verbs", "verbs testdata/examples/namespaced.yaml"),
     ("uses", "uses testdata/uses"),
-    (
-        "diff",
-        "diff testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml",
-    ),
-    (
-        "resolve",
-        "resolve testdata/resolve/shoots.yaml --profile testdata/examples/valid.yaml",
-    ),
+    ("diff", "diff testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml"),
+    ("resolve", "resolve testdata/resolve/shoots.yaml --profile testdata/examples/valid.yaml"),
     ("resolve-artifacts", "resolve testdata/artifacts"),
     ("maintain", "maintain testdata/maintain"),
     (
@@ -59,19 +38,13 @@ pub const COMMANDS: &[(&str, &str)] = &[
         "retire-image",
         "retire image gardenlinux 1592.3.0 -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml",
     ),
-    (
-        "add",
-        "add image local 1.1.0 --like 1.0.0 -p testdata/examples/valid.yaml --now 2026-12-01",
-    ),
+    ("add", "add image local 1.1.0 --like 1.0.0 -p testdata/examples/valid.yaml --now 2026-12-01"),
     (
         "add-kubernetes",
         "add kubernetes 1.34.3 --like 1.32.9 -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml --now 2026-12-01",
     ),
     ("maintain-explain", "maintain testdata/maintain --explain"),
-    (
-        "maintain-profile",
-        "maintain --profile testdata/maintain/profile.yaml",
-    ),
+    ("maintain-profile", "maintain --profile testdata/maintain/profile.yaml"),
     ("rules", "rules namespaced yaml"),
     ("explain", "explain namespaced/missing-cri"),
 ];
@@ -88,10 +61,7 @@ pub fn too_long(text: &str, most: usize) -> Vec<String> {
     let mut found = Vec::new();
     for line in text.lines() {
         code ^= line.starts_with("```");
-        let lead = line
-            .chars()
-            .take_while(|c| " -+~*·│╰─┤".contains(*c))
-            .count();
+        let lead = line.chars().take_while(|c| " -+~*·│╰─┤".contains(*c)).count();
         let longest = line.split_whitespace().map(UnicodeWidthStr::width).max();
         let is_text = code || is_numbered(line);
         if line.width() > most && lead + longest.unwrap_or(0) <= most && !is_text {
@@ -172,10 +142,7 @@ fn output_for_public_files_fits_the_terminal() {
     let mut wrong = BTreeMap::<String, usize>::new();
     for file in files_below(directory.to_str().unwrap())
         .iter()
-        .filter(|file| {
-            file.extension()
-                .is_some_and(|extension| extension == "yaml")
-        })
+        .filter(|file| file.extension().is_some_and(|extension| extension == "yaml"))
     {
         let dir = Dir::with(&[("f.yaml", &std::fs::read_to_string(file).unwrap_or_default())]);
         for width in [60, 100] {
@@ -188,18 +155,11 @@ fn output_for_public_files_fits_the_terminal() {
                 &["resolve"],
                 &["diff", "f.yaml"],
             ] {
-                let text = run_at(
-                    dir.path(),
-                    &[command, &["f.yaml"]].concat(),
-                    "",
-                    &[],
-                    Some(width),
-                )
-                .stdout;
+                let text =
+                    run_at(dir.path(), &[command, &["f.yaml"]].concat(), "", &[], Some(width))
+                        .stdout;
                 for line in too_long(&text, width) {
-                    *wrong
-                        .entry(format!("{} {width}: {line}", command[0]))
-                        .or_default() += 1;
+                    *wrong.entry(format!("{} {width}: {line}", command[0])).or_default() += 1;
                 }
             }
         }

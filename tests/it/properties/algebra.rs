@@ -22,9 +22,7 @@ const VALUES: [&str; 6] = ["a", "b", "c", "d", "e", ""];
 fn values(rng: &mut Rng) -> Value {
     match rng.u8(..12) {
         0 => Value::Null,
-        _ => (0..rng.usize(..4))
-            .map(|_| json!(VALUES[rng.usize(..VALUES.len())]))
-            .collect(),
+        _ => (0..rng.usize(..4)).map(|_| json!(VALUES[rng.usize(..VALUES.len())])).collect(),
     }
 }
 
@@ -52,11 +50,8 @@ fn bitsets_agree_with_lists() {
     let mut rng = Rng::with_seed(33);
     let (mut chosen, mut undecided) = (0, 0);
     for _ in 0..10_000 {
-        let (vocabulary, machine, flavors) = (
-            vocabulary(&mut rng),
-            capabilities(&mut rng),
-            flavors(&mut rng),
-        );
+        let (vocabulary, machine, flavors) =
+            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
         let naive = naive_vocabulary(&vocabulary);
         let naive_machine = naive_defaulted(&naive, &machine);
         let naive_flavors: Vec<Naive> = flavors
@@ -86,11 +81,8 @@ fn bitsets_agree_with_lists() {
                 );
             }
             let selected = choose_flavor(&layout, &machine_row, &flavor_rows);
-            let index = if let SelectionOutcome::One(index) = selected {
-                Some(index)
-            } else {
-                None
-            };
+            let index =
+                if let SelectionOutcome::One(index) = selected { Some(index) } else { None };
             assert_eq!(
                 index,
                 naive_select(&naive, &naive_machine, &naive_flavors),
@@ -132,11 +124,8 @@ fn defaulting_is_idempotent() {
 fn the_order_of_flavors_never_matters() {
     let mut rng = Rng::with_seed(7);
     for _ in 0..2000 {
-        let (vocabulary, machine, flavors) = (
-            vocabulary(&mut rng),
-            capabilities(&mut rng),
-            flavors(&mut rng),
-        );
+        let (vocabulary, machine, flavors) =
+            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
         with_profile(&vocabulary, &machine, &flavors, |profile| {
             let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
             let layout = BitLayout::new(&parsed_vocabulary);
@@ -165,11 +154,8 @@ fn the_order_of_flavors_never_matters() {
 fn adding_a_flavor_never_makes_a_version_incompatible() {
     let mut rng = Rng::with_seed(11);
     for _ in 0..2000 {
-        let (vocabulary, machine, mut flavors) = (
-            vocabulary(&mut rng),
-            capabilities(&mut rng),
-            flavors(&mut rng),
-        );
+        let (vocabulary, machine, mut flavors) =
+            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
         let compatible = |flavors: &Value| {
             with_profile(&vocabulary, &machine, flavors, |profile| {
                 let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
@@ -193,11 +179,7 @@ fn the_joint_intersection_is_not_the_pairwise_one() {
         let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&parsed_vocabulary);
         let (_, rows) = rows(profile, &layout);
-        for pair in [
-            [&rows[0], &rows[1]],
-            [&rows[1], &rows[2]],
-            [&rows[0], &rows[2]],
-        ] {
+        for pair in [[&rows[0], &rows[1]], [&rows[1], &rows[2]], [&rows[0], &rows[2]]] {
             assert_eq!(layout.clashes(&pair), Vec::<usize>::new());
         }
         assert_eq!(layout.clashes(&rows.iter().collect::<Vec<_>>()), vec![0]);
@@ -214,10 +196,7 @@ fn a_flavor_with_more_values_wins_contrary_to_the_guide() {
         let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&parsed_vocabulary);
         let (machine, rows) = rows(profile, &layout);
-        assert_eq!(
-            choose_flavor(&layout, &machine, &rows),
-            SelectionOutcome::One(1)
-        );
+        assert_eq!(choose_flavor(&layout, &machine, &rows), SelectionOutcome::One(1));
         assert_eq!(
             cpcap::gardener::capability::select_as_documented(&layout, &machine, &rows),
             SelectionOutcome::One(0)

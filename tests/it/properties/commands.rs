@@ -60,9 +60,7 @@ fn objects(seed: u64) -> Vec<Value> {
 /// The example files, and the public manifests if they are available.
 fn written() -> Vec<(String, String)> {
     let mut paths = Vec::new();
-    for folder in [
-        "examples", "small", "render", "maintain", "resolve", "uses", "table",
-    ] {
+    for folder in ["examples", "small", "render", "maintain", "resolve", "uses", "table"] {
         paths.extend(files_below(&format!("testdata/{folder}")));
     }
     let examples = paths.len();
@@ -117,9 +115,7 @@ fn without_order(message: &str) -> String {
         match part.rsplit_once('{') {
             Some((before, flavor)) => {
                 let mut entries: Vec<&str> = flavor.trim_end_matches('}').split("], ").collect();
-                entries
-                    .iter_mut()
-                    .for_each(|entry| *entry = entry.trim_end_matches(']'));
+                entries.iter_mut().for_each(|entry| *entry = entry.trim_end_matches(']'));
                 entries.sort_unstable();
                 out += &format!("{before}{{{}}}", entries.join("; "));
             }
@@ -137,14 +133,7 @@ fn lines(objects: &[Value]) -> String {
 #[ignore = "slow sweep"]
 fn example_files_satisfy_the_fuzz_invariants() {
     let files = written();
-    let targets = [
-        "readers",
-        "decoding",
-        "fixes",
-        "baselines",
-        "configuration",
-        "editor",
-    ];
+    let targets = ["readers", "decoding", "fixes", "baselines", "configuration", "editor"];
     let mut cases = Vec::new();
     for (path, text) in &files {
         cases.extend(targets.map(|name| (name, path, text.clone())));
@@ -188,11 +177,7 @@ fn the_order_of_files_changes_no_output() {
     check_in_parallel(&seeds(300, 12), |seed| {
         let objects = objects(*seed);
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
-        let dir = Dir::with(&[
-            ("a.yaml", &texts[0]),
-            ("b.yaml", &texts[1]),
-            ("c.yaml", &texts[2]),
-        ]);
+        let dir = Dir::with(&[("a.yaml", &texts[0]), ("b.yaml", &texts[1]), ("c.yaml", &texts[2])]);
         for command in [
             &["lint", "-f", "json"][..],
             &["lint"],
@@ -207,16 +192,8 @@ fn the_order_of_files_changes_no_output() {
                 (ran.exit.code(), ran.stdout)
             };
             let one = run(["a.yaml", "b.yaml", "c.yaml"]);
-            for other in [
-                ["c.yaml", "b.yaml", "a.yaml"],
-                ["b.yaml", "c.yaml", "a.yaml"],
-            ] {
-                assert_eq!(
-                    run(other),
-                    one,
-                    "{command:?}, seed {seed}\n{}",
-                    texts.join("\n")
-                );
+            for other in [["c.yaml", "b.yaml", "a.yaml"], ["b.yaml", "c.yaml", "a.yaml"]] {
+                assert_eq!(run(other), one, "{command:?}, seed {seed}\n{}", texts.join("\n"));
             }
         }
     });
@@ -240,13 +217,10 @@ fn without_places(answer: Value) -> Value {
     match answer {
         Value::Object(map) => {
             let kept = map.into_iter().filter(|(key, _)| {
-                let places = [
-                    "byte", "column", "line", "place", "places", "span", "follows",
-                ];
+                let places = ["byte", "column", "line", "place", "places", "span", "follows"];
                 !places.contains(&key.as_str())
             });
-            kept.map(|(key, value)| (key, without_places(value)))
-                .collect()
+            kept.map(|(key, value)| (key, without_places(value))).collect()
         }
         Value::Array(items) => {
             let mut items: Vec<Value> = items.into_iter().map(without_places).collect();
@@ -329,16 +303,10 @@ fn a_list_has_the_findings_of_its_items() {
         // Paths begin at the list.
         for finding in &mut list_items {
             let path = finding["field"].as_str().unwrap_or_default().to_owned();
-            let below = path
-                .strip_prefix("items[")
-                .and_then(|rest| rest.split_once(']'));
+            let below = path.strip_prefix("items[").and_then(|rest| rest.split_once(']'));
             if let Some((_, path)) = below {
                 let path = path.trim_start_matches('.');
-                finding["field"] = if path.is_empty() {
-                    Value::Null
-                } else {
-                    json!(path)
-                };
+                finding["field"] = if path.is_empty() { Value::Null } else { json!(path) };
             }
         }
         assert_eq!(items, describe_findings(&list_items), "seed {seed}\n{list}");
@@ -370,21 +338,11 @@ fn one_processor_changes_no_output() {
             .current_dir(dir.path())
             .output()
             .unwrap();
-        assert!(
-            !output.stdout.is_empty(),
-            "{}",
-            String::from_utf8_lossy(&output.stderr)
-        );
-        (
-            output.status.code(),
-            String::from_utf8_lossy(&output.stdout).into_owned(),
-        )
+        assert!(!output.stdout.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+        (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
     };
-    for args in [
-        &["lint", ".", "-f", "json"][..],
-        &["lint", "."],
-        &["maintain", ".", "-f", "json"],
-    ] {
+    for args in [&["lint", ".", "-f", "json"][..], &["lint", "."], &["maintain", ".", "-f", "json"]]
+    {
         assert!(run(true, args) == run(false, args), "{args:?}");
     }
 }
@@ -436,24 +394,12 @@ fn resolve_is_idempotent() {
             ("profiles.yaml", &lines(&objects[..2])),
             ("shoot.yaml", &objects[2].to_string()),
         ]);
-        let first = dir.run(&[
-            "resolve",
-            "shoot.yaml",
-            "--with",
-            "profiles.yaml",
-            "--write",
-        ]);
+        let first = dir.run(&["resolve", "shoot.yaml", "--with", "profiles.yaml", "--write"]);
         if first.stdout.is_empty() {
             return;
         }
         dir.write("again.yaml", &first.stdout);
-        let second = dir.run(&[
-            "resolve",
-            "again.yaml",
-            "--with",
-            "profiles.yaml",
-            "--write",
-        ]);
+        let second = dir.run(&["resolve", "again.yaml", "--with", "profiles.yaml", "--write"]);
         assert_eq!(
             (second.exit.code(), &second.stdout),
             (first.exit.code(), &first.stdout),

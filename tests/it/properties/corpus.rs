@@ -21,17 +21,8 @@ fn every_corpus_input_satisfies_the_invariants() {
     let mut cases = Vec::new();
     for target in TARGETS {
         let corpus = engine::corpus(&root(), target.name);
-        assert!(
-            corpus.len() >= 5,
-            "{}: {} inputs",
-            target.name,
-            corpus.len()
-        );
-        cases.extend(
-            corpus
-                .into_iter()
-                .map(|(path, bytes)| (target, path, bytes)),
-        );
+        assert!(corpus.len() >= 5, "{}: {} inputs", target.name, corpus.len());
+        cases.extend(corpus.into_iter().map(|(path, bytes)| (target, path, bytes)));
     }
     let size: usize = cases.iter().map(|(_, _, bytes)| bytes.len()).sum();
     assert!(size < LARGEST, "the corpus has {size} bytes");
@@ -57,25 +48,14 @@ fn every_corpus_input_satisfies_the_invariants() {
 #[test]
 fn mutated_inputs_still_decode_to_objects() {
     let mut rng = fastrand::Rng::with_seed(1);
-    let corpus: Vec<Vec<u8>> = engine::corpus(&root(), "decoding")
-        .into_iter()
-        .map(|(_, bytes)| bytes)
-        .collect();
+    let corpus: Vec<Vec<u8>> =
+        engine::corpus(&root(), "decoding").into_iter().map(|(_, bytes)| bytes).collect();
     let inputs: Vec<Vec<u8>> = (0..100).map(|_| engine::input(&corpus, &mut rng)).collect();
-    let (tapes, texts): (Vec<_>, Vec<_>) = inputs
-        .iter()
-        .partition(|input| input.first() == Some(&targets::TAPE));
-    assert!(
-        tapes.len() > 30 && texts.len() > 20,
-        "{} and {}",
-        tapes.len(),
-        texts.len()
-    );
+    let (tapes, texts): (Vec<_>, Vec<_>) =
+        inputs.iter().partition(|input| input.first() == Some(&targets::TAPE));
+    assert!(tapes.len() > 30 && texts.len() > 20, "{} and {}", tapes.len(), texts.len());
     let objects = |inputs: &[&Vec<u8>]| {
-        inputs
-            .iter()
-            .filter(|input| targets::reading::has_objects(input))
-            .count()
+        inputs.iter().filter(|input| targets::reading::has_objects(input)).count()
     };
     assert!(objects(&tapes) > 30, "{} of tapes", objects(&tapes));
     assert!(objects(&texts) > 5, "{} of texts", objects(&texts));
@@ -106,8 +86,5 @@ fn the_fuzzer_lock_file_lists_all_cpcap_dependencies() {
         .lines()
         .filter_map(|line| line.trim().strip_prefix('"')?.split(['"', ' ']).next())
         .collect();
-    assert_eq!(
-        locked, wanted,
-        "run `cargo update --workspace` in fuzz/coverage"
-    );
+    assert_eq!(locked, wanted, "run `cargo update --workspace` in fuzz/coverage");
 }

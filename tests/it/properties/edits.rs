@@ -67,10 +67,7 @@ fn generate_repository(rng: &mut Rng) -> Dir {
     dir.write("export.json", format!("{export:#}\n"));
     dir.write("amis.csv", "region,ami\neu,ami-new-eu\nus,ami-new-us\n");
     let policy = pick(rng, &POLICIES);
-    dir.write(
-        ".cpcap.yaml",
-        format!("stored: export.json\ncheck: {policy}\n"),
-    );
+    dir.write(".cpcap.yaml", format!("stored: export.json\ncheck: {policy}\n"));
     git(dir.path(), &["init", "-qb", "main"]);
     git(dir.path(), &["add", "."]);
     git(dir.path(), &["commit", "-qm", "Base"]);
@@ -158,8 +155,5 @@ fn check_reports_the_risks_that_an_edit_printed() {
         *counts.entry(class).or_default() += 1;
         *counts.entry("has risks").or_default() += u64::from(!risks.is_empty());
     }
-    assert!(
-        counts.len() == 4 && counts.values().all(|count| *count >= seeds / 12),
-        "{counts:?}"
-    );
+    assert!(counts.len() == 4 && counts.values().all(|count| *count >= seeds / 12), "{counts:?}");
 }

@@ -38,9 +38,7 @@ fn generate_shoot(rng: &mut Rng, number: usize) -> Value {
     let spec = &mut shoot["spec"];
     spec["kubernetes"]["version"] = pick(rng, &["1.32.9", "1.32.9", "1.33.4"]).into();
     if rng.u8(..4) == 0 {
-        spec.as_object_mut()
-            .unwrap()
-            .remove("credentialsBindingName");
+        spec.as_object_mut().unwrap().remove("credentialsBindingName");
         spec["secretBindingName"] = "creds".into();
     }
     let operation = pick(rng, &["Create", "Reconcile", "Reconcile", "Migrate"]);
@@ -56,10 +54,8 @@ fn generate_shoot(rng: &mut Rng, number: usize) -> Value {
     }
     match rng.u8(..8) {
         0..4 => {
-            let operation = pick(
-                rng,
-                &["rotate-ca-start", "rotate-ca-start", "rotate-ca-complete"],
-            );
+            let operation =
+                pick(rng, &["rotate-ca-start", "rotate-ca-start", "rotate-ca-complete"]);
             shoot["metadata"]["annotations"] =
                 json!({"maintenance.gardener.cloud/operation": operation});
         }
@@ -81,10 +77,7 @@ fn make_outdated(shoot: &Value) -> Value {
 /// A repository whose work tree lets Kubernetes 1.32.9 expire and removes 1.31.7.
 fn create_repository() -> Dir {
     let mut profile = read_fixture("profile.yaml");
-    let dir = Dir::with(&[
-        ("profile.json", &format!("{profile:#}")),
-        (".gitignore", "live*\n"),
-    ]);
+    let dir = Dir::with(&[("profile.json", &format!("{profile:#}")), (".gitignore", "live*\n")]);
     git(dir.path(), &["init", "-q", "-b", "main"]);
     git(dir.path(), &["add", "."]);
     git(dir.path(), &["commit", "-qm", "Base"]);

@@ -15,13 +15,8 @@ const REGIONS: [&str; 2] = ["eu", "us"];
 /// The first date is in the past.
 const DATES: [&str; 4] = ["2027-01-01", "2027-03-10", "2027-08-01", "2028-02-01"];
 const AWS: &str = "aws.provider.extensions.gardener.cloud/v1alpha1";
-const MAINTENANCE_RISKS: [&str; 5] = [
-    "noArtifact",
-    "maintenanceFails",
-    "noUpgradePath",
-    "consecutiveUpgrades",
-    "forcedUpgrade",
-];
+const MAINTENANCE_RISKS: [&str; 5] =
+    ["noArtifact", "maintenanceFails", "noUpgradePath", "consecutiveUpgrades", "forcedUpgrade"];
 
 /// A profile that admits every generated Shoot, and a change to it that the API server accepts.
 struct Landscape {
@@ -156,10 +151,7 @@ impl Landscape {
         let write_shoots = |name: &str, edit: &dyn Fn(&mut Value)| {
             let mut shoots = self.shoots.clone();
             shoots.iter_mut().for_each(edit);
-            let documents: Vec<_> = shoots
-                .iter()
-                .map(|shoot| format!("---\n{shoot}\n"))
-                .collect();
+            let documents: Vec<_> = shoots.iter().map(|shoot| format!("---\n{shoot}\n")).collect();
             dir.write(name, documents.concat());
         };
         write_shoots("shoots.yaml", &|_| {});
@@ -200,10 +192,7 @@ fn list_risks(dir: &Dir, shoots: &str) -> BTreeMap<String, BTreeSet<String>> {
     for finding in items(&report["findings"]) {
         for shoot in items(&finding["shoots"]) {
             let name = text(shoot).replace("garden-a/", "");
-            risks
-                .entry(name)
-                .or_default()
-                .insert(text(&finding["risk"]));
+            risks.entry(name).or_default().insert(text(&finding["risk"]));
         }
     }
     risks
@@ -239,22 +228,15 @@ fn is_worse(old: &Value, new: &Value) -> Option<bool> {
     let mut verdict = Some(false);
     for (time, component, outcome) in &new {
         let count = |events: &[(String, String, &str)], is_forced: bool| {
-            let own = events
-                .iter()
-                .filter(|event| event.0 <= *time && event.1 == *component);
-            own.filter(|event| (event.2 == "forced") == is_forced)
-                .count()
+            let own = events.iter().filter(|event| event.0 <= *time && event.1 == *component);
+            own.filter(|event| (event.2 == "forced") == is_forced).count()
         };
         if count(&old, false) > 0 {
             continue;
         }
         match *outcome {
             "forced" if count(&new, true) <= count(&old, true) => {}
-            "rejected"
-                if old
-                    .iter()
-                    .any(|event| event.0 <= *time && event.2 != "forced") =>
-            {
+            "rejected" if old.iter().any(|event| event.0 <= *time && event.2 != "forced") => {
                 verdict = None;
             }
             _ => return Some(true),
@@ -267,10 +249,7 @@ fn is_worse(old: &Value, new: &Value) -> Option<bool> {
 fn count_minor_upgrades_in_a_row(windows: &Value) -> usize {
     let mut events = list_events(windows);
     events.retain(|event| event.1.is_empty() && event.2 == "forced");
-    events
-        .windows(2)
-        .filter(|pair| pair[0].0 == pair[1].0)
-        .count()
+    events.windows(2).filter(|pair| pair[0].0 == pair[1].0).count()
 }
 
 #[test]
@@ -295,11 +274,7 @@ fn risks_agree_with_maintain_and_lint() {
                 list_events(&old[name]),
                 list_events(windows)
             );
-            assert_eq!(
-                found.contains("updatesBlocked"),
-                rejected.contains(name),
-                "{context}"
-            );
+            assert_eq!(found.contains("updatesBlocked"), rejected.contains(name), "{context}");
             let has_risk = MAINTENANCE_RISKS.iter().any(|risk| found.contains(*risk));
             let is_hastened =
                 count_minor_upgrades_in_a_row(windows) > count_minor_upgrades_in_a_row(&old[name]);
@@ -319,10 +294,7 @@ fn risks_agree_with_maintain_and_lint() {
         counts["blocked"] >= 25 && counts["worse"] >= 50 && counts["no worse"] >= 200,
         "{counts:?}"
     );
-    assert!(
-        counts.get("undecided").is_none_or(|count| *count < 20),
-        "{counts:?}"
-    );
+    assert!(counts.get("undecided").is_none_or(|count| *count < 20), "{counts:?}");
 }
 
 #[test]
@@ -332,18 +304,11 @@ fn manifests_and_exports_have_the_same_forecast() {
     for seed in 100..115 {
         let dir = Landscape::generate(seed).write();
         let risks = list_risks(&dir, "--with shoots.yaml");
-        for route in [
-            "--stored live.yaml",
-            "--with shoots.yaml --stored live.yaml",
-        ] {
+        for route in ["--stored live.yaml", "--with shoots.yaml --stored live.yaml"] {
             assert_eq!(list_risks(&dir, route), risks, "seed {seed}: {route}");
         }
         let windows = list_windows(&dir, "new.yaml shoots.yaml");
-        for route in [
-            "live.yaml",
-            "--stored live.yaml",
-            "shoots.yaml --stored live.yaml",
-        ] {
+        for route in ["live.yaml", "--stored live.yaml", "shoots.yaml --stored live.yaml"] {
             assert_eq!(
                 list_windows(&dir, &format!("new.yaml {route}")),
                 windows,
@@ -371,17 +336,11 @@ fn a_shoot_has_the_same_forecast_alone_and_among_similar_ones() {
             json!("2027-02-10T00:00:00Z");
         let forecast = |landscape: &Landscape| {
             let dir = landscape.write();
-            (
-                list_risks(&dir, "--with shoots.yaml"),
-                list_windows(&dir, "new.yaml shoots.yaml"),
-            )
+            (list_risks(&dir, "--with shoots.yaml"), list_windows(&dir, "new.yaml shoots.yaml"))
         };
         let (risks, windows) = forecast(&landscape);
         for name in ["s6", "s7"] {
-            let shoots = landscape
-                .shoots
-                .iter()
-                .filter(|shoot| shoot["metadata"]["name"] == name);
+            let shoots = landscape.shoots.iter().filter(|shoot| shoot["metadata"]["name"] == name);
             let alone = forecast(&Landscape {
                 profiles: landscape.profiles.clone(),
                 shoots: shoots.cloned().collect(),
@@ -444,10 +403,7 @@ fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
         let forecast = |shoots: &[Value]| {
             let export = json!({"apiVersion": "v1", "kind": "List", "items": shoots});
             dir.write("live.yaml", export.to_string());
-            (
-                list_risks(&dir, "--stored live.yaml"),
-                list_windows(&dir, "new.yaml live.yaml"),
-            )
+            (list_risks(&dir, "--stored live.yaml"), list_windows(&dir, "new.yaml live.yaml"))
         };
         let together = forecast(&shoots);
         rng.shuffle(&mut shoots);

@@ -103,11 +103,7 @@ fn regions(rng: &mut Rng, field: &str, architectures: bool) -> Value {
 
 /// Some versions have a global name, with or without regions.
 fn openstack(rng: &mut Rng) -> Vec<Value> {
-    let mut entry = if rng.u8(..4) == 0 {
-        json!({})
-    } else {
-        regions(rng, "id", true)
-    };
+    let mut entry = if rng.u8(..4) == 0 { json!({}) } else { regions(rng, "id", true) };
     if rng.bool() {
         entry["image"] = json!(name(rng));
     }
@@ -126,14 +122,8 @@ fn gcp(rng: &mut Rng) -> Vec<Value> {
 
 fn azure(rng: &mut Rng) -> Vec<Value> {
     let entry = |rng: &mut Rng| {
-        let field = *rng
-            .choice(&[
-                "urn",
-                "id",
-                "communityGalleryImageID",
-                "sharedGalleryImageID",
-            ])
-            .unwrap();
+        let field =
+            *rng.choice(&["urn", "id", "communityGalleryImageID", "sharedGalleryImageID"]).unwrap();
         let mut entry = json!({field: name(rng)});
         set_random_architecture(rng, &mut entry);
         if rng.bool() {
@@ -157,10 +147,8 @@ fn by_architecture(entries: &[Value]) -> Vec<Value> {
     let entry = &entries[0];
     let mappings = || entry["regions"].as_array().into_iter().flatten();
     let flavor = |name: &&str| {
-        let mut regions: Vec<Value> = mappings()
-            .filter(|mapping| architecture(mapping) == *name)
-            .cloned()
-            .collect();
+        let mut regions: Vec<Value> =
+            mappings().filter(|mapping| architecture(mapping) == *name).cloned().collect();
         regions
             .iter_mut()
             .for_each(|mapping| drop(mapping.as_object_mut().unwrap().remove("architecture")));
@@ -211,9 +199,7 @@ fn profiles(form: &ImageFormat, rng: &mut Rng) -> [Value; 3] {
                 entry
             };
             let entries = (form.old)(rng);
-            new_versions.push(numbered(
-                json!({"capabilityFlavors": (form.flavors)(&entries)}),
-            ));
+            new_versions.push(numbered(json!({"capabilityFlavors": (form.flavors)(&entries)})));
             old_versions.extend(entries.into_iter().map(numbered));
         }
         old.push(json!({"name": image, "versions": old_versions}));
@@ -237,20 +223,11 @@ fn profiles(form: &ImageFormat, rng: &mut Rng) -> [Value; 3] {
     let profile = |vocabulary: Option<Value>, images: &[Value]| {
         let mut spec = Map::new();
         spec.insert("type".to_owned(), json!(form.provider));
-        spec.insert(
-            "regions".to_owned(),
-            REGIONS.map(|region| json!({"name": region})).into(),
-        );
-        spec.insert(
-            "machineTypes".to_owned(),
-            machine_types(vocabulary.is_some()).into(),
-        );
+        spec.insert("regions".to_owned(), REGIONS.map(|region| json!({"name": region})).into());
+        spec.insert("machineTypes".to_owned(), machine_types(vocabulary.is_some()).into());
         spec.insert("machineImages".to_owned(), core.clone().into());
         spec.extend(vocabulary.map(|vocabulary| ("machineCapabilities".to_owned(), vocabulary)));
-        let api_version = format!(
-            "{}.provider.extensions.gardener.cloud/v1alpha1",
-            form.provider
-        );
+        let api_version = format!("{}.provider.extensions.gardener.cloud/v1alpha1", form.provider);
         let part = json!({"apiVersion": api_version, "kind": "CloudProfileConfig", "machineImages": images});
         spec.insert("providerConfig".to_owned(), part);
         json!({"apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "twin"}, "spec": spec})
@@ -297,16 +274,13 @@ fn look_up_all(
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
     assert!(item.shape.is_empty());
-    let ObjectSpec::CloudProfile(written) = &item.body else {
-        panic!("not a CloudProfile")
-    };
+    let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     let provider: &'static Provider = cpcap::gardener::provider::find(form.provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider)
             .unwrap();
     assert!(
-        part.undecodable(cpcap::gardener::provider::part::Webhook::Validator)
-            .is_none(),
+        part.undecodable(cpcap::gardener::provider::part::Webhook::Validator).is_none(),
         "{profile}"
     );
     let mut mutated = (**written).clone();

@@ -37,11 +37,8 @@ fn defaulted<'a>(item: &'a DecodedObject<'a>) -> CloudProfile<'a> {
 
 fn without_architectures<'a>(profile: &CloudProfile<'a>) -> CloudProfile<'a> {
     let mut profile = profile.clone();
-    for version in profile
-        .machine_images
-        .value
-        .iter_mut()
-        .flat_map(|image| &mut image.versions.value)
+    for version in
+        profile.machine_images.value.iter_mut().flat_map(|image| &mut image.versions.value)
     {
         version.architectures.value.clear();
     }
@@ -54,29 +51,25 @@ fn without_architectures<'a>(profile: &CloudProfile<'a>) -> CloudProfile<'a> {
 #[test]
 fn an_empty_child_fills_in_architectures_and_changes_nothing_else() {
     for case in cases() {
-        with_both(
-            case["input"]["parent"].as_str().unwrap(),
-            EMPTY,
-            |parent, item| {
-                let merged = MergedChild::new(&defaulted(item), parent).merged.profile;
-                let bare = |profile| format!("{:?}", without_architectures(profile));
-                assert_eq!(bare(&merged), bare(&parent.profile), "{}", case["id"]);
-                let filled = merged
-                    .machine_images
-                    .iter()
-                    .flat_map(|image| image.versions.iter())
-                    .all(|version| !version.architectures.is_empty());
-                assert!(
-                    filled
-                        && merged
-                            .machine_types
-                            .iter()
-                            .all(|machine_type| machine_type.architecture.is_some()),
-                    "{}",
-                    case["id"]
-                );
-            },
-        );
+        with_both(case["input"]["parent"].as_str().unwrap(), EMPTY, |parent, item| {
+            let merged = MergedChild::new(&defaulted(item), parent).merged.profile;
+            let bare = |profile| format!("{:?}", without_architectures(profile));
+            assert_eq!(bare(&merged), bare(&parent.profile), "{}", case["id"]);
+            let filled = merged
+                .machine_images
+                .iter()
+                .flat_map(|image| image.versions.iter())
+                .all(|version| !version.architectures.is_empty());
+            assert!(
+                filled
+                    && merged
+                        .machine_types
+                        .iter()
+                        .all(|machine_type| machine_type.architecture.is_some()),
+                "{}",
+                case["id"]
+            );
+        });
     }
 }
 
@@ -98,23 +91,13 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                         .kubernetes_versions
                         .iter()
                         .map(|version| format!("k {}", *version.version));
-                    let images = profile
-                        .machine_images
-                        .iter()
-                        .map(|image| format!("i {}", *image.name));
-                    let types = profile
-                        .machine_types
-                        .iter()
-                        .map(|value| format!("t {}", *value.name));
-                    let volumes = profile
-                        .volume_types
-                        .iter()
-                        .map(|value| format!("v {}", *value.name));
-                    kubernetes
-                        .chain(images)
-                        .chain(types)
-                        .chain(volumes)
-                        .collect()
+                    let images =
+                        profile.machine_images.iter().map(|image| format!("i {}", *image.name));
+                    let types =
+                        profile.machine_types.iter().map(|value| format!("t {}", *value.name));
+                    let volumes =
+                        profile.volume_types.iter().map(|value| format!("v {}", *value.name));
+                    kubernetes.chain(images).chain(types).chain(volumes).collect()
                 };
                 let mut related = names(&child);
                 related.sort();
@@ -128,18 +111,8 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                         .iter()
                         .map(|entry| format!("{entry:?}"))
                         .collect();
-                    entries.extend(
-                        merged
-                            .machine_images
-                            .iter()
-                            .map(|entry| format!("{entry:?}")),
-                    );
-                    entries.extend(
-                        merged
-                            .machine_types
-                            .iter()
-                            .map(|entry| format!("{entry:?}")),
-                    );
+                    entries.extend(merged.machine_images.iter().map(|entry| format!("{entry:?}")));
+                    entries.extend(merged.machine_types.iter().map(|entry| format!("{entry:?}")));
                     entries.extend(merged.volume_types.iter().map(|entry| format!("{entry:?}")));
                     entries.sort();
                     entries
@@ -149,9 +122,7 @@ fn the_order_of_unrelated_entries_does_not_matter() {
                 let merged = names(&MergedChild::new(&reversed, parent).merged.profile);
                 let mut at = merged.iter();
                 assert!(
-                    names(&parent.profile)
-                        .iter()
-                        .all(|name| at.any(|other| other == name)),
+                    names(&parent.profile).iter().all(|name| at.any(|other| other == name)),
                     "{}",
                     case["id"]
                 );
@@ -167,22 +138,12 @@ fn rendering_is_idempotent() {
         with_both(&profile.to_string(), EMPTY, render)
     };
     let mut count = 0;
-    for case in cases()
-        .iter()
-        .filter(|case| case["expect"].get("merged").is_some())
-    {
-        let (parent, object) = (
-            case["input"]["parent"].as_str().unwrap(),
-            case["input"]["object"].as_str().unwrap(),
-        );
+    for case in cases().iter().filter(|case| case["expect"].get("merged").is_some()) {
+        let (parent, object) =
+            (case["input"]["parent"].as_str().unwrap(), case["input"]["object"].as_str().unwrap());
         let once = with_both(parent, object, render);
         let twice = again(&once);
-        assert_eq!(
-            find_difference_ignoring_defaults(&once, &twice, ""),
-            None,
-            "{}",
-            case["id"]
-        );
+        assert_eq!(find_difference_ignoring_defaults(&once, &twice, ""), None, "{}", case["id"]);
         assert_eq!(twice, again(&twice), "{}", case["id"]);
         count += 1;
     }
@@ -193,10 +154,8 @@ fn rendering_is_idempotent() {
 fn an_update_that_changes_nothing_is_admitted() {
     let mut count = 0;
     for case in cases() {
-        let (parent, object) = (
-            case["input"]["parent"].as_str().unwrap(),
-            case["input"]["object"].as_str().unwrap(),
-        );
+        let (parent, object) =
+            (case["input"]["parent"].as_str().unwrap(), case["input"]["object"].as_str().unwrap());
         // An empty list becomes absent, which is a change.
         if object.contains("[]") {
             continue;
@@ -235,10 +194,7 @@ fn an_update_that_changes_nothing_is_admitted() {
     let settings =
         crate::common::errors::settings(&cases()[0], cpcap::base::config::Operation::Create);
     let mut sources = Sources::default();
-    let input = InputFile {
-        file: sources.add(Source::new("child.yaml", EMPTY)),
-        fault: None,
-    };
+    let input = InputFile { file: sources.add(Source::new("child.yaml", EMPTY)), fault: None };
     let files = parse_files(&sources, &[input]);
     let (landscape, none) = (Landscape::new(&files), Landscape::default());
     let item = &landscape.items[0];
@@ -248,15 +204,7 @@ fn an_update_that_changes_nothing_is_admitted() {
         .map(|_| ());
     assert!(parent.is_none());
     assert_eq!(
-        validate_child(
-            item,
-            child,
-            None,
-            None,
-            (None, &ParentIndex::default()),
-            &settings
-        )
-        .stage,
+        validate_child(item, child, None, None, (None, &ParentIndex::default()), &settings).stage,
         Some(ChildAdmissionStep::Parent)
     );
 }
@@ -282,11 +230,7 @@ spec:
     let short = |spec: &Value| {
         let list = |path: &str, key: &str, value: &str| {
             let entry = |entry: &Value| {
-                format!(
-                    "{}:{}",
-                    entry[key].as_str().unwrap(),
-                    entry[value].as_str().unwrap_or("-")
-                )
+                format!("{}:{}", entry[key].as_str().unwrap(), entry[value].as_str().unwrap_or("-"))
             };
             spec.pointer(path)
                 .unwrap()
@@ -302,10 +246,7 @@ spec:
             .unwrap()
             .iter()
             .map(|image| image["versions"].as_array().unwrap().len());
-        let versions = versions
-            .map(|count| count.to_string())
-            .collect::<Vec<_>>()
-            .join(" ");
+        let versions = versions.map(|count| count.to_string()).collect::<Vec<_>>().join(" ");
         [
             list("/kubernetes/versions", "version", "classification"),
             versions,
@@ -321,25 +262,13 @@ spec:
         ("  kubernetes: {}\n", once, "2 1"),
         ("  kubernetes: {versions: []}\n", once, "2 1"),
         ("  kubernetes: null\n  machineTypes: []\n", twice, "2 1"),
-        (
-            "  machineImages: [{name: i, updateStrategy: minor}]\n",
-            twice,
-            "1 1",
-        ),
-        (
-            "  machineImages: [{name: j, updateStrategy: minor}]\n",
-            twice,
-            "2 1",
-        ),
+        ("  machineImages: [{name: i, updateStrategy: minor}]\n", twice, "1 1"),
+        ("  machineImages: [{name: j, updateStrategy: minor}]\n", twice, "2 1"),
     ] {
         let got = with_both(parent, &format!("{EMPTY}{child}"), |parent, item| {
             short(&render(parent, item))
         });
-        assert_eq!(
-            got,
-            [kubernetes, versions, rebuilt[0], rebuilt[1]],
-            "{child}"
-        );
+        assert_eq!(got, [kubernetes, versions, rebuilt[0], rebuilt[1]], "{child}");
     }
 }
 

@@ -41,11 +41,7 @@ fn profile(rng: &mut Rng) -> String {
     }
     text += "  machineTypes:\n";
     for name in TYPES {
-        writeln!(
-            text,
-            "  - {{name: {name}, cpu: \"2\", gpu: \"0\", memory: 8Gi}}"
-        )
-        .unwrap();
+        writeln!(text, "  - {{name: {name}, cpu: \"2\", gpu: \"0\", memory: 8Gi}}").unwrap();
     }
     let strategy = rng.choice(["patch", "minor", "major"]).unwrap();
     writeln!(
@@ -60,11 +56,7 @@ fn profile(rng: &mut Rng) -> String {
     text += "  providerConfig:\n    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1\n    \
              kind: CloudProfileConfig\n    machineImages:\n    - name: linux\n      versions:\n";
     for version in IMAGES {
-        writeln!(
-            text,
-            "      - {{version: {version}, image: \"i{version}\"}}"
-        )
-        .unwrap();
+        writeln!(text, "      - {{version: {version}, image: \"i{version}\"}}").unwrap();
     }
     text
 }
@@ -141,18 +133,11 @@ impl Shoot {
     fn uses(&self, entry_kind: &str, name: &str) -> Vec<&str> {
         let pools = ["a", "b"].into_iter().zip(&self.pools);
         let pool = |(pool, (machine, image)): (&'static str, &(&str, String))| {
-            let used = if entry_kind == "image" {
-                image.as_str()
-            } else {
-                machine
-            };
+            let used = if entry_kind == "image" { image.as_str() } else { machine };
             (used == name).then_some(pool)
         };
         match entry_kind {
-            "kubernetes" => (self.kubernetes == name)
-                .then_some("")
-                .into_iter()
-                .collect(),
+            "kubernetes" => (self.kubernetes == name).then_some("").into_iter().collect(),
             _ => pools.filter_map(pool).collect(),
         }
     }
@@ -220,23 +205,11 @@ fn the_plan_matches_maintenance_on_each_date() {
             _ => ("machine-type", vec![rng.choice(TYPES).unwrap()]),
         };
         let notice = rng.choice(["1d", "30d", "90d", "400d"]).unwrap();
-        let with = [
-            "--now",
-            NOW,
-            "-p",
-            "profile.yaml",
-            "--with",
-            "child.yaml",
-            "--with",
-            "shoots.yaml",
-        ];
+        let with =
+            ["--now", NOW, "-p", "profile.yaml", "--with", "child.yaml", "--with", "shoots.yaml"];
         let retire =
             |more: &[&str]| dir.run(&[&["retire", entry_kind], &names[..], &with, more].concat());
-        let with_notice: &[&str] = if rng.bool() {
-            &["--notice", notice]
-        } else {
-            &[]
-        };
+        let with_notice: &[&str] = if rng.bool() { &["--notice", notice] } else { &[] };
         let plan = json(&retire(&[with_notice, &["-f", "json"]].concat()));
         let edited = plan["edit"]["accepted"] == true;
         if edited {
@@ -262,11 +235,7 @@ fn the_plan_matches_maintenance_on_each_date() {
                 .map(|pool| pool.as_str().unwrap())
                 .collect();
             assert_eq!(planned_pools, if pools == [""] { vec![] } else { pools });
-            let mut shoot = shoots
-                .iter()
-                .find(|shoot| shoot.name == name)
-                .unwrap()
-                .clone();
+            let mut shoot = shoots.iter().find(|shoot| shoot.name == name).unwrap().clone();
             for window in user["maintenance"]["windows"].as_array().unwrap() {
                 dir.write("one.yaml", shoot.text());
                 let at = window["at"].as_str().unwrap();
@@ -291,19 +260,10 @@ fn the_plan_matches_maintenance_on_each_date() {
                 );
                 assert_eq!(now["fails"], window["fails"]);
                 failed += usize::from(window["fails"] == true);
-                moved += list_actions(window)
-                    .iter()
-                    .filter(|action| !action[3].is_empty())
-                    .count();
+                moved += list_actions(window).iter().filter(|action| !action[3].is_empty()).count();
                 child_windows += usize::from(shoot.profile.contains("Namespaced"));
                 if edited {
-                    let args = args.map(|arg| {
-                        if arg == "profile.yaml" {
-                            "old.yaml"
-                        } else {
-                            arg
-                        }
-                    });
+                    let args = args.map(|arg| if arg == "profile.yaml" { "old.yaml" } else { arg });
                     let without = json(&dir.run(&args));
                     differ += usize::from(
                         list_actions(&without["shoots"][0]["windows"][0]) != list_actions(now),

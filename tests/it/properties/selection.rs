@@ -11,19 +11,8 @@ use serde_json::{Value, json};
 fn lint(profile: &Value, select: &str, more: &[&str]) -> Vec<(String, String, String)> {
     let dir = Dir::with(&[("profile.json", &profile.to_string())]);
     let ran = dir.run(
-        &[
-            &[
-                "lint",
-                "--level=note",
-                "--format",
-                "json",
-                "--select",
-                select,
-                "profile.json",
-            ],
-            more,
-        ]
-        .concat(),
+        &[&["lint", "--level=note", "--format", "json", "--select", select, "profile.json"], more]
+            .concat(),
     );
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
@@ -31,11 +20,7 @@ fn lint(profile: &Value, select: &str, more: &[&str]) -> Vec<(String, String, St
     findings
         .iter()
         .map(|finding| {
-            (
-                text(&finding["rule"]),
-                text(&finding["severity"]),
-                text(&finding["field"]),
-            )
+            (text(&finding["rule"]), text(&finding["severity"]), text(&finding["field"]))
         })
         .collect()
 }
@@ -60,11 +45,8 @@ fn machine_type(name: &str, capabilities: Value) -> Value {
     json!({"name": name, "cpu": "1", "gpu": "0", "memory": "1Gi", "capabilities": capabilities})
 }
 
-const VALUES: [(&str, &[&str]); 3] = [
-    ("architecture", &["amd64"]),
-    ("storage", &["a", "b", "c"]),
-    ("network", &["x", "y"]),
-];
+const VALUES: [(&str, &[&str]); 3] =
+    [("architecture", &["amd64"]), ("storage", &["a", "b", "c"]), ("network", &["x", "y"])];
 
 fn capabilities(rng: &mut Rng) -> Value {
     let mut map = serde_json::Map::new();
@@ -78,27 +60,20 @@ fn capabilities(rng: &mut Rng) -> Value {
 }
 
 fn has(capabilities: &Value, name: &str, value: &str) -> bool {
-    capabilities.get(name).is_none_or(|values| {
-        values
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|listed| listed == value)
-    })
+    capabilities
+        .get(name)
+        .is_none_or(|values| values.as_array().unwrap().iter().any(|listed| listed == value))
 }
 
 /// The flavors that remain after naive selection.
 fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
     let compatible = |flavor: &Value| {
         VALUES.iter().all(|(name, values)| {
-            values
-                .iter()
-                .any(|value| has(machine, name, value) && has(flavor, name, value))
+            values.iter().any(|value| has(machine, name, value) && has(flavor, name, value))
         })
     };
-    let mut left: Vec<usize> = (0..flavors.len())
-        .filter(|flavor| compatible(&flavors[*flavor]))
-        .collect();
+    let mut left: Vec<usize> =
+        (0..flavors.len()).filter(|flavor| compatible(&flavors[*flavor])).collect();
     for (name, values) in VALUES {
         for value in values {
             let with: Vec<usize> = left
@@ -119,15 +94,9 @@ fn selected(machine: &Value, flavors: &[Value]) -> Vec<usize> {
 fn a_naive_implementation_agrees() {
     let mut rng = Rng::with_seed(7);
     for _ in 0..300 {
-        let machines: Vec<Value> = (0..rng.usize(1..4))
-            .map(|_| capabilities(&mut rng))
-            .collect();
+        let machines: Vec<Value> = (0..rng.usize(1..4)).map(|_| capabilities(&mut rng)).collect();
         let versions: Vec<Vec<Value>> = (0..rng.usize(1..4))
-            .map(|_| {
-                (0..rng.usize(1..4))
-                    .map(|_| capabilities(&mut rng))
-                    .collect()
-            })
+            .map(|_| (0..rng.usize(1..4)).map(|_| capabilities(&mut rng)).collect())
             .collect();
         // The fields at which each rule may report. Findings with the same cause are merged.
         let mut expected: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
@@ -137,16 +106,12 @@ fn a_naive_implementation_agrees() {
         for (version, flavors) in versions.iter().enumerate() {
             let version = format!("spec.machineImages[0].versions[{version}]");
             let item = |flavor: usize| format!("{version}.capabilityFlavors[{flavor}]");
-            let chosen: Vec<Vec<usize>> = machines
-                .iter()
-                .map(|machine| selected(machine, flavors))
-                .collect();
+            let chosen: Vec<Vec<usize>> =
+                machines.iter().map(|machine| selected(machine, flavors)).collect();
             let reached: BTreeSet<usize> = chosen.iter().flatten().copied().collect();
             let same = |a: &Value, b: &Value| {
                 VALUES.iter().all(|(name, values)| {
-                    values
-                        .iter()
-                        .all(|value| has(a, name, value) == has(b, name, value))
+                    values.iter().all(|value| has(a, name, value) == has(b, name, value))
                 })
             };
             let tied = |flavor: usize| {
@@ -170,16 +135,11 @@ fn a_naive_implementation_agrees() {
         for (at, machine) in machines.iter().enumerate() {
             let compatible = |flavors: &Vec<Value>| !selected(machine, flavors).is_empty();
             if !versions.iter().any(compatible) {
-                consume(
-                    "selection/machine-type-without-image",
-                    format!("spec.machineTypes[{at}]"),
-                );
+                consume("selection/machine-type-without-image", format!("spec.machineTypes[{at}]"));
             }
         }
-        let vocabulary: Value = VALUES
-            .iter()
-            .map(|(name, values)| json!({"name": name, "values": values}))
-            .collect();
+        let vocabulary: Value =
+            VALUES.iter().map(|(name, values)| json!({"name": name, "values": values})).collect();
         let versions: Value = versions
             .iter()
             .enumerate()
@@ -221,27 +181,15 @@ fn equal_causes_are_one_finding() {
     let versions: Value = (0..50)
         .map(|n| json!({"version": format!("{n}.0.0"), "capabilityFlavors": flavors}))
         .collect();
-    let machines: Value = (0..50)
-        .map(|n| machine_type(&format!("m{n}"), storage(&["a"])))
-        .collect();
-    let found = lint(
-        &profile(&vocabulary(), &versions, &machines),
-        "selection/ambiguous-flavors",
-        &[],
-    );
+    let machines: Value =
+        (0..50).map(|n| machine_type(&format!("m{n}"), storage(&["a"]))).collect();
+    let found =
+        lint(&profile(&vocabulary(), &versions, &machines), "selection/ambiguous-flavors", &[]);
     assert_eq!(found.len(), 1, "{found:?}");
-    assert_eq!(
-        found[0].2,
-        "spec.machineImages[0].versions[0].capabilityFlavors[1]"
-    );
+    assert_eq!(found[0].2, "spec.machineImages[0].versions[0].capabilityFlavors[1]");
     // Machine types with different capabilities are a separate cause.
     let machines: Value = (0..50)
-        .map(|n| {
-            machine_type(
-                &format!("m{n}"),
-                storage(if n < 20 { &["a"] } else { &["b"] }),
-            )
-        })
+        .map(|n| machine_type(&format!("m{n}"), storage(if n < 20 { &["a"] } else { &["b"] })))
         .collect();
     let found = lint(
         &profile(&vocabulary(), &versions, &machines),
@@ -260,34 +208,21 @@ fn expired_versions_and_unusable_machine_types_do_not_count() {
     ]);
     let mut unusable = machine_type("old", storage(&["b"]));
     unusable["usable"] = json!(false);
-    let profile = profile(
-        &vocabulary(),
-        &versions,
-        &json!([machine_type("new", storage(&["a"])), unusable]),
-    );
-    let found = lint(
-        &profile,
-        "selection",
-        &["--ignore", "selection/default-image-fails"],
-    );
+    let profile =
+        profile(&vocabulary(), &versions, &json!([machine_type("new", storage(&["a"])), unusable]));
+    let found = lint(&profile, "selection", &["--ignore", "selection/default-image-fails"]);
     let expected = (
         "selection/unreachable-flavor",
         "note",
         "spec.machineImages[0].versions[0].capabilityFlavors[1]",
     );
     assert_eq!(
-        found
-            .iter()
-            .map(|(a, b, c)| (a.as_str(), b.as_str(), c.as_str()))
-            .collect::<Vec<_>>(),
+        found.iter().map(|(a, b, c)| (a.as_str(), b.as_str(), c.as_str())).collect::<Vec<_>>(),
         [expected]
     );
     // It was an error before the second version expired.
     let found = lint(&profile, "selection", &["--now", "2025-12-01T00:00:00Z"]);
-    assert!(
-        rules(&found).contains("selection/ambiguous-flavors"),
-        "{found:?}"
-    );
+    assert!(rules(&found).contains("selection/ambiguous-flavors"), "{found:?}");
 }
 
 #[test]
@@ -299,10 +234,8 @@ fn a_rejected_profile_has_no_follow_on_findings() {
         json!([{"storage": []}]),
     ] {
         let versions = json!([{"version": "1.0.0", "capabilityFlavors": flavors}]);
-        let machines = json!([
-            machine_type("m", storage(&["a"])),
-            machine_type("n", storage(&["b"]))
-        ]);
+        let machines =
+            json!([machine_type("m", storage(&["a"])), machine_type("n", storage(&["b"]))]);
         let found = lint(
             &profile(&vocabulary(), &versions, &machines),
             "selection",
@@ -320,10 +253,7 @@ fn flavor_analysis_skips_legacy_profiles() {
         &versions,
         &json!([{"name": "m", "cpu": "1", "gpu": "0", "memory": "1Gi", "architecture": "arm64"}]),
     );
-    profile["spec"]
-        .as_object_mut()
-        .unwrap()
-        .remove("machineCapabilities");
+    profile["spec"].as_object_mut().unwrap().remove("machineCapabilities");
     // The bastion and default image rules do not depend on flavors.
     let chosen = BTreeSet::from(["selection/bastion-fails", "selection/default-image-fails"]);
     assert_eq!(rules(&lint(&profile, "selection", &[])), chosen);

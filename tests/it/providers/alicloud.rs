@@ -47,10 +47,7 @@ fn no_provider_images() {
         validator("alicloud", "", "    machineImages: []\n"),
         ["FieldValueRequired spec.providerConfig.machineImages"]
     );
-    assert_eq!(
-        validator("alicloud", "", ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("alicloud", "", ""), ["FieldValueRequired spec.providerConfig"]);
     assert!(validator("alicloud", "", &version(OLD)).is_empty());
 }
 
@@ -63,21 +60,13 @@ fn names_of_images_and_versions() {
             .map(|fault| fault.replace("FieldValueRequired spec.providerConfig.machineImages", ""))
             .collect::<Vec<_>>()
     };
-    assert_eq!(
-        images(&format!("{{versions: [{{version: '1', {OLD}}}]}}")),
-        ["[0].name"]
-    );
+    assert_eq!(images(&format!("{{versions: [{{version: '1', {OLD}}}]}}")), ["[0].name"]);
     assert_eq!(images("{name: gl}"), ["[0].versions"]);
     assert_eq!(
         images(&format!("{{name: gl, versions: [{{version: '', {OLD}}}]}}")),
         ["[0].versions[0].version"]
     );
-    assert!(
-        images(&format!(
-            "{{name: gl, versions: [{{version: '1', {OLD}}}]}}"
-        ))
-        .is_empty()
-    );
+    assert!(images(&format!("{{name: gl, versions: [{{version: '1', {OLD}}}]}}")).is_empty());
 }
 
 #[test]
@@ -119,10 +108,7 @@ fn no_regions() {
     assert_eq!(structure("", ""), ["Required .regions"]);
     assert_eq!(structure(VOCABULARY, ""), ["Required .regions"]);
     let flavor = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}]";
-    assert_eq!(
-        structure(VOCABULARY, flavor),
-        ["Required .capabilityFlavors[0].regions"]
-    );
+    assert_eq!(structure(VOCABULARY, flavor), ["Required .capabilityFlavors[0].regions"]);
     assert!(structure(VOCABULARY, OLD).is_empty());
 }
 
@@ -141,10 +127,7 @@ fn region_without_a_name() {
 
 #[test]
 fn region_without_an_id() {
-    assert_eq!(
-        structure("", "regions: [{name: eu, id: ''}]"),
-        ["Required .regions[0].id"]
-    );
+    assert_eq!(structure("", "regions: [{name: eu, id: ''}]"), ["Required .regions[0].id"]);
     assert_eq!(
         structure(VOCABULARY, &NEW_AMD64.replace(", id: a", "")),
         ["Required .capabilityFlavors[0].regions[0].id"]
@@ -154,14 +137,8 @@ fn region_without_an_id() {
 
 #[test]
 fn flavors_without_capabilities() {
-    assert_eq!(
-        structure("", &format!("{OLD}, {NEW_AMD64}")),
-        ["Forbidden .capabilityFlavors"]
-    );
-    assert_eq!(
-        structure("", NEW_AMD64),
-        ["Forbidden .capabilityFlavors", "Required .regions"]
-    );
+    assert_eq!(structure("", &format!("{OLD}, {NEW_AMD64}")), ["Forbidden .capabilityFlavors"]);
+    assert_eq!(structure("", NEW_AMD64), ["Forbidden .capabilityFlavors", "Required .regions"]);
     assert!(structure("", OLD).is_empty());
 }
 
@@ -189,39 +166,24 @@ fn version_not_in_provider_config() {
 fn flavor_without_a_matching_provider_flavor() {
     let found = |core: &str| validator("alicloud", core, &version(NEW_AMD64));
     assert_eq!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]"
-        )),
+        found(&capable("capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]")),
         OF_FLAVOR
     );
     assert!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]"
-        ))
-        .is_empty()
+        found(&capable("capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]"))
+            .is_empty()
     );
 }
 
 #[test]
 fn the_legacy_format_is_for_amd64() {
     let found = |core: &str| validator("alicloud", core, &version(OLD));
-    assert_eq!(
-        found(&capable("capabilityFlavors: [{architecture: [arm64]}]")),
-        OF_FLAVOR
-    );
+    assert_eq!(found(&capable("capabilityFlavors: [{architecture: [arm64]}]")), OF_FLAVOR);
     // All architectures of a flavor count.
-    assert_eq!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64, arm64]}]"
-        )),
-        OF_FLAVOR
-    );
+    assert_eq!(found(&capable("capabilityFlavors: [{architecture: [amd64, arm64]}]")), OF_FLAVOR);
     // T24: other capabilities do not matter.
     assert!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]"
-        ))
-        .is_empty()
+        found(&capable("capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]")).is_empty()
     );
 }
 
@@ -243,13 +205,7 @@ fn legacy_profiles_ignore_architectures() {
     // T18.
     assert!(validator("alicloud", &core("architectures: [arm64]"), &version(OLD)).is_empty());
     assert_eq!(
-        artifact(
-            "alicloud",
-            &core("architectures: [arm64]"),
-            &version(OLD),
-            "eu",
-            "arm"
-        ),
+        artifact("alicloud", &core("architectures: [arm64]"), &version(OLD), "eu", "arm"),
         "id a {}"
     );
 }
@@ -276,23 +232,12 @@ fn strict_decoding() {
         decode_error(architecture).unwrap(),
         "UnknownFields([\"machineImages[0].versions[0].regions[0].architecture\"])"
     );
-    assert_eq!(
-        decode_error("regions: [{name: eu, id: 1}]").unwrap(),
-        "Value"
-    );
+    assert_eq!(decode_error("regions: [{name: eu, id: 1}]").unwrap(), "Value");
     assert_eq!(decode_error(OLD), None);
     // There is no WorkerConfig.
     let header = "apiVersion: alicloud.provider.extensions.gardener.cloud/v1alpha1, kind";
-    assert_eq!(
-        decode(&format!("  providerConfig: {{{header}: WorkerConfig}}\n")).unwrap(),
-        "Kind"
-    );
-    assert_eq!(
-        decode(&format!(
-            "  providerConfig: {{{header}: CloudProfileConfig}}\n"
-        )),
-        None
-    );
+    assert_eq!(decode(&format!("  providerConfig: {{{header}: WorkerConfig}}\n")).unwrap(), "Kind");
+    assert_eq!(decode(&format!("  providerConfig: {{{header}: CloudProfileConfig}}\n")), None);
 }
 
 #[test]
@@ -306,11 +251,7 @@ fn mutation_overwrites_core_flavors() {
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
     assert_eq!(
-        mutated(
-            "alicloud",
-            &core,
-            &version("regions: [{name: eu, id: a}, {name: us, id: b}]")
-        ),
+        mutated("alicloud", &core, &version("regions: [{name: eu, id: a}, {name: us, id: b}]")),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
     // An entry in neither format leaves the flavors unchanged.
@@ -323,9 +264,7 @@ fn mutation_overwrites_core_flavors() {
 #[test]
 fn the_last_entry_of_a_version_is_compared_and_the_first_is_looked_up() {
     // T6.
-    let other = NEW_AMD64
-        .replace("amd64", "arm64")
-        .replace("id: a", "id: b");
+    let other = NEW_AMD64.replace("amd64", "arm64").replace("id: a", "id: b");
     let config = format!(
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0}}, {{version: 1.0.0, \
          {NEW_AMD64}}}, {{version: 1.0.0, {other}}}]}}]\n"
@@ -352,43 +291,25 @@ fn the_last_entry_of_a_version_is_compared_and_the_first_is_looked_up() {
 #[test]
 fn lookup_with_capabilities() {
     let find = |fields: &str, region: &str, machine_type: &str| {
-        artifact(
-            "alicloud",
-            &capable(AMD64),
-            &version(fields),
-            region,
-            machine_type,
-        )
+        artifact("alicloud", &capable(AMD64), &version(fields), region, machine_type)
     };
     // The last mapping of a region wins.
     assert_eq!(
-        find(
-            "regions: [{name: eu, id: a}, {name: eu, id: b}]",
-            "eu",
-            "any"
-        ),
+        find("regions: [{name: eu, id: a}, {name: eu, id: b}]", "eu", "any"),
         "id b {architecture: [amd64]}"
     );
-    assert_eq!(
-        find(OLD, "eu", "arm"),
-        r#"incompatible in [["architecture"]]"#
-    );
+    assert_eq!(find(OLD, "eu", "arm"), r#"incompatible in [["architecture"]]"#);
     // The selected entry has no image in this region.
     assert_eq!(find(OLD, "us", "any"), "incompatible in []");
     assert_eq!(find("", "eu", "any"), "nowhere");
-    assert_eq!(
-        find("regions: [{name: eu, id: ''}]", "eu", "any"),
-        "nameless"
-    );
+    assert_eq!(find("regions: [{name: eu, id: ''}]", "eu", "any"), "nameless");
 }
 
 #[test]
 fn machine_types_do_not_inherit_the_pool_architecture() {
     let arm64 = "{capabilities: {architecture: [arm64]}, regions: [{name: eu, id: b}]}";
-    let flavors = NEW_AMD64.replace(
-        "capabilityFlavors: [",
-        &format!("capabilityFlavors: [{arm64}, "),
-    );
+    let flavors =
+        NEW_AMD64.replace("capabilityFlavors: [", &format!("capabilityFlavors: [{arm64}, "));
     // A machine type without an architecture gets the preferred one, regardless of the pool's.
     assert_eq!(
         artifact("alicloud", &capable(AMD64), &version(&flavors), "eu", "any"),
@@ -418,10 +339,8 @@ fn lookup_without_capabilities_is_direct() {
 
 /// Validates a child that defines and maps `gl@1.0.1`, under a parent with `gl@1.0.0`.
 fn child(parent: &str, own: &str, config: &str) -> Vec<String> {
-    let (own, config) = (
-        core(own).replace("1.0.0", "1.0.1"),
-        version(config).replace("1.0.0", "1.0.1"),
-    );
+    let (own, config) =
+        (core(own).replace("1.0.0", "1.0.1"), version(config).replace("1.0.0", "1.0.1"));
     child_validator("alicloud", parent, &version(OLD), &own, &config)
 }
 
@@ -431,19 +350,10 @@ const REQUIRED: &str = "FieldValueRequired spec.providerConfig.machineImages";
 #[test]
 fn child_under_a_legacy_parent_is_not_compared() {
     assert!(
-        child(
-            &core("architectures: [amd64]"),
-            "architectures: [amd64, arm64]",
-            OLD
-        )
-        .is_empty()
+        child(&core("architectures: [amd64]"), "architectures: [amd64, arm64]", OLD).is_empty()
     );
     // Its structure is still validated.
-    let found = child(
-        &core("architectures: [amd64]"),
-        "architectures: [amd64]",
-        "",
-    );
+    let found = child(&core("architectures: [amd64]"), "architectures: [amd64]", "");
     assert_eq!(
         found,
         ["FieldValueRequired spec.providerConfig.machineImages[0].versions[0].regions"]
@@ -468,11 +378,7 @@ fn child_in_the_legacy_format_is_for_amd64() {
     );
     // All architectures of a flavor count.
     assert_eq!(
-        child(
-            &parent,
-            "capabilityFlavors: [{architecture: [amd64, arm64]}]",
-            OLD
-        ),
+        child(&parent, "capabilityFlavors: [{architecture: [amd64, arm64]}]", OLD),
         [REQUIRED]
     );
 }
@@ -502,11 +408,7 @@ fn child_flavors_are_compared_both_ways_and_by_region() {
         format!("{{capabilities: {{architecture: [{architecture}]}}, regions: [{regions}]}}")
     };
     let both = |first: &str, second: &str| {
-        format!(
-            "capabilityFlavors: [{}, {}]",
-            flavor("amd64", first),
-            flavor("arm64", second)
-        )
+        format!("capabilityFlavors: [{}, {}]", flavor("amd64", first), flavor("arm64", second))
     };
     let (eu, all) = ("{name: eu, id: a}", "{name: eu, id: a}, {name: us, id: a}");
     assert!(child(&parent, two, &both(eu, eu)).is_empty());
@@ -536,10 +438,7 @@ fn child_provider_config_maps_inherited_or_undeclared_entries() {
         found(&parent, &version(OLD)),
         ["FieldValueForbidden spec.providerConfig.machineImages[0].versions[0]"]
     );
-    assert_eq!(
-        found("", &entry),
-        ["FieldValueRequired spec.providerConfig.machineImages[0]"]
-    );
+    assert_eq!(found("", &entry), ["FieldValueRequired spec.providerConfig.machineImages[0]"]);
     assert_eq!(
         found(&parent, &entry),
         ["FieldValueInvalid spec.providerConfig.machineImages[0].versions[0]"]

@@ -23,9 +23,7 @@ fn decoding_is_strict() {
     let decode_error = |config: &str| undecodable("equinixmetal", config, Webhook::Validator);
     assert_eq!(
         decode_error(&config("image: i")),
-        Some(Undecodable::UnknownFields(vec![
-            "machineImages[0].versions[0].image".to_owned()
-        ]))
+        Some(Undecodable::UnknownFields(vec!["machineImages[0].versions[0].image".to_owned()]))
     );
     assert_eq!(decode_error(&config("id: i, ipxeScriptUrl: u")), None);
 }
@@ -51,11 +49,7 @@ fn name_empty() {
 
 #[test]
 fn no_versions() {
-    let found = validator(
-        "equinixmetal",
-        "",
-        "    machineImages: [{name: gl, versions: []}]\n",
-    );
+    let found = validator("equinixmetal", "", "    machineImages: [{name: gl, versions: []}]\n");
     assert_eq!(found, ["FieldValueRequired machineImages[0].versions"]);
 }
 
@@ -66,10 +60,7 @@ fn version_empty() {
         "",
         "    machineImages: [{name: gl, versions: [{version: '', id: i}]}]\n",
     );
-    assert_eq!(
-        found,
-        ["FieldValueRequired machineImages[0].versions[0].version"]
-    );
+    assert_eq!(found, ["FieldValueRequired machineImages[0].versions[0].version"]);
 }
 
 #[test]
@@ -90,21 +81,11 @@ fn lookup_uses_the_first_entry() {
         [{name: gl, versions: [{version: 1.0.0, id: a, ipxeScriptUrl: u}, \
         {version: 1.0.0, id: b}]}]\n";
     assert_eq!(
-        look_up(
-            "equinixmetal",
-            "",
-            twice,
-            ["gl", "1.0.0", "ny", "none", "arm64"]
-        ),
+        look_up("equinixmetal", "", twice, ["gl", "1.0.0", "ny", "none", "arm64"]),
         "id a ipxeScriptUrl u {}"
     );
     assert_eq!(
-        look_up(
-            "equinixmetal",
-            "",
-            twice,
-            ["gl", "2.0.0", "ny", "none", "amd64"]
-        ),
+        look_up("equinixmetal", "", twice, ["gl", "2.0.0", "ny", "none", "amd64"]),
         "no version"
     );
 }

@@ -25,10 +25,7 @@ fn webhook_errors_have_no_field() {
     on_profile("hcloud", ZONES, "", |profile| {
         let faults = profile.faults().unwrap();
         assert_eq!(
-            faults
-                .iter()
-                .map(|fault| profile.provider.error_type(&fault.what))
-                .collect::<Vec<_>>(),
+            faults.iter().map(|fault| profile.provider.error_type(&fault.what)).collect::<Vec<_>>(),
             [None]
         );
     });
@@ -53,14 +50,7 @@ fn lookup_uses_the_first_global_entry_or_defers_to_the_cloud() {
     let config = "    machineImages: [{name: gl, versions: [{version: 1.0.0, imageName: a}, \
         {version: 1.0.0, imageName: b}, {version: 2.0.0}]}]\n    regions: \
         [{name: hel1, machineImages: [{name: gl, versions: [{version: 1.0.0, imageName: c}]}]}]\n";
-    let find = |version| {
-        look_up(
-            "hcloud",
-            "",
-            config,
-            ["gl", version, "hel1", "none", "amd64"],
-        )
-    };
+    let find = |version| look_up("hcloud", "", config, ["gl", version, "hel1", "none", "amd64"]);
     assert_eq!(find("1.0.0"), "imageName a {}");
     assert_eq!(find("2.0.0"), "imageName  {}");
     assert_eq!(find("3.0.0"), "elsewhere");

@@ -6,34 +6,22 @@ use cpcap::gardener::provider::part::{Undecodable, Webhook};
 use crate::providers::run::{merged_part, on_profile, undecodable};
 
 /// Extensions whose validating webhook checks `apiVersion` and `kind`.
-const STRICT: &[&str] = &[
-    "local",
-    "aws",
-    "azure",
-    "gcp",
-    "openstack",
-    "alicloud",
-    "ironcore-metal",
-];
+const STRICT: &[&str] =
+    &["local", "aws", "azure", "gcp", "openstack", "alicloud", "ironcore-metal"];
 
 fn find_decode_error(provider: &str, part: &str, webhook: Webhook) -> Option<Undecodable> {
     undecodable(
         provider,
         &format!(
             "  providerConfig: {}\n",
-            part.replace(
-                "GROUP",
-                &format!("{provider}.provider.extensions.gardener.cloud")
-            )
+            part.replace("GROUP", &format!("{provider}.provider.extensions.gardener.cloud"))
         ),
         webhook,
     )
 }
 
 fn unknown(fields: &[&str]) -> Option<Undecodable> {
-    Some(Undecodable::UnknownFields(
-        fields.iter().map(|field| (*field).to_owned()).collect(),
-    ))
+    Some(Undecodable::UnknownFields(fields.iter().map(|field| (*field).to_owned()).collect()))
 }
 
 #[test]
@@ -136,11 +124,7 @@ fn an_empty_api_version_is_filled_in_where_a_type_is_expected() {
             );
         }
         let text = "{apiVersion: GROUP/v1alpha1, machineImages: []}";
-        assert_eq!(
-            find_decode_error(provider, text, Webhook::Controller),
-            None,
-            "{provider}"
-        );
+        assert_eq!(find_decode_error(provider, text, Webhook::Controller), None, "{provider}");
         for version in ["other/", "v1alpha1", "GROUP/v1beta1", "other/v1alpha1"] {
             for webhook in [Webhook::Validator, Webhook::Mutator, Webhook::Controller] {
                 let text = format!(
@@ -215,11 +199,7 @@ fn a_merged_config_has_the_header_of_the_parent() {
             (part["apiVersion"].clone(), part["kind"].clone())
         };
         let null = serde_json::Value::Null;
-        assert_eq!(
-            parent_part("machineImages: []"),
-            (null.clone(), null.clone()),
-            "{provider}"
-        );
+        assert_eq!(parent_part("machineImages: []"), (null.clone(), null.clone()), "{provider}");
         assert_eq!(
             parent_part("apiVersion: /, kind: null"),
             ("/".into(), null.clone()),
@@ -240,9 +220,7 @@ fn the_last_duplicate_image_is_merged_into_the_parent_image() {
         let list = |versions: &[&str]| {
             versions
                 .iter()
-                .fold("    machineImages:\n".to_owned(), |all, version| {
-                    all + &image(version)
-                })
+                .fold("    machineImages:\n".to_owned(), |all, version| all + &image(version))
         };
         let merged = |parent_part: &[&str], own: &[&str]| -> Vec<String> {
             let part = merged_part(provider, ["", ""], [&list(parent_part), &list(own)]);
@@ -255,16 +233,8 @@ fn the_last_duplicate_image_is_merged_into_the_parent_image() {
                 .map(|version| version["version"].as_str().unwrap().to_owned())
                 .collect()
         };
-        assert_eq!(
-            merged(&["1.0.0"], &["2.0.0", "3.0.0"]),
-            ["1.0.0", "3.0.0"],
-            "{provider}"
-        );
-        assert_eq!(
-            merged(&["1.0.0", "1.1.0"], &["3.0.0"]),
-            ["1.1.0", "3.0.0"],
-            "{provider}"
-        );
+        assert_eq!(merged(&["1.0.0"], &["2.0.0", "3.0.0"]), ["1.0.0", "3.0.0"], "{provider}");
+        assert_eq!(merged(&["1.0.0", "1.1.0"], &["3.0.0"]), ["1.1.0", "3.0.0"], "{provider}");
     }
 }
 
@@ -276,16 +246,8 @@ fn an_empty_version_list_is_preserved() {
             let config = merged_part(provider, ["", ""], ["    machineImages: []\n", &own]);
             config["machineImages"][0]["versions"].clone()
         };
-        assert_eq!(
-            merged(", versions: []"),
-            serde_json::json!([]),
-            "{provider}"
-        );
-        assert_eq!(
-            merged(", versions: null"),
-            serde_json::Value::Null,
-            "{provider}"
-        );
+        assert_eq!(merged(", versions: []"), serde_json::json!([]), "{provider}");
+        assert_eq!(merged(", versions: null"), serde_json::Value::Null, "{provider}");
         assert_eq!(merged(""), serde_json::Value::Null, "{provider}");
     }
 }
@@ -300,15 +262,9 @@ fn architecture_ignore_is_treated_as_unset() {
     let part = merged_part("aws", ["", ""], ["    machineImages: []\n", &own]);
     let versions = &part["machineImages"][0]["versions"];
     let architectures = |regions: &serde_json::Value| {
-        [
-            regions[0]["architecture"].clone(),
-            regions[1]["architecture"].clone(),
-        ]
+        [regions[0]["architecture"].clone(), regions[1]["architecture"].clone()]
     };
-    assert_eq!(
-        architectures(&versions[0]["regions"]),
-        [serde_json::Value::Null, "amd64".into()]
-    );
+    assert_eq!(architectures(&versions[0]["regions"]), [serde_json::Value::Null, "amd64".into()]);
     assert_eq!(
         architectures(&versions[1]["capabilityFlavors"][0]["regions"]),
         [serde_json::Value::Null, serde_json::Value::Null]

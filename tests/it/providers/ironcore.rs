@@ -18,10 +18,7 @@ fn config(fields: &str) -> String {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("ironcore", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("ironcore", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -30,15 +27,9 @@ fn decoding_rejects_flavors() {
     let unknown = Undecodable::UnknownFields(vec![
         "machineImages[0].versions[0].capabilityFlavors".to_owned(),
     ]);
-    assert_eq!(
-        decode_error(&config("capabilityFlavors: []")),
-        Some(unknown)
-    );
+    assert_eq!(decode_error(&config("capabilityFlavors: []")), Some(unknown));
     assert_eq!(decode_error(&config("image: 1")), Some(Undecodable::Value));
-    assert_eq!(
-        decode_error("  providerConfig: {machineImages: []}\n"),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error("  providerConfig: {machineImages: []}\n"), Some(Undecodable::Kind));
     let all = "    regionConfigs: \
         [{name: eu, server: 'https://s', certificateAuthorityData: YQ==}]\n    storageClasses: \
         {default: {name: fast, type: ssd}, additional: [{name: slow, type: hdd}]}\n";
@@ -57,20 +48,13 @@ fn name_empty() {
             "    machineImages: [{{name: '{name}', versions: [{{version: 1.0.0, image: i}}]}}]\n"
         )
     };
-    assert_eq!(
-        validator("ironcore", "", &named("")),
-        [format!("FieldValueRequired {AT}[0].name")]
-    );
+    assert_eq!(validator("ironcore", "", &named("")), [format!("FieldValueRequired {AT}[0].name")]);
     assert!(validator("ironcore", "", &named("gl")).is_empty());
 }
 
 #[test]
 fn no_versions() {
-    let found = validator(
-        "ironcore",
-        "",
-        "    machineImages: [{name: gl, versions: []}]\n",
-    );
+    let found = validator("ironcore", "", "    machineImages: [{name: gl, versions: []}]\n");
     assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions")]);
 }
 
@@ -81,10 +65,7 @@ fn version_empty() {
         "",
         "    machineImages: [{name: gl, versions: [{version: '', image: i}]}]\n",
     );
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {AT}[0].versions[0].version")]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].version")]);
 }
 
 #[test]
@@ -97,26 +78,15 @@ fn image_empty() {
     }
     assert!(validator("ironcore", "", &config("image: i")).is_empty());
     assert_eq!(pointed("ironcore", "", &config("image: ''")), ["''"]);
-    assert_eq!(
-        pointed("ironcore", "", &config("architecture: arm64")),
-        ["version: 1.0.0"]
-    );
+    assert_eq!(pointed("ironcore", "", &config("architecture: arm64")), ["version: 1.0.0"]);
 }
 
 #[test]
 fn unknown_architecture() {
     for unknown in ["riscv", "''"] {
-        let found = validator(
-            "ironcore",
-            "",
-            &config(&format!("image: i, architecture: {unknown}")),
-        );
-        assert_eq!(
-            found,
-            [format!(
-                "FieldValueNotSupported {AT}[0].versions[0].architecture"
-            )]
-        );
+        let found =
+            validator("ironcore", "", &config(&format!("image: i, architecture: {unknown}")));
+        assert_eq!(found, [format!("FieldValueNotSupported {AT}[0].versions[0].architecture")]);
     }
     assert!(validator("ironcore", "", &config("image: i, architecture: arm64")).is_empty());
 }
@@ -125,10 +95,7 @@ fn unknown_architecture() {
 fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: none, versions: []}, \
         {name: other, versions: [{version: 1.0.0}]}]\n";
-    assert_eq!(
-        validator("ironcore", core, MAPPED),
-        ["FieldValueRequired spec.machineImages[1]"]
-    );
+    assert_eq!(validator("ironcore", core, MAPPED), ["FieldValueRequired spec.machineImages[1]"]);
     assert!(validator("ironcore", IMAGE, MAPPED).is_empty());
 }
 
@@ -140,21 +107,11 @@ fn version_or_architecture_not_in_provider_config() {
              {list}}}]}}]\n"
         )
     };
-    let found = |core: &str| {
-        (
-            validator("ironcore", core, MAPPED),
-            pointed("ironcore", core, MAPPED),
-        )
-    };
+    let found =
+        |core: &str| (validator("ironcore", core, MAPPED), pointed("ironcore", core, MAPPED));
     let at = vec!["FieldValueRequired spec.machineImages[0].versions[0]".to_owned()];
-    assert_eq!(
-        found(&core("2.0.0", "[amd64, arm64]")),
-        (at.clone(), vec!["2.0.0".to_owned()])
-    );
-    assert_eq!(
-        found(&core("1.0.0", "[amd64, arm64]")),
-        (at, vec!["arm64".to_owned()])
-    );
+    assert_eq!(found(&core("2.0.0", "[amd64, arm64]")), (at.clone(), vec!["2.0.0".to_owned()]));
+    assert_eq!(found(&core("1.0.0", "[amd64, arm64]")), (at, vec!["arm64".to_owned()]));
     assert!(validator("ironcore", &core("1.0.0", "[amd64]"), MAPPED).is_empty());
     // An entry without an architecture counts as amd64 here. Profiles usually have one entry per
     // architecture.
@@ -195,15 +152,10 @@ fn storage_class_names_are_labels() {
     );
     assert_eq!(
         found("{additional: [{name: a}, {type: t}]}"),
-        [format!(
-            "FieldValueInvalid {at}.additionalStorageClasses[1].name"
-        )]
+        [format!("FieldValueInvalid {at}.additionalStorageClasses[1].name")]
     );
     assert!(found("{default: {name: fast}, additional: [{name: slow-1}]}").is_empty());
-    assert_eq!(
-        pointed("ironcore", IMAGE, &classes("{default: {name: Fast}}")),
-        ["Fast"]
-    );
+    assert_eq!(pointed("ironcore", IMAGE, &classes("{default: {name: Fast}}")), ["Fast"]);
 }
 
 #[track_caller]
@@ -227,10 +179,7 @@ fn ncs_provider_images_are_validated() {
         &format!("  {}", second("architectures: [amd64]")),
         &format!("    {}", second("image: ''")),
     );
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {AT}[0].versions[0].image")]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].image")]);
 }
 
 #[test]
@@ -260,10 +209,7 @@ fn version_of_the_parent_needs_no_mapping() {
 
 #[test]
 fn version_of_the_parent_in_the_provider_config() {
-    assert_eq!(
-        child(IMAGE, MAPPED),
-        [format!("FieldValueForbidden {AT}[0].versions[0]")]
-    );
+    assert_eq!(child(IMAGE, MAPPED), [format!("FieldValueForbidden {AT}[0].versions[0]")]);
 }
 
 #[test]
@@ -281,10 +227,7 @@ fn version_not_in_the_child_is_also_extra() {
     let found = child(&format!("  {}", second("architectures: [amd64]")), config);
     assert_eq!(
         found,
-        [
-            format!("FieldValueForbidden {AT}"),
-            format!("FieldValueInvalid {AT}[0].versions[1]")
-        ]
+        [format!("FieldValueForbidden {AT}"), format!("FieldValueInvalid {AT}[0].versions[1]")]
     );
 }
 
@@ -308,35 +251,19 @@ fn merging_replaces_by_version() {
         {version: 1.0.0, image: b, architecture: arm64}]}]\n";
     let wanted =
         r#"[{"name":"gl","versions":[{"architecture":"arm64","image":"b","version":"1.0.0"}]}]"#;
-    assert_eq!(
-        merged("ironcore", [IMAGE, ""], [MAPPED, own]).to_string(),
-        wanted
-    );
+    assert_eq!(merged("ironcore", [IMAGE, ""], [MAPPED, own]).to_string(), wanted);
 }
 
 #[test]
 fn lookup_compares_the_architecture_of_the_pool() {
     let find = |config: &str, version, architecture| {
-        look_up(
-            "ironcore",
-            IMAGE,
-            config,
-            ["gl", version, "eu", "none", architecture],
-        )
+        look_up("ironcore", IMAGE, config, ["gl", version, "eu", "none", architecture])
     };
     assert_eq!(find(MAPPED, "1.0.0", "amd64"), "image i {}");
-    assert_eq!(
-        find(MAPPED, "1.0.0", "arm64"),
-        r#"incompatible in [["architecture"]]"#
-    );
+    assert_eq!(find(MAPPED, "1.0.0", "arm64"), r#"incompatible in [["architecture"]]"#);
     assert_eq!(find(MAPPED, "2.0.0", "amd64"), "no version");
     assert_eq!(
-        look_up(
-            "ironcore",
-            IMAGE,
-            MAPPED,
-            ["other", "1.0.0", "eu", "none", "amd64"]
-        ),
+        look_up("ironcore", IMAGE, MAPPED, ["other", "1.0.0", "eu", "none", "amd64"]),
         "no image"
     );
 }
@@ -346,12 +273,7 @@ fn an_entry_without_an_architecture_matches_no_pool() {
     let silent = config("image: i");
     assert!(validator("ironcore", IMAGE, &silent).is_empty());
     assert_eq!(
-        look_up(
-            "ironcore",
-            IMAGE,
-            &silent,
-            ["gl", "1.0.0", "eu", "none", "amd64"]
-        ),
+        look_up("ironcore", IMAGE, &silent, ["gl", "1.0.0", "eu", "none", "amd64"]),
         "no architecture"
     );
 }

@@ -12,14 +12,9 @@ const ARM64: &str = "image: i/arm64, architecture: arm64";
 const FLAVOR: &str = "{image: i/new, capabilities: {architecture: [amd64]}}";
 
 fn entries(entries: &[&str]) -> String {
-    let entries: Vec<String> = entries
-        .iter()
-        .map(|fields| format!("{{version: 1.0.0, {fields}}}"))
-        .collect();
-    format!(
-        "    machineImages: [{{name: gl, versions: [{}]}}]\n",
-        entries.join(", ")
-    )
+    let entries: Vec<String> =
+        entries.iter().map(|fields| format!("{{version: 1.0.0, {fields}}}")).collect();
+    format!("    machineImages: [{{name: gl, versions: [{}]}}]\n", entries.join(", "))
 }
 
 fn core(flavors: &str) -> String {
@@ -33,31 +28,19 @@ fn core(flavors: &str) -> String {
 fn provider_regions_and_machine_types_are_not_validated() {
     let more = "    regionConfigs: [{name: eu, server: s, certificateAuthorityData: YWJj}, \
         {}]\n    machineTypes: [{name: m, serverLabels: {a: b}}]\n";
-    assert!(
-        validator(
-            "ironcore-metal",
-            IMAGE,
-            &format!("{more}{}", entries(&[OLD]))
-        )
-        .is_empty()
-    );
+    assert!(validator("ironcore-metal", IMAGE, &format!("{more}{}", entries(&[OLD]))).is_empty());
     let child = child_validator("ironcore-metal", IMAGE, &entries(&[OLD]), "", more);
     assert!(child.is_empty(), "{child:?}");
     let decode_error = |config: &str| undecodable("ironcore-metal", config, Webhook::Validator);
     assert_eq!(
         decode_error("    regionConfigs: [{zone: a}]\n"),
-        Some(Undecodable::UnknownFields(vec![
-            "regionConfigs[0].zone".to_owned()
-        ]))
+        Some(Undecodable::UnknownFields(vec!["regionConfigs[0].zone".to_owned()]))
     );
     assert_eq!(
         decode_error("    machineTypes: [{serverLabels: {a: 1}}]\n"),
         Some(Undecodable::Value)
     );
-    assert_eq!(
-        decode_error("  providerConfig: {machineImages: []}\n"),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error("  providerConfig: {machineImages: []}\n"), Some(Undecodable::Kind));
 }
 
 #[test]
@@ -65,14 +48,8 @@ fn it_validates_as_gcp_does() {
     for (core, config) in [
         (IMAGE.to_owned(), entries(&["architecture: riscv"])),
         (IMAGE.to_owned(), entries(&[ARM64])),
-        (
-            core("[{architecture: [amd64]}, {architecture: [arm64]}]"),
-            entries(&[OLD]),
-        ),
-        (
-            core("[{boot: [uefi]}]"),
-            entries(&["capabilityFlavors: [{}]", OLD]),
-        ),
+        (core("[{architecture: [amd64]}, {architecture: [arm64]}]"), entries(&[OLD])),
+        (core("[{boot: [uefi]}]"), entries(&["capabilityFlavors: [{}]", OLD])),
         (core("[]"), "    machineImages: []\n".to_owned()),
     ] {
         let found = validator("ironcore-metal", &core, &config);
@@ -90,10 +67,7 @@ fn an_architecture_without_an_entry_is_reported() {
         found,
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[1]"]
     );
-    assert_eq!(
-        pointed("ironcore-metal", &two, &entries(&[OLD])),
-        ["architecture"]
-    );
+    assert_eq!(pointed("ironcore-metal", &two, &entries(&[OLD])), ["architecture"]);
 }
 
 #[test]
@@ -105,10 +79,7 @@ fn children_are_validated_as_in_gcp() {
         child_validator("ironcore-metal", IMAGE, &entries(&[OLD]), core, config)
     };
     assert_eq!(child(second, ""), [format!("FieldValueRequired {at}")]);
-    assert_eq!(
-        child(second, &entries(&[OLD]).replace("1.0.0", "2.0.0")),
-        Vec::<String>::new()
-    );
+    assert_eq!(child(second, &entries(&[OLD]).replace("1.0.0", "2.0.0")), Vec::<String>::new());
     // An entry of the parent is not missing.
     assert!(child(IMAGE, "").is_empty());
 }
@@ -129,11 +100,7 @@ fn mutator_concatenates_all_entries() {
         ["amd64", "arm64"].map(|architecture| format!("{{architecture: [{architecture}]}}"));
     assert_eq!(found, [format!("gl@1.0.0 {amd64} {arm64} {amd64} {arm64}")]);
     assert_eq!(
-        mutated(
-            "ironcore-metal",
-            &core("[{boot: [uefi]}]"),
-            &entries(&["architecture: amd64"])
-        ),
+        mutated("ironcore-metal", &core("[{boot: [uefi]}]"), &entries(&["architecture: amd64"])),
         ["gl@1.0.0 "]
     );
 }
@@ -153,10 +120,7 @@ fn several_entries_with_flavors_fail_after_the_mutator() {
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[1]"]
     );
     // GCP accepts the same `providerConfig`.
-    assert_eq!(
-        mutated("gcp", &core("[]"), &mixed),
-        ["gl@1.0.0 {architecture: [amd64]}"]
-    );
+    assert_eq!(mutated("gcp", &core("[]"), &mixed), ["gl@1.0.0 {architecture: [amd64]}"]);
     assert!(validator("gcp", &core("[{architecture: [amd64]}]"), &mixed).is_empty());
 }
 

@@ -9,22 +9,14 @@ const IMAGE: &str = "  machineImages: [{name: gl, versions: [{version: 1.0.0}, \
 
 /// These versions of the image `gl`, each with a source.
 fn config(versions: &[&str]) -> String {
-    let versions: Vec<String> = versions
-        .iter()
-        .map(|version| format!("{{version: {version}, sourceURL: u}}"))
-        .collect();
-    format!(
-        "    machineImages: [{{name: gl, versions: [{}]}}]\n",
-        versions.join(", ")
-    )
+    let versions: Vec<String> =
+        versions.iter().map(|version| format!("{{version: {version}, sourceURL: u}}")).collect();
+    format!("    machineImages: [{{name: gl, versions: [{}]}}]\n", versions.join(", "))
 }
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("kubevirt", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("kubevirt", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -41,10 +33,7 @@ fn decoding_ignores_unknown_fields() {
         decode_error("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
         Some(Undecodable::Value)
     );
-    assert_eq!(
-        decode_error("  providerConfig: {}\n"),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error("  providerConfig: {}\n"), Some(Undecodable::Kind));
 }
 
 #[test]
@@ -80,28 +69,16 @@ fn name_empty_or_unknown() {
 fn no_versions() {
     assert_eq!(
         validator("kubevirt", IMAGE, &config(&[])),
-        [
-            "FieldValueInvalid machineImages[0]",
-            "FieldValueRequired machineImages[0].versions"
-        ]
+        ["FieldValueInvalid machineImages[0]", "FieldValueRequired machineImages[0].versions"]
     );
 }
 
 #[test]
 fn version_empty_repeated_or_unknown() {
     let found = |third: &str| validator("kubevirt", IMAGE, &config(&["1.0.0", "2.0.0", third]));
-    assert_eq!(
-        found("''"),
-        ["FieldValueRequired machineImages[0].versions[2].version"]
-    );
-    assert_eq!(
-        found("1.0.0"),
-        ["FieldValueDuplicate machineImages[0].versions[2].version"]
-    );
-    assert_eq!(
-        found("3.0.0"),
-        ["FieldValueInvalid machineImages[0].versions[2].version"]
-    );
+    assert_eq!(found("''"), ["FieldValueRequired machineImages[0].versions[2].version"]);
+    assert_eq!(found("1.0.0"), ["FieldValueDuplicate machineImages[0].versions[2].version"]);
+    assert_eq!(found("3.0.0"), ["FieldValueInvalid machineImages[0].versions[2].version"]);
 }
 
 #[test]
@@ -127,12 +104,7 @@ fn versions_of_the_profile_missing() {
 #[test]
 fn the_lookup_is_unknown() {
     assert_eq!(
-        look_up(
-            "kubevirt",
-            IMAGE,
-            &config(&["1.0.0"]),
-            ["gl", "1.0.0", "eu", "none", "amd64"]
-        ),
+        look_up("kubevirt", IMAGE, &config(&["1.0.0"]), ["gl", "1.0.0", "eu", "none", "amd64"]),
         "elsewhere"
     );
 }

@@ -28,10 +28,7 @@ fn core(flavors: &str) -> String {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("local", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("local", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -39,18 +36,13 @@ fn decoding_is_strict() {
     let decode_error = |config: &str| undecodable("local", config, Webhook::Validator);
     assert_eq!(
         decode_error("    machineImages: [{name: gl, regions: []}]\n"),
-        Some(Undecodable::UnknownFields(vec![
-            "machineImages[0].regions".to_owned()
-        ]))
+        Some(Undecodable::UnknownFields(vec!["machineImages[0].regions".to_owned()]))
     );
     assert_eq!(
         decode_error("    machineImages: [{name: gl, versions: [{version: 1}]}]\n"),
         Some(Undecodable::Value)
     );
-    assert_eq!(
-        decode_error("  providerConfig: {machineImages: []}\n"),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error("  providerConfig: {machineImages: []}\n"), Some(Undecodable::Kind));
     assert_eq!(decode_error("    loadBalancer: {image: envoy}\n"), None);
 }
 
@@ -70,10 +62,7 @@ fn name_empty() {
             "    machineImages: [{{name: '{name}', versions: [{{version: 1.0.0, image: i}}]}}]\n"
         )
     };
-    assert_eq!(
-        validator("local", "", &named("")),
-        [format!("FieldValueRequired {AT}[0].name")]
-    );
+    assert_eq!(validator("local", "", &named("")), [format!("FieldValueRequired {AT}[0].name")]);
     assert!(validator("local", "", &named("gl")).is_empty());
 }
 
@@ -110,10 +99,7 @@ fn image_with_capabilities() {
         &core("[{architecture: [amd64]}]"),
         &config(&format!("image: i, {flavors}")),
     );
-    assert_eq!(
-        found,
-        [format!("FieldValueForbidden {AT}[0].versions[0].image")]
-    );
+    assert_eq!(found, [format!("FieldValueForbidden {AT}[0].versions[0].image")]);
     assert_eq!(
         validator("local", VOCABULARY, &config("image: i")),
         [format!("FieldValueForbidden {AT}[0].versions[0].image")]
@@ -142,9 +128,7 @@ fn flavor_without_image() {
     for nothing in ["", ", image: ''", ", image: null"] {
         assert_eq!(
             found(nothing),
-            [format!(
-                "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0].image"
-            )]
+            [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0].image")]
         );
     }
     assert!(found(", image: i").is_empty());
@@ -157,9 +141,7 @@ fn flavors_must_match_capability_definitions() {
         validator(
             "local",
             VOCABULARY,
-            &config(&format!(
-                "capabilityFlavors: [{{image: i, capabilities: {capabilities}}}]"
-            )),
+            &config(&format!("capabilityFlavors: [{{image: i, capabilities: {capabilities}}}]")),
         )
     };
     assert_eq!(
@@ -170,10 +152,7 @@ fn flavors_must_match_capability_definitions() {
         found("{architecture: [riscv]}"),
         [format!("FieldValueNotSupported {at}.architecture[0]")]
     );
-    assert_eq!(
-        found("{boot: [uefi]}"),
-        [format!("FieldValueInvalid {at}.architecture")]
-    );
+    assert_eq!(found("{boot: [uefi]}"), [format!("FieldValueInvalid {at}.architecture")]);
     assert!(found("{architecture: [arm64], boot: [uefi]}").is_empty());
 }
 
@@ -190,17 +169,9 @@ fn legacy_without_image() {
 
 #[test]
 fn legacy_with_flavors() {
-    let found = validator(
-        "local",
-        "",
-        &config(&format!("image: i, capabilityFlavors: [{FLAVOR}]")),
-    );
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueForbidden {AT}[0].versions[0].capabilityFlavors"
-        )]
-    );
+    let found =
+        validator("local", "", &config(&format!("image: i, capabilityFlavors: [{FLAVOR}]")));
+    assert_eq!(found, [format!("FieldValueForbidden {AT}[0].versions[0].capabilityFlavors")]);
     assert!(validator("local", "", &config("image: i, capabilityFlavors: []")).is_empty());
 }
 
@@ -222,10 +193,7 @@ fn image_not_in_provider_config() {
     let core = "  machineImages: [{name: none, versions: []}, \
         {name: gl, versions: [{version: 1.0.0}]}, {name: other, versions: [{version: 1.0.0}]}]\n";
     // The position is that of the core image.
-    assert_eq!(
-        validator("local", core, OLD),
-        [format!("FieldValueRequired {AT}[2]")]
-    );
+    assert_eq!(validator("local", core, OLD), [format!("FieldValueRequired {AT}[2]")]);
     assert_eq!(pointed("local", core, OLD), ["other"]);
     assert!(validator("local", IMAGE, OLD).is_empty());
 }
@@ -249,24 +217,12 @@ fn version_not_in_provider_config() {
 #[test]
 fn flavor_without_a_matching_provider_flavor() {
     let config = config(&format!("capabilityFlavors: [{FLAVOR}]"));
-    let found = validator(
-        "local",
-        &core("[{architecture: [amd64]}, {architecture: [arm64]}]"),
-        &config,
-    );
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[1]"
-        )]
-    );
+    let found =
+        validator("local", &core("[{architecture: [amd64]}, {architecture: [arm64]}]"), &config);
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[1]")]);
     assert!(
-        validator(
-            "local",
-            &core("[{architecture: [amd64], boot: [bios, uefi]}]"),
-            &config
-        )
-        .is_empty()
+        validator("local", &core("[{architecture: [amd64], boot: [bios, uefi]}]"), &config)
+            .is_empty()
     );
     let extra = self::config(&format!(
         "capabilityFlavors: [{FLAVOR}, {{image: i, capabilities: {{architecture: [arm64]}}}}]"
@@ -276,17 +232,9 @@ fn flavor_without_a_matching_provider_flavor() {
 
 #[test]
 fn a_version_with_neither_format_has_no_flavor() {
-    let found = validator(
-        "local",
-        &core("[{architecture: [amd64]}]"),
-        &config("capabilityFlavors: []"),
-    );
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]"
-        )]
-    );
+    let found =
+        validator("local", &core("[{architecture: [amd64]}]"), &config("capabilityFlavors: []"));
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]")]);
 }
 
 #[test]
@@ -299,9 +247,7 @@ fn nothing_overwrites_core_flavors() {
     );
     assert_eq!(
         validator("local", &core, &config),
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[1]"
-        )]
+        [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[1]")]
     );
 }
 
@@ -312,24 +258,14 @@ fn flavors_cannot_be_combined_to_map_another() {
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let flavor =
         |foo: &str| format!("{{image: i, capabilities: {{architecture: [amd64], foo: {foo}}}}}");
-    let two = config(&format!(
-        "capabilityFlavors: [{}, {}]",
-        flavor("[a]"),
-        flavor("[b]")
-    ));
+    let two = config(&format!("capabilityFlavors: [{}, {}]", flavor("[a]"), flavor("[b]")));
     assert_eq!(
         validator("local", core, &two),
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]"
-        )]
+        [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]")]
     );
     assert!(
-        validator(
-            "local",
-            core,
-            &config(&format!("capabilityFlavors: [{}]", flavor("[b, a, a]")))
-        )
-        .is_empty()
+        validator("local", core, &config(&format!("capabilityFlavors: [{}]", flavor("[b, a, a]"))))
+            .is_empty()
     );
     // An omitted capability has all values.
     assert!(validator("local", core, &config("capabilityFlavors: [{image: i}]")).is_empty());
@@ -357,24 +293,10 @@ fn the_last_duplicate_entry_wins() {
         )
     };
     assert!(
-        validator(
-            "local",
-            &core("[{architecture: [amd64]}]"),
-            &twice("arm64", "amd64")
-        )
-        .is_empty()
+        validator("local", &core("[{architecture: [amd64]}]"), &twice("arm64", "amd64")).is_empty()
     );
-    let found = validator(
-        "local",
-        &core("[{architecture: [amd64]}]"),
-        &twice("amd64", "arm64"),
-    );
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]"
-        )]
-    );
+    let found = validator("local", &core("[{architecture: [amd64]}]"), &twice("amd64", "arm64"));
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].capabilityFlavors[0]")]);
 }
 
 /// Validates a child under a parent with `gl@1.0.0`, optionally with `machineCapabilities`.
@@ -414,10 +336,7 @@ fn nothing_else_of_a_childs_config_is_validated() {
         "image: i, capabilityFlavors: [{image: i}]",
     ] {
         for vocabulary in [false, true] {
-            assert!(
-                child(vocabulary, SECOND, &second(fields)).is_empty(),
-                "{fields}"
-            );
+            assert!(child(vocabulary, SECOND, &second(fields)).is_empty(), "{fields}");
         }
     }
 }
@@ -426,10 +345,7 @@ fn nothing_else_of_a_childs_config_is_validated() {
 fn unmapped_image() {
     let other =
         "  machineImages: [{name: other, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
-    assert_eq!(
-        child(false, other, ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, other, ""), [format!("FieldValueRequired {AT}")]);
     assert!(
         child(
             false,
@@ -442,49 +358,33 @@ fn unmapped_image() {
 
 #[test]
 fn unmapped_version() {
-    assert_eq!(
-        child(false, SECOND, ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, SECOND, ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(false, SECOND, &second("image: i")).is_empty());
 }
 
 #[test]
 fn version_of_the_parent_needs_no_mapping() {
     assert!(
-        child(
-            false,
-            "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n",
-            ""
-        )
-        .is_empty()
+        child(false, "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n", "")
+            .is_empty()
     );
 }
 
 #[test]
 fn version_of_the_parent_in_the_provider_config() {
-    assert_eq!(
-        child(false, IMAGE, OLD),
-        [format!("FieldValueForbidden {AT}[0].versions[0]")]
-    );
+    assert_eq!(child(false, IMAGE, OLD), [format!("FieldValueForbidden {AT}[0].versions[0]")]);
 }
 
 #[test]
 fn image_not_in_the_child() {
-    assert_eq!(
-        child(false, "", &second("image: i")),
-        [format!("FieldValueRequired {AT}[0]")]
-    );
+    assert_eq!(child(false, "", &second("image: i")), [format!("FieldValueRequired {AT}[0]")]);
 }
 
 #[test]
 fn version_not_in_the_child() {
     let config = "    machineImages: [{name: gl, versions: [{version: 2.0.0, image: i}, \
         {version: 3.0.0, image: i}]}]\n";
-    assert_eq!(
-        child(false, SECOND, config),
-        [format!("FieldValueInvalid {AT}[0].versions[1]")]
-    );
+    assert_eq!(child(false, SECOND, config), [format!("FieldValueInvalid {AT}[0].versions[1]")]);
 }
 
 #[test]
@@ -530,26 +430,13 @@ fn lookup_without_capabilities_uses_the_first_entry_whatever_the_machine_type() 
     assert_eq!(look_up("local", &core, OLD, worker("arm")), "image r/gl {}");
     let twice = "    machineImages: [{name: gl, versions: [{version: 1.0.0, image: first}, \
         {version: 1.0.0, image: last}]}]\n";
+    assert_eq!(look_up("local", &core, twice, worker("any")), "image first {}");
     assert_eq!(
-        look_up("local", &core, twice, worker("any")),
-        "image first {}"
-    );
-    assert_eq!(
-        look_up(
-            "local",
-            &core,
-            OLD,
-            ["gl", "2.0.0", "anywhere", "any", "amd64"]
-        ),
+        look_up("local", &core, OLD, ["gl", "2.0.0", "anywhere", "any", "amd64"]),
         "no version"
     );
     assert_eq!(
-        look_up(
-            "local",
-            &core,
-            OLD,
-            ["other", "1.0.0", "anywhere", "any", "amd64"]
-        ),
+        look_up("local", &core, OLD, ["other", "1.0.0", "anywhere", "any", "amd64"]),
         "no image"
     );
 }
@@ -572,21 +459,14 @@ fn lookup_with_capabilities_chooses_among_the_flavors_of_the_first_entry() {
         look_up("local", &core, &config(&entry(&both)), worker("none")),
         "unknown machine type"
     );
-    let twice = format!(
-        "{}, {}",
-        entry(&flavor("u", "uefi")),
-        entry(&flavor("b", "bios"))
-    );
+    let twice = format!("{}, {}", entry(&flavor("u", "uefi")), entry(&flavor("b", "bios")));
     assert_eq!(
         look_up("local", &core, &config(&twice), worker("bios")),
         r#"incompatible in [["boot"]]"#
     );
     // The first entry is used even if it has no flavors.
     let none_first = format!("{}, {}", entry(""), entry(&both));
-    assert_eq!(
-        look_up("local", &core, &config(&none_first), worker("bios")),
-        "incompatible in []"
-    );
+    assert_eq!(look_up("local", &core, &config(&none_first), worker("bios")), "incompatible in []");
 }
 
 #[test]
@@ -602,12 +482,7 @@ fn machine_types_without_an_architecture_have_all() {
     ));
     // The order in `machineCapabilities` decides, not the pool's architecture.
     assert_eq!(
-        look_up(
-            "local",
-            &core,
-            &config,
-            ["gl", "1.0.0", "anywhere", "bios", "arm64"]
-        ),
+        look_up("local", &core, &config, ["gl", "1.0.0", "anywhere", "bios", "arm64"]),
         "image amd {architecture: [amd64]}"
     );
 }

@@ -19,10 +19,7 @@ fn plane(fields: &str) -> String {
 
 /// A partition with these `networkIsolation` fields. For duplicate fields, the last wins.
 fn isolated(fields: &[&str]) -> String {
-    plane(&format!(
-        "partitions: {{p1: {{networkIsolation: {{{}}}}}}}",
-        fields.join(", ")
-    ))
+    plane(&format!("partitions: {{p1: {{networkIsolation: {{{}}}}}}}", fields.join(", ")))
 }
 
 /// Validates network isolation with one field replaced and the others valid.
@@ -30,11 +27,7 @@ fn isolated(fields: &[&str]) -> String {
 fn piece(piece: &str) -> Vec<String> {
     let name = piece.split(':').next().unwrap();
     let mut all = vec![piece];
-    all.extend(
-        [DNS, NTP, NETWORKS, MIRROR]
-            .into_iter()
-            .filter(|other| !other.starts_with(name)),
-    );
+    all.extend([DNS, NTP, NETWORKS, MIRROR].into_iter().filter(|other| !other.starts_with(name)));
     let at = format!("{AT}.p1.networkIsolation.");
     validator("metal", REGIONS, &isolated(&all))
         .iter()
@@ -44,10 +37,7 @@ fn piece(piece: &str) -> Vec<String> {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("metal", REGIONS, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("metal", REGIONS, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -57,14 +47,8 @@ fn decoding_is_strict() {
         decode_error("    machineImages: []\n"),
         Some(Undecodable::UnknownFields(vec!["machineImages".to_owned()]))
     );
-    assert_eq!(
-        decode_error(&plane("firewallImages: [1]")),
-        Some(Undecodable::Value)
-    );
-    assert_eq!(
-        decode_error("  providerConfig: {}\n"),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error(&plane("firewallImages: [1]")), Some(Undecodable::Value));
+    assert_eq!(decode_error("  providerConfig: {}\n"), Some(Undecodable::Kind));
     let all = "endpoint: e, partitions: {p1: {firewallTypes: [t]}}, firewallImages: [i], \
         nftablesExporter: {version: v, url: u}, firewallControllerVersions: \
         [{version: v, url: u, classification: supported}]";
@@ -75,22 +59,14 @@ fn decoding_is_strict() {
 
 #[test]
 fn unknown_classification() {
-    let versions = |item: &str| {
-        plane(&format!(
-            "firewallControllerVersions: [{{version: v1{item}}}]"
-        ))
-    };
+    let versions =
+        |item: &str| plane(&format!("firewallControllerVersions: [{{version: v1{item}}}]"));
     let found = validator("metal", "", &versions(", classification: expired"));
     assert_eq!(
         found,
-        [format!(
-            "FieldValueNotSupported {AT}.firewallControllerVersions.classification"
-        )]
+        [format!("FieldValueNotSupported {AT}.firewallControllerVersions.classification")]
     );
-    assert_eq!(
-        pointed("metal", "", &versions(", classification: expired")),
-        ["expired"]
-    );
+    assert_eq!(pointed("metal", "", &versions(", classification: expired")), ["expired"]);
     for sound in [
         "",
         ", classification: preview",
@@ -104,9 +80,7 @@ fn unknown_classification() {
 #[test]
 fn repeated_controller_version() {
     let versions = |second: &str| {
-        plane(&format!(
-            "firewallControllerVersions: [{{version: v1}}, {{version: {second}}}]"
-        ))
+        plane(&format!("firewallControllerVersions: [{{version: v1}}, {{version: {second}}}]"))
     };
     assert_eq!(
         validator("metal", "", &versions("v1")),
@@ -118,10 +92,7 @@ fn repeated_controller_version() {
 #[test]
 fn partition_must_be_a_zone() {
     let partition = |name: &str| plane(&format!("partitions: {{{name}: {{}}}}"));
-    assert_eq!(
-        validator("metal", REGIONS, &partition("p3")),
-        [format!("FieldValueInvalid {AT}")]
-    );
+    assert_eq!(validator("metal", REGIONS, &partition("p3")), [format!("FieldValueInvalid {AT}")]);
     assert_eq!(pointed("metal", REGIONS, &partition("p3")), ["p3"]);
     assert!(validator("metal", REGIONS, &partition("p1")).is_empty());
 }
@@ -133,20 +104,14 @@ fn dns_servers() {
         piece("dnsServers: [1.1.1.1, 1.1.1.2, 1.1.1.3, 1.1.1.4]"),
         ["FieldValueInvalid dnsServers"]
     );
-    assert_eq!(
-        piece("dnsServers: [1.1.1.1, dns.example]"),
-        ["FieldValueInvalid dnsServers[1]"]
-    );
+    assert_eq!(piece("dnsServers: [1.1.1.1, dns.example]"), ["FieldValueInvalid dnsServers[1]"]);
     assert!(piece("dnsServers: [1.1.1.1, '::1', 1.1.1.3]").is_empty());
 }
 
 #[test]
 fn ntp_servers() {
     assert_eq!(piece("ntpServers: []"), ["FieldValueInvalid ntpServers"]);
-    assert_eq!(
-        piece("ntpServers: [pool.ntp.org]"),
-        ["FieldValueInvalid ntpServers[0]"]
-    );
+    assert_eq!(piece("ntpServers: [pool.ntp.org]"), ["FieldValueInvalid ntpServers[0]"]);
     assert!(piece("ntpServers: [1.1.1.1, 1.1.1.2, 1.1.1.3, 1.1.1.4]").is_empty());
 }
 
@@ -154,10 +119,7 @@ fn ntp_servers() {
 fn allowed_networks() {
     assert_eq!(
         piece("allowedNetworks: {}"),
-        [
-            "FieldValueInvalid allowedNetworks.egress",
-            "FieldValueInvalid allowedNetworks.ingress"
-        ]
+        ["FieldValueInvalid allowedNetworks.egress", "FieldValueInvalid allowedNetworks.ingress"]
     );
     let found = piece("allowedNetworks: {ingress: [10.0.0.0], egress: [10.0.0.0/8, 10.0.0.0/40]}");
     assert_eq!(
@@ -171,10 +133,7 @@ fn allowed_networks() {
 
 #[test]
 fn registry_mirrors() {
-    assert_eq!(
-        piece("registryMirrors: []"),
-        ["FieldValueInvalid registryMirrors"]
-    );
+    assert_eq!(piece("registryMirrors: []"), ["FieldValueInvalid registryMirrors"]);
     let mirror = |name: &str, endpoint: &str, ip: &str, port: &str, item: &str| {
         piece(&format!(
             "registryMirrors: [{{name: '{name}', endpoint: '{endpoint}', ip: '{ip}', port: \
@@ -183,51 +142,24 @@ fn registry_mirrors() {
     };
     let at = |field: &str| [format!("FieldValueInvalid registryMirrors[0].{field}")];
     assert!(mirror("m", "http://m", "1.1.1.1", "80", "[docker.io]").is_empty());
-    assert_eq!(
-        mirror("", "http://m", "1.1.1.1", "80", "[docker.io]"),
-        at("name")
-    );
-    assert_eq!(
-        mirror("m", "http://a b", "1.1.1.1", "80", "[docker.io]"),
-        at("endpoint")
-    );
-    assert_eq!(
-        mirror("m", "ftp://m", "1.1.1.1", "80", "[docker.io]"),
-        at("endpoint")
-    );
+    assert_eq!(mirror("", "http://m", "1.1.1.1", "80", "[docker.io]"), at("name"));
+    assert_eq!(mirror("m", "http://a b", "1.1.1.1", "80", "[docker.io]"), at("endpoint"));
+    assert_eq!(mirror("m", "ftp://m", "1.1.1.1", "80", "[docker.io]"), at("endpoint"));
     assert_eq!(mirror("m", "http://m", "m", "80", "[docker.io]"), at("ip"));
-    assert_eq!(
-        mirror("m", "http://m", "1.1.1.1", "0", "[docker.io]"),
-        at("port")
-    );
-    assert_eq!(
-        mirror("m", "http://m", "1.1.1.1", "null", "[docker.io]"),
-        at("port")
-    );
-    assert_eq!(
-        mirror("m", "http://m", "1.1.1.1", "80", "[]"),
-        at("mirrorOf")
-    );
-    assert_eq!(
-        mirror("m", "http://m", "1.1.1.1", "80", "[docker.io, '']"),
-        at("mirrorOf[1]")
-    );
+    assert_eq!(mirror("m", "http://m", "1.1.1.1", "0", "[docker.io]"), at("port"));
+    assert_eq!(mirror("m", "http://m", "1.1.1.1", "null", "[docker.io]"), at("port"));
+    assert_eq!(mirror("m", "http://m", "1.1.1.1", "80", "[]"), at("mirrorOf"));
+    assert_eq!(mirror("m", "http://m", "1.1.1.1", "80", "[docker.io, '']"), at("mirrorOf[1]"));
     assert_eq!(
         mirror("m", "http://m", "1.1.1.1", "80", "['https://docker.io']"),
         at("mirrorOf[0]")
     );
-    assert_eq!(
-        mirror("m", "http://m", "1.1.1.1", "80", "['a b']"),
-        at("mirrorOf[0]")
-    );
+    assert_eq!(mirror("m", "http://m", "1.1.1.1", "80", "['a b']"), at("mirrorOf[0]"));
 }
 
 #[test]
 fn update_keeps_network_isolation() {
-    let (with, without) = (
-        isolated(&[DNS]),
-        plane("partitions: {p1: {firewallTypes: [t]}}"),
-    );
+    let (with, without) = (isolated(&[DNS]), plane("partitions: {p1: {firewallTypes: [t]}}"));
     assert_eq!(
         updated("metal", &with, &without),
         [format!("FieldValueRequired {AT}.p1.networkIsolation p1")]
@@ -239,16 +171,10 @@ fn update_keeps_network_isolation() {
 
 #[test]
 fn update_keeps_the_number_of_dns_servers() {
-    let found = updated(
-        "metal",
-        &isolated(&[DNS]),
-        &isolated(&["dnsServers: [1.1.1.1, 1.1.1.2]"]),
-    );
+    let found = updated("metal", &isolated(&[DNS]), &isolated(&["dnsServers: [1.1.1.1, 1.1.1.2]"]));
     assert_eq!(
         found,
-        [format!(
-            "FieldValueNotSupported {AT}.p1.networkIsolation.dnsServers dnsServers"
-        )]
+        [format!("FieldValueNotSupported {AT}.p1.networkIsolation.dnsServers dnsServers")]
     );
 }
 
@@ -261,9 +187,7 @@ fn update_keeps_each_dns_server() {
     );
     assert_eq!(
         found,
-        [format!(
-            "FieldValueNotSupported {AT}.p1.networkIsolation.dnsServers[1] 8.8.8.8"
-        )]
+        [format!("FieldValueNotSupported {AT}.p1.networkIsolation.dnsServers[1] 8.8.8.8")]
     );
 }
 
@@ -278,12 +202,7 @@ fn update_checks_need_both_revisions_to_decode() {
 #[test]
 fn images_are_defined_outside_the_provider_config() {
     assert_eq!(
-        look_up(
-            "metal",
-            REGIONS,
-            &plane(""),
-            ["gl", "1.0.0", "eu", "none", "amd64"]
-        ),
+        look_up("metal", REGIONS, &plane(""), ["gl", "1.0.0", "eu", "none", "amd64"]),
         "elsewhere"
     );
 }

@@ -45,12 +45,9 @@ pub fn child_validator(
     core: &str,
     config: &str,
 ) -> Vec<String> {
-    run::on_child(
-        provider,
-        [parent_core, core],
-        [parent_config, config],
-        |child| sorted(&child.faults().unwrap_or_else(|error| panic!("{error:?}"))),
-    )
+    run::on_child(provider, [parent_core, core], [parent_config, config], |child| {
+        sorted(&child.faults().unwrap_or_else(|error| panic!("{error:?}")))
+    })
 }
 
 fn sorted(faults: &[WebhookError<'_>]) -> Vec<String> {

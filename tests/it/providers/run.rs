@@ -54,18 +54,11 @@ pub fn on_profile<R>(
     let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
-    let ObjectSpec::CloudProfile(written) = &item.body else {
-        panic!("not a CloudProfile")
-    };
+    let ObjectSpec::CloudProfile(written) = &item.body else { panic!("not a CloudProfile") };
     let provider = cpcap::gardener::provider::find(provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
-    check(&Profile {
-        provider,
-        text: item.text,
-        written,
-        part: part.as_ref(),
-    })
+    check(&Profile { provider, text: item.text, written, part: part.as_ref() })
 }
 
 /// Like [`on_profile`], for a NamespacedCloudProfile. Each pair is `[parent, child]`.
@@ -78,17 +71,11 @@ pub fn on_child<R>(
 ) -> R {
     let mut sources = Sources::default();
     let mut add = |name: &str, text: String| {
-        [InputFile {
-            file: sources.add(Source::new(name, text)),
-            fault: None,
-        }]
+        [InputFile { file: sources.add(Source::new(name, text)), fault: None }]
     };
     let parent = add("parent.yaml", profile(provider, core[0], config[0]));
     let child = add("child.yaml", child(provider, core[1], config[1]));
-    let (parent_files, files) = (
-        parse_files(&sources, &parent),
-        parse_files(&sources, &child),
-    );
+    let (parent_files, files) = (parse_files(&sources, &parent), parse_files(&sources, &child));
     let (context, landscape) = (Landscape::new(&parent_files), Landscape::new(&files));
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
@@ -96,12 +83,9 @@ pub fn on_child<R>(
     let provider = cpcap::gardener::provider::find(provider).unwrap();
     let part =
         ProviderConfigSection::read(&item.document.tree, item.text, item.object.node, provider);
-    let parent_part = Cursor::new(
-        &parent.item.document.tree,
-        parent.item.text,
-        parent.item.object.node,
-    )
-    .elsewhere();
+    let parent_part =
+        Cursor::new(&parent.item.document.tree, parent.item.text, parent.item.object.node)
+            .elsewhere();
     let parent_part = ProviderConfigSection::at(parent_part, provider);
     let written = &parents::as_namespaced(item).unwrap().spec;
     validate(&Child {
@@ -119,11 +103,7 @@ impl<'t> Profile<'t> {
     pub fn faults(&self) -> Result<Vec<WebhookError<'t>>, Undecodable> {
         let mut core = self.written.clone();
         effective::default(&mut core);
-        self.provider.validate(
-            &core,
-            &Vocabulary::new(&core.machine_capabilities),
-            self.part,
-        )
+        self.provider.validate(&core, &Vocabulary::new(&core.machine_capabilities), self.part)
     }
 }
 
@@ -145,24 +125,17 @@ impl<'t> Child<'t> {
 /// The source text that each CloudProfile error points to, in order.
 #[track_caller]
 pub fn pointed(provider: &str, core: &str, config: &str) -> Vec<String> {
-    on_profile(provider, core, config, |profile| {
-        texts(profile.text, &profile.faults().unwrap())
-    })
+    on_profile(provider, core, config, |profile| texts(profile.text, &profile.faults().unwrap()))
 }
 
 /// Like [`pointed`], for a NamespacedCloudProfile.
 #[track_caller]
 pub fn pointed_in_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> Vec<String> {
-    on_child(provider, core, config, |child| {
-        texts(child.text, &child.faults().unwrap())
-    })
+    on_child(provider, core, config, |child| texts(child.text, &child.faults().unwrap()))
 }
 
 fn texts(text: &str, faults: &[WebhookError<'_>]) -> Vec<String> {
-    faults
-        .iter()
-        .map(|fault| text[fault.span.range()].to_owned())
-        .collect()
+    faults.iter().map(|fault| text[fault.span.range()].to_owned()).collect()
 }
 
 /// The validating webhook's errors for an update: type, field and source text in the new manifest.
@@ -187,9 +160,7 @@ pub fn updated(provider: &str, old: &str, new: &str) -> Vec<String> {
 /// Why a webhook cannot decode `providerConfig` of a CloudProfile.
 #[track_caller]
 pub fn undecodable(provider: &str, config: &str, webhook: Webhook) -> Option<Undecodable> {
-    on_profile(provider, "", config, |profile| {
-        profile.part.unwrap().undecodable(webhook)
-    })
+    on_profile(provider, "", config, |profile| profile.part.unwrap().undecodable(webhook))
 }
 
 /// The flavors of all versions of a CloudProfile after the mutating webhook, such as `gl@1.0.0
@@ -208,10 +179,7 @@ pub fn mutated(provider: &str, core: &str, config: &str) -> Vec<String> {
 pub fn mutated_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> Vec<String> {
     on_child(provider, core, config, |child| {
         let mut core = child.written.clone();
-        child
-            .provider
-            .mutate_child(&mut core, &child.parent.vocabulary, child.part)
-            .unwrap();
+        child.provider.mutate_child(&mut core, &child.parent.vocabulary, child.part).unwrap();
         flavors(&core)
     })
 }
@@ -228,9 +196,7 @@ pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value 
     on_child(provider, core, config, |child| {
         let (parent_part, part) = (child.parent_section.unwrap(), child.part.unwrap());
         let merged =
-            child
-                .provider
-                .merged(&parent_part.config, &part.config, &child.parent.vocabulary);
+            child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
         cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
             .unwrap()
     })
@@ -249,17 +215,8 @@ pub fn artifact(
         "{core}  machineTypes: [{{name: any}}, {{name: arm, capabilities: {{architecture: \
          [arm64]}}}}]\n"
     );
-    let architecture = if machine_type == "arm" {
-        "arm64"
-    } else {
-        "amd64"
-    };
-    look_up(
-        provider,
-        &core,
-        config,
-        ["gl", "1.0.0", region, machine_type, architecture],
-    )
+    let architecture = if machine_type == "arm" { "arm64" } else { "amd64" };
+    look_up(provider, &core, config, ["gl", "1.0.0", region, machine_type, architecture])
 }
 
 /// A worker's image reference and flavor capabilities, or the reason why there is none. `worker` is
@@ -283,19 +240,13 @@ pub fn look_up(provider: &str, core: &str, config: &str, worker: [&str; 5]) -> S
             Err(NoArtifact::UnknownMachineType) => "unknown machine type".to_owned(),
             Err(NoArtifact::Absent(AbsentEntry::Image)) => "no image".to_owned(),
             Err(NoArtifact::Absent(AbsentEntry::Version)) => "no version".to_owned(),
-            Err(NoArtifact::Absent(AbsentEntry::Region { elsewhere })) => if elsewhere {
-                "only elsewhere"
-            } else {
-                "nowhere"
+            Err(NoArtifact::Absent(AbsentEntry::Region { elsewhere })) => {
+                if elsewhere { "only elsewhere" } else { "nowhere" }.to_owned()
             }
-            .to_owned(),
             Err(NoArtifact::Incompatible { flavors }) => {
                 format!(
                     "incompatible in {:?}",
-                    flavors
-                        .iter()
-                        .map(|(_, clashes)| clashes)
-                        .collect::<Vec<_>>()
+                    flavors.iter().map(|(_, clashes)| clashes).collect::<Vec<_>>()
                 )
             }
             Err(NoArtifact::Ambiguous(flavors)) => format!("{} flavors alike", flavors.len()),
@@ -312,17 +263,9 @@ fn flavors(core: &CloudProfile<'_>) -> Vec<String> {
         .iter()
         .flat_map(|image| image.versions.iter().map(move |version| (image, version)));
     let flavor = |(image, version): (&MachineImage<'_>, &MachineImageVersion<'_>)| {
-        let flavors: Vec<String> = version
-            .capability_flavors
-            .iter()
-            .map(|flavor| written(&flavor.capabilities))
-            .collect();
-        format!(
-            "{}@{} {}",
-            *image.name,
-            *version.version(),
-            flavors.join(" ")
-        )
+        let flavors: Vec<String> =
+            version.capability_flavors.iter().map(|flavor| written(&flavor.capabilities)).collect();
+        format!("{}@{} {}", *image.name, *version.version(), flavors.join(" "))
     };
     versions.map(flavor).collect()
 }
@@ -332,14 +275,7 @@ fn written(capabilities: &Capabilities<'_>) -> String {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
     };
-    format!(
-        "{{{}}}",
-        capabilities
-            .iter()
-            .map(capability)
-            .collect::<Vec<_>>()
-            .join(", ")
-    )
+    format!("{{{}}}", capabilities.iter().map(capability).collect::<Vec<_>>().join(", "))
 }
 
 pub fn profile(provider: &str, core: &str, config: &str) -> String {

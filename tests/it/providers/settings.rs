@@ -16,33 +16,18 @@ fn found(provider: &str, settings: &str) -> Vec<Value> {
          CloudProfileConfig\n{settings}"
     );
     let dir = Dir::with(&[("p.yaml", &text)]);
-    let ran = dir.run(&[
-        "lint",
-        "--level=note",
-        "--format=json",
-        "--select=schema,provider",
-        "p.yaml",
-    ]);
+    let ran =
+        dir.run(&["lint", "--level=note", "--format=json", "--select=schema,provider", "p.yaml"]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let about = |finding: &&Value| !finding["field"].as_str().unwrap().contains("machineImages");
-    report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(about)
-        .cloned()
-        .collect()
+    report["findings"].as_array().unwrap().iter().filter(about).cloned().collect()
 }
 
 fn lines(found: &[Value]) -> Vec<String> {
     found
         .iter()
         .map(|finding| {
-            format!(
-                "{} {}",
-                finding["rule"].as_str().unwrap(),
-                finding["field"].as_str().unwrap()
-            )
+            format!("{} {}", finding["rule"].as_str().unwrap(), finding["field"].as_str().unwrap())
         })
         .collect()
 }
@@ -64,36 +49,22 @@ fn a_misspelt_keystone_is_one_finding() {
     );
     let one = |more: &str, field: &str, intended: &str| {
         let found = openstack(more);
-        assert_eq!(
-            lines(&found),
-            [format!("schema/unknown-field spec.providerConfig.{field}")]
-        );
+        assert_eq!(lines(&found), [format!("schema/unknown-field spec.providerConfig.{field}")]);
         let help = found[0]["help"].as_str().unwrap();
-        assert!(
-            help.contains(&format!("did you mean `{intended}`?")),
-            "{help}"
-        );
+        assert!(help.contains(&format!("did you mean `{intended}`?")), "{help}");
     };
     one(
         "    keystoneURLs: [{region: westeurope, ur: u}, {region: northeurope, url: u}]\n",
         "keystoneURLs[0].ur",
         "url",
     );
-    one(
-        "    keystoneURLs: [{regoin: westeurope, url: u}]\n",
-        "keystoneURLs[0].regoin",
-        "region",
-    );
+    one("    keystoneURLs: [{regoin: westeurope, url: u}]\n", "keystoneURLs[0].regoin", "region");
     one(
         "    keyStoneURLs: [{region: westeurope, url: u}, {region: northeurope, url: u}]\n",
         "keyStoneURLs",
         "keystoneURLs",
     );
-    one(
-        "    keystoneUrls: [{region: westeurope, url: u}]\n",
-        "keystoneUrls",
-        "keystoneURLs",
-    );
+    one("    keystoneUrls: [{region: westeurope, url: u}]\n", "keystoneUrls", "keystoneURLs");
     one("    keyStoneURL: u\n", "keyStoneURL", "keystoneURL");
     one("    keystoneUrl: u\n", "keystoneUrl", "keystoneURL");
     // A misspelt field does not hide a different missing one.
@@ -112,26 +83,15 @@ fn a_misspelt_region_gets_a_suggestion() {
     let near = |found: &[Value], field: &str| {
         assert_eq!(
             lines(found),
-            [format!(
-                "provider/unknown-region spec.providerConfig.{field}.region"
-            )]
+            [format!("provider/unknown-region spec.providerConfig.{field}.region")]
         );
         assert!(
-            found[0]["help"]
-                .as_str()
-                .unwrap()
-                .starts_with("`spec.regions` has `westeurope`;"),
+            found[0]["help"].as_str().unwrap().starts_with("`spec.regions` has `westeurope`;"),
             "{}",
             found[0]["help"]
         );
-        assert_eq!(
-            found[0]["related"][0]["message"],
-            "the profile uses this spelling"
-        );
-        assert_eq!(
-            (&found[0]["type"], &found[0]["severity"]),
-            (&Value::Null, &"warning".into())
-        );
+        assert_eq!(found[0]["related"][0]["message"], "the profile uses this spelling");
+        assert_eq!((&found[0]["type"], &found[0]["severity"]), (&Value::Null, &"warning".into()));
     };
     near(
         &openstack(
@@ -163,9 +123,7 @@ fn a_misspelt_region_gets_a_suggestion() {
     let unused = "provider/unused-setting spec.providerConfig.countUpdateDomains[1].region";
     let lacking = "provider/region-without-setting spec.providerConfig.countUpdateDomains";
     assert_eq!(
-        lines(&azure(
-            "{region: northeurope, count: 5}, {region: westeurope2, count: 5}"
-        )),
+        lines(&azure("{region: northeurope, count: 5}, {region: westeurope2, count: 5}")),
         [lacking, unused]
     );
     let all = "{region: westeurope, count: 5}, {region: southindia, count: 5}, \
@@ -196,9 +154,7 @@ fn every_region_needs_a_keystone_url() {
     );
     // A fallback URL or an unreadable entry may cover any region.
     assert_eq!(
-        lines(&openstack(
-            "    keystoneURLs: [{region: westeurope, url: u}]\n    keystoneURL: v\n"
-        )),
+        lines(&openstack("    keystoneURLs: [{region: westeurope, url: u}]\n    keystoneURL: v\n")),
         [""; 0]
     );
     assert_eq!(
@@ -249,32 +205,12 @@ fn settings_must_refer_to_profile_entries() {
             "    regionConfigs: [{name: westeurope}, {name: mars}]\n",
             "regionConfigs[1].name",
         ),
-        (
-            "ironcore-metal",
-            "    regionConfigs: [{name: mars}]\n",
-            "regionConfigs[0].name",
-        ),
-        (
-            "ironcore-metal",
-            "    machineTypes: [{name: m}, {name: huge}]\n",
-            "machineTypes[1].name",
-        ),
-        (
-            "azure",
-            "    machineTypes: [{name: huge}, {name: m}]\n",
-            "machineTypes[0].name",
-        ),
-        (
-            "hcloud",
-            "    regions: [{name: westeurope}, {name: mars}]\n",
-            "regions[1].name",
-        ),
+        ("ironcore-metal", "    regionConfigs: [{name: mars}]\n", "regionConfigs[0].name"),
+        ("ironcore-metal", "    machineTypes: [{name: m}, {name: huge}]\n", "machineTypes[1].name"),
+        ("azure", "    machineTypes: [{name: huge}, {name: m}]\n", "machineTypes[0].name"),
+        ("hcloud", "    regions: [{name: westeurope}, {name: mars}]\n", "regions[1].name"),
         ("ionos", "    regions: [{name: mars}]\n", "regions[0].name"),
-        (
-            "vsphere",
-            "    regions: [{name: mars, zones: [{name: z}]}]\n",
-            "regions[0].name",
-        ),
+        ("vsphere", "    regions: [{name: mars, zones: [{name: z}]}]\n", "regions[0].name"),
     ];
     for (provider, settings, field) in names {
         assert_eq!(
@@ -313,15 +249,10 @@ fn unknown_fields_in_maps_name_their_object() {
             .collect();
         assert_eq!(
             lines(&found),
-            [format!(
-                "schema/unknown-field spec.providerConfig.metalControlPlanes.{field}"
-            )]
+            [format!("schema/unknown-field spec.providerConfig.metalControlPlanes.{field}")]
         );
         let [output, helped] = ["message", "help"].map(|name| found[0][name].as_str().unwrap());
-        assert!(
-            output.starts_with(message) && helped.contains(help),
-            "{output} {helped}"
-        );
+        assert!(output.starts_with(message) && helped.contains(help), "{output} {helped}");
     };
     let planes = |plane: &str| {
         format!("    metalControlPlanes: {{prod.example: {{{plane}}}, prod: {{}}}}\n")
@@ -355,12 +286,7 @@ fn only_known_fields_are_reported_as_misplaced_provider_settings() {
             .unwrap()
             .to_owned()
     };
-    for field in [
-        "dnsServers",
-        "dhcpDomain",
-        "storageClasses",
-        "requestTimeout",
-    ] {
+    for field in ["dnsServers", "dhcpDomain", "storageClasses", "requestTimeout"] {
         assert!(
             help(field).contains("provider settings belong in `spec.providerConfig`"),
             "{}",
@@ -368,10 +294,6 @@ fn only_known_fields_are_reported_as_misplaced_provider_settings() {
         );
     }
     for field in ["podsCIDRs", "zork", "countFaultDomains"] {
-        assert!(
-            !help(field).contains("provider settings belong"),
-            "{}",
-            help(field)
-        );
+        assert!(!help(field).contains("provider settings belong"), "{}", help(field));
     }
 }

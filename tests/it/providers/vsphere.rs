@@ -38,10 +38,7 @@ fn controller_errors_have_no_error_type() {
     on_profile("vsphere", CORE, &config("path: a", "path: ''"), |profile| {
         let faults = profile.faults().unwrap();
         assert_eq!(
-            faults
-                .iter()
-                .map(|fault| profile.provider.error_type(&fault.what))
-                .collect::<Vec<_>>(),
+            faults.iter().map(|fault| profile.provider.error_type(&fault.what)).collect::<Vec<_>>(),
             [None]
         );
     });
@@ -52,42 +49,24 @@ fn decoding_checks_known_fields_alone() {
     let decode_error =
         |old: &str, new: &str| undecodable("vsphere", &config(old, new), Webhook::Validator);
     assert_eq!(decode_error("namePrefix:", "folder: f, namePrefix:"), None);
-    assert_eq!(
-        decode_error("version: 1.0.0", "version: 1"),
-        Some(Undecodable::Value)
-    );
+    assert_eq!(decode_error("version: 1.0.0", "version: 1"), Some(Undecodable::Value));
 }
 
 #[test]
 fn no_images() {
-    assert_eq!(
-        found(IMAGES, "machineImages: []"),
-        ["FieldValueRequired machineImages"]
-    );
+    assert_eq!(found(IMAGES, "machineImages: []"), ["FieldValueRequired machineImages"]);
     // A regional list does not replace the global one.
     let in_region = format!("name: eu, {IMAGES},");
     let config =
         config("name: eu,", &in_region).replacen(&format!(", {IMAGES}, regions"), ", regions", 1);
-    assert_eq!(
-        validator("vsphere", CORE, &config),
-        ["FieldValueRequired machineImages"]
-    );
+    assert_eq!(validator("vsphere", CORE, &config), ["FieldValueRequired machineImages"]);
 }
 
 #[test]
 fn image_name_empty_or_unknown() {
-    assert_eq!(
-        found("name: gl", "name: ''"),
-        ["FieldValueRequired machineImages[0].name"]
-    );
-    assert_eq!(
-        found("name: gl", "name: g1"),
-        ["FieldValueForbidden machineImages[0].name"]
-    );
-    assert_eq!(
-        pointed("vsphere", CORE, &config("name: gl", "name: g1")),
-        ["g1"]
-    );
+    assert_eq!(found("name: gl", "name: ''"), ["FieldValueRequired machineImages[0].name"]);
+    assert_eq!(found("name: gl", "name: g1"), ["FieldValueForbidden machineImages[0].name"]);
+    assert_eq!(pointed("vsphere", CORE, &config("name: gl", "name: g1")), ["g1"]);
 }
 
 #[test]
@@ -95,33 +74,17 @@ fn no_versions() {
     let versions = "versions: [{version: 1.0.0, path: a}, {version: 2.0.0, path: b}]";
     assert_eq!(
         found(versions, "versions: []"),
-        [
-            "FieldValueInvalid machineImages[0]",
-            "FieldValueRequired machineImages[0].versions"
-        ]
+        ["FieldValueInvalid machineImages[0]", "FieldValueRequired machineImages[0].versions"]
     );
 }
 
 #[test]
 fn version_empty_repeated_or_unknown() {
-    let third = |version: &str| {
-        found(
-            "path: b}",
-            &format!("path: b}}, {{version: {version}, path: c}}"),
-        )
-    };
-    assert_eq!(
-        third("''"),
-        ["FieldValueRequired machineImages[0].versions[2].version"]
-    );
-    assert_eq!(
-        third("2.0.0"),
-        ["FieldValueDuplicate machineImages[0].versions[2].version"]
-    );
-    assert_eq!(
-        third("3.0.0"),
-        ["FieldValueInvalid machineImages[0].versions[2].version"]
-    );
+    let third =
+        |version: &str| found("path: b}", &format!("path: b}}, {{version: {version}, path: c}}"));
+    assert_eq!(third("''"), ["FieldValueRequired machineImages[0].versions[2].version"]);
+    assert_eq!(third("2.0.0"), ["FieldValueDuplicate machineImages[0].versions[2].version"]);
+    assert_eq!(third("3.0.0"), ["FieldValueInvalid machineImages[0].versions[2].version"]);
 }
 
 #[test]
@@ -136,14 +99,8 @@ fn path_empty() {
 
 #[test]
 fn versions_of_the_profile_missing() {
-    assert_eq!(
-        found(", {version: 2.0.0, path: b}", ""),
-        ["FieldValueInvalid machineImages[0]"]
-    );
-    assert_eq!(
-        pointed("vsphere", CORE, &config(", {version: 2.0.0, path: b}", "")),
-        ["gl"]
-    );
+    assert_eq!(found(", {version: 2.0.0, path: b}", ""), ["FieldValueInvalid machineImages[0]"]);
+    assert_eq!(pointed("vsphere", CORE, &config(", {version: 2.0.0, path: b}", "")), ["gl"]);
 }
 
 #[test]
@@ -186,37 +143,24 @@ fn name_prefix() {
 
 #[test]
 fn storage_policy() {
-    assert_eq!(
-        found("policy", "''"),
-        ["FieldValueRequired defaultClassStoragePolicyName"]
-    );
+    assert_eq!(found("policy", "''"), ["FieldValueRequired defaultClassStoragePolicyName"]);
 }
 
 #[test]
 fn machine_type_options() {
-    let options = |list: &str| {
-        found(
-            "namePrefix:",
-            &format!("machineTypeOptions: {list}, namePrefix:"),
-        )
-    };
+    let options =
+        |list: &str| found("namePrefix:", &format!("machineTypeOptions: {list}, namePrefix:"));
     assert_eq!(
         options("[{name: small}, {name: small}]"),
         ["FieldValueDuplicate machineTypeOptions[1].name"]
     );
-    assert_eq!(
-        options("[{name: big}]"),
-        ["FieldValueInvalid machineTypeOptions[0].name"]
-    );
+    assert_eq!(options("[{name: big}]"), ["FieldValueInvalid machineTypeOptions[0].name"]);
     assert!(options("[{name: small, memoryReservationLockedToMax: true}]").is_empty());
 }
 
 #[test]
 fn region_fields() {
-    assert_eq!(
-        found("name: eu", "name: ''"),
-        ["FieldValueRequired regions[0].name"]
-    );
+    assert_eq!(found("name: eu", "name: ''"), ["FieldValueRequired regions[0].name"]);
     for (field, text) in [
         ("vsphereHost", "vsphereHost: h, "),
         ("nsxtHost", "nsxtHost: nsx, "),
@@ -225,23 +169,14 @@ fn region_fields() {
         ("logicalTier0Router", "logicalTier0Router: r, "),
         ("edgeCluster", "edgeCluster: e, "),
     ] {
-        assert_eq!(
-            found(text, ""),
-            [format!("FieldValueRequired regions[0].{field}")]
-        );
+        assert_eq!(found(text, ""), [format!("FieldValueRequired regions[0].{field}")]);
     }
-    assert_eq!(
-        found(&format!("[{ZONE}]"), "[]"),
-        ["FieldValueRequired regions[0].zones"]
-    );
+    assert_eq!(found(&format!("[{ZONE}]"), "[]"), ["FieldValueRequired regions[0].zones"]);
 }
 
 #[test]
 fn dns_servers_for_all_or_for_the_region() {
-    assert_eq!(
-        found(", dnsServers: [1.1.1.1]", ""),
-        ["FieldValueRequired regions[0].dnsServers"]
-    );
+    assert_eq!(found(", dnsServers: [1.1.1.1]", ""), ["FieldValueRequired regions[0].dnsServers"]);
     let config = config(", dnsServers: [1.1.1.1]", "").replacen(
         "name: eu,",
         "name: eu, dnsServers: [1.1.1.1],",
@@ -257,10 +192,7 @@ fn dhcp_options() {
         options("[{code: 42, values: [a]}, {code: 0}]"),
         ["FieldValueInvalid dhcpOptions[1].code"]
     );
-    assert_eq!(
-        options("[{code: -1}]"),
-        ["FieldValueInvalid dhcpOptions[0].code"]
-    );
+    assert_eq!(options("[{code: -1}]"), ["FieldValueInvalid dhcpOptions[0].code"]);
     assert!(options("[{code: 42}]").is_empty());
 }
 
@@ -302,12 +234,7 @@ fn lookup_prefers_regional_images() {
          {name: own, versions: [{version: 1.0.0, path: o}]}],",
     );
     let find = |image, version, region| {
-        look_up(
-            "vsphere",
-            CORE,
-            &config,
-            [image, version, region, "none", "arm64"],
-        )
+        look_up("vsphere", CORE, &config, [image, version, region, "none", "arm64"])
     };
     assert_eq!(find("gl", "1.0.0", "eu"), "path eu {}");
     assert_eq!(find("gl", "1.0.0", "us"), "path a {}");

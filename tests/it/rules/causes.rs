@@ -45,20 +45,12 @@ fn values_under_a_repeated_key_are_not_reported_missing() {
     for text in [VALID, LEGACY, SHOOT] {
         assert_eq!(rules(text), [""; 0]);
         for more in ["spec: {}\n", "spec:\n", "metadata: {}\n", "metadata:\n"] {
-            assert_eq!(
-                rules(&format!("{text}{more}")),
-                once,
-                "{more} behind {text}"
-            );
+            assert_eq!(rules(&format!("{text}{more}")), once, "{more} behind {text}");
         }
     }
     for key in ["kubernetes", "machineImages", "machineTypes", "regions"] {
         let value = if key == "kubernetes" { "{}" } else { "[]" };
-        assert_eq!(
-            rules(&format!("{}  {key}: {value}\n", LEGACY)),
-            once,
-            "{key}"
-        );
+        assert_eq!(rules(&format!("{}  {key}: {value}\n", LEGACY)), once, "{key}");
     }
     // A field that neither duplicate has is reported as missing.
     let without = LEGACY.replace("  regions: [{name: europe}]\n", "");
@@ -71,18 +63,14 @@ fn values_under_a_repeated_key_are_not_reported_missing() {
 #[test]
 fn an_unknown_architecture_is_one_finding() {
     let vocabulary = |values: &str| {
-        let text = LEGACY.replace(
-            "architectures: [amd64]",
-            "capabilityFlavors: [{architecture: [amd64]}]",
-        );
+        let text = LEGACY
+            .replace("architectures: [amd64]", "capabilityFlavors: [{architecture: [amd64]}]");
         let text = text.replace(
             "architecture: amd64}\n  - {name: big",
             "capabilities: {architecture: [amd64]}}\n  - {name: big",
         );
-        let text = text.replace(
-            "memory: 8Gi}",
-            "memory: 8Gi, capabilities: {architecture: [amd64]}}",
-        );
+        let text =
+            text.replace("memory: 8Gi}", "memory: 8Gi, capabilities: {architecture: [amd64]}}");
         text.replace(
             "spec:\n",
             &format!(
@@ -100,10 +88,7 @@ fn an_unknown_architecture_is_one_finding() {
             LEGACY.replace("architectures: [amd64]", "architectures: [x86_64]"),
             "capability/unsupported-legacy-architecture",
         ),
-        (
-            vocabulary("amd64, x86_64"),
-            "capability/unsupported-architecture",
-        ),
+        (vocabulary("amd64, x86_64"), "capability/unsupported-architecture"),
         (
             vocabulary("amd64, x86_64").replacen(
                 "capabilities: {architecture: [amd64]}",
@@ -138,10 +123,7 @@ fn consequences_are_dropped_or_come_last() {
         }
     }
     let unknown = SHOOT.replace("{type: small}", "{type: small, architecture: x86_64}");
-    assert_eq!(
-        rules(&unknown),
-        ["shoot/no-default-image", "shoot/unsupported-value"]
-    );
+    assert_eq!(rules(&unknown), ["shoot/no-default-image", "shoot/unsupported-value"]);
     let by_name = SHOOT
         .replace("cloudProfile: {name: legacy}", "cloudProfileName: legacy")
         .replace("1.33.1", "1.34.1");
@@ -177,12 +159,7 @@ fn a_shoot_with_many_mistakes_reports_all() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|finding| {
-            (
-                finding["rule"].as_str().unwrap(),
-                finding["afterwards"] == true,
-            )
-        })
+        .map(|finding| (finding["rule"].as_str().unwrap(), finding["afterwards"] == true))
         .collect();
     for (rule, afterwards) in [
         ("shoot/no-default-image", false),
@@ -191,15 +168,9 @@ fn a_shoot_with_many_mistakes_reports_all() {
         ("shoot/unknown-machine-type", true),
         ("shoot/unknown-zone", true),
     ] {
-        assert!(
-            findings.contains(&(rule, afterwards)),
-            "{rule}: {findings:?}"
-        );
+        assert!(findings.contains(&(rule, afterwards)), "{rule}: {findings:?}");
     }
-    let marked = findings
-        .iter()
-        .filter(|(_, afterwards)| *afterwards)
-        .count();
+    let marked = findings.iter().filter(|(_, afterwards)| *afterwards).count();
     for format in formats_but("lint", &["json"]) {
         let printed = run(&format);
         assert!(
@@ -222,13 +193,7 @@ fn overwritten_flavors_show_where_they_differ() {
         crate::common::root().join("docs/rules/provider/overwritten-flavors.md"),
     )
     .unwrap();
-    let bad = page
-        .split("```yaml\n")
-        .nth(1)
-        .unwrap()
-        .split("```")
-        .next()
-        .unwrap();
+    let bad = page.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap();
     let same = bad.replace("      - architecture: [arm64]\n", "");
     for (text, at, output) in [
         (
@@ -251,21 +216,15 @@ fn overwritten_flavors_show_where_they_differ() {
             .unwrap()
             .iter()
             .find(|finding| finding["rule"] == "provider/overwritten-flavors");
-        let related = finding.unwrap_or_else(|| panic!("{report:#}"))["related"]
-            .as_array()
-            .unwrap()
-            .clone();
+        let related =
+            finding.unwrap_or_else(|| panic!("{report:#}"))["related"].as_array().unwrap().clone();
         let byte = |value: &Value, end: &str| {
             usize::try_from(value["span"][end]["byte"].as_u64().unwrap()).unwrap()
         };
-        let label = related
-            .iter()
-            .find(|label| label["message"].as_str().unwrap().contains(output));
+        let label =
+            related.iter().find(|label| label["message"].as_str().unwrap().contains(output));
         let label = label.unwrap_or_else(|| panic!("{output}: {related:#?}"));
-        assert!(
-            text[byte(label, "start")..byte(label, "end")].starts_with(at),
-            "{label:#}"
-        );
+        assert!(text[byte(label, "start")..byte(label, "end")].starts_with(at), "{label:#}");
     }
 }
 
@@ -280,23 +239,12 @@ fn a_consequence_names_its_cause() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|finding| {
-            (
-                finding["rule"].as_str().unwrap(),
-                &finding["follows"]["rule"],
-            )
-        })
+        .map(|finding| (finding["rule"].as_str().unwrap(), &finding["follows"]["rule"]))
         .collect();
     let cause = "cloudprofile/missing-kubernetes-versions";
     assert_eq!(
         follows,
-        [
-            (cause, &Value::Null),
-            (
-                "cloudprofile/undetermined-latest-version",
-                &Value::from(cause)
-            ),
-        ]
+        [(cause, &Value::Null), ("cloudprofile/undetermined-latest-version", &Value::from(cause)),]
     );
     let printed = dir.run(&["lint", "x.yaml"]).stdout;
     let words: Vec<&str> = printed.split_whitespace().collect();

@@ -25,13 +25,7 @@ struct Example {
 impl Example {
     fn lint(&self, sources: &Sources) -> Vec<Finding> {
         let inputs = |files: &[FileId]| {
-            files
-                .iter()
-                .map(|file| InputFile {
-                    file: *file,
-                    fault: None,
-                })
-                .collect::<Vec<_>>()
+            files.iter().map(|file| InputFile { file: *file, fault: None }).collect::<Vec<_>>()
         };
         let mut found = lint_with_context(
             sources,
@@ -65,9 +59,7 @@ fn examples(good: bool) -> Vec<Example> {
             let language = words.next().unwrap();
             if language == "yaml" || language == "json" {
                 let own = if is_good { "good" } else { "bad" };
-                let name = words
-                    .next()
-                    .map_or_else(|| format!("{own}.{language}"), str::to_owned);
+                let name = words.next().map_or_else(|| format!("{own}.{language}"), str::to_owned);
                 files.insert(name, block.join("\n") + "\n");
             } else if let Some(command) = block[0].strip_prefix("$ cpcap lint ")
                 && is_good == good
@@ -81,10 +73,7 @@ fn examples(good: bool) -> Vec<Example> {
     }
     for name in ["namespaced", "profile", "valid"] {
         let path = root().join(format!("testdata/examples/{name}.yaml"));
-        let files = [(
-            format!("{name}.yaml"),
-            std::fs::read_to_string(path).unwrap(),
-        )];
+        let files = [(format!("{name}.yaml"), std::fs::read_to_string(path).unwrap())];
         all.extend(example(name, &format!("{name}.yaml"), &files.into()));
     }
     all
@@ -104,15 +93,8 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
         let list = match word {
             "--with" | "--old" => {
                 let name = words.next()?;
-                let file = example
-                    .sources
-                    .add(Source::new(name, files.get(name)?.as_str()));
-                if word == "--with" {
-                    &mut example.context
-                } else {
-                    &mut example.old
-                }
-                .push(file);
+                let file = example.sources.add(Source::new(name, files.get(name)?.as_str()));
+                if word == "--with" { &mut example.context } else { &mut example.old }.push(file);
                 continue;
             }
             "--now" => {
@@ -131,11 +113,7 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
             option if option.starts_with('-') => return None,
             _ => &mut example.inputs,
         };
-        list.push(
-            example
-                .sources
-                .add(Source::new(word, files.get(word)?.as_str())),
-        );
+        list.push(example.sources.add(Source::new(word, files.get(word)?.as_str())));
     }
     if !example.old.is_empty() {
         example.settings.operation = Operation::Update;
@@ -145,23 +123,21 @@ fn example(page: &str, command: &str, files: &BTreeMap<String, String>) -> Optio
 
 /// Recorded CloudProfiles that were changed at random.
 fn mutated() -> impl Iterator<Item = Example> {
-    recorded::sample_cases("mutated/cloudprofile")
-        .into_iter()
-        .map(|case| {
-            let mut sources = Sources::default();
-            let text = case["input"]["object"].as_str().unwrap();
-            let validated = vec![sources.add(Source::new("object.yaml", text))];
-            let mut settings = Settings::at(Time::parse(case["now"].as_str().unwrap()).unwrap());
-            settings.provider_rules = ProviderRules::Off;
-            Example {
-                page: case["id"].as_str().unwrap().to_owned(),
-                sources,
-                inputs: validated,
-                context: Vec::new(),
-                old: Vec::new(),
-                settings,
-            }
-        })
+    recorded::sample_cases("mutated/cloudprofile").into_iter().map(|case| {
+        let mut sources = Sources::default();
+        let text = case["input"]["object"].as_str().unwrap();
+        let validated = vec![sources.add(Source::new("object.yaml", text))];
+        let mut settings = Settings::at(Time::parse(case["now"].as_str().unwrap()).unwrap());
+        settings.provider_rules = ProviderRules::Off;
+        Example {
+            page: case["id"].as_str().unwrap().to_owned(),
+            sources,
+            inputs: validated,
+            context: Vec::new(),
+            old: Vec::new(),
+            settings,
+        }
+    })
 }
 
 /// A single injected mistake.
@@ -176,17 +152,11 @@ enum Damage {
 /// Sets of rules that may report the same mistake, and why they are independent. Each set is sorted.
 const INDEPENDENT: &[(&[&str], &str)] = &[
     (
-        &[
-            "cloudprofile/malformed-image-version",
-            "namespaced/missing-cri",
-        ],
+        &["cloudprofile/malformed-image-version", "namespaced/missing-cri"],
         "another version than that of the parent, so nothing is taken from it",
     ),
     (
-        &[
-            "cloudprofile/missing-name",
-            "namespaced/missing-update-strategy",
-        ],
+        &["cloudprofile/missing-name", "namespaced/missing-update-strategy"],
         "another image than that of the parent, so nothing is taken from it",
     ),
     (
@@ -203,10 +173,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         "the block that would hold both is missing",
     ),
     (
-        &[
-            "namespaced/missing-parent-name",
-            "namespaced/unsupported-parent-kind",
-        ],
+        &["namespaced/missing-parent-name", "namespaced/unsupported-parent-kind"],
         "the block that would hold both is missing",
     ),
     (
@@ -214,11 +181,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         "the block that would hold all of them is missing",
     ),
     (
-        &[
-            "shoot/missing-profile",
-            "shoot/missing-value",
-            "shoot/workers-come-or-go",
-        ],
+        &["shoot/missing-profile", "shoot/missing-value", "shoot/workers-come-or-go"],
         "the block that would hold all of them is missing",
     ),
     (
@@ -248,18 +211,11 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
-        &[
-            "namespaced/missing-architectures",
-            "namespaced/missing-cri",
-            "provider/unmapped-image",
-        ],
+        &["namespaced/missing-architectures", "namespaced/missing-cri", "provider/unmapped-image"],
         "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
-        &[
-            "namespaced/missing-update-strategy",
-            "provider/unmapped-image",
-        ],
+        &["namespaced/missing-update-strategy", "provider/unmapped-image"],
         "a misspelt image of a NamespacedCloudProfile is a new one, which must set all of these",
     ),
     (
@@ -291,50 +247,20 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
 
 /// Rules that may report one mistake several times, and why the findings are independent.
 const MORE_THAN_ONCE: &[(&str, &str)] = &[
-    (
-        "capability/capabilities-without-vocabulary",
-        "each use of a vocabulary that was removed",
-    ),
-    (
-        "capability/flavors-without-vocabulary",
-        "each use of a vocabulary that was removed",
-    ),
-    (
-        "capability/unregistered-name",
-        "each use of a name that the vocabulary no longer has",
-    ),
-    (
-        "capability/unregistered-value",
-        "each use of a value that the vocabulary no longer has",
-    ),
-    (
-        "change/immutable-metadata",
-        "the block that would hold both is missing",
-    ),
-    (
-        "provider/incomplete-entry",
-        "the block that would hold both is missing",
-    ),
-    (
-        "provider/unmapped-flavor",
-        "each flavor of a list that was removed from the provider's part",
-    ),
-    (
-        "provider/missing-region",
-        "each flavor lacks the region that only the other one has now",
-    ),
+    ("capability/capabilities-without-vocabulary", "each use of a vocabulary that was removed"),
+    ("capability/flavors-without-vocabulary", "each use of a vocabulary that was removed"),
+    ("capability/unregistered-name", "each use of a name that the vocabulary no longer has"),
+    ("capability/unregistered-value", "each use of a value that the vocabulary no longer has"),
+    ("change/immutable-metadata", "the block that would hold both is missing"),
+    ("provider/incomplete-entry", "the block that would hold both is missing"),
+    ("provider/unmapped-flavor", "each flavor of a list that was removed from the provider's part"),
+    ("provider/missing-region", "each flavor lacks the region that only the other one has now"),
     (
         "shoot/bad-rollout-budget",
         "the API server treats an unparsable value as zero, and reports both errors",
     ),
-    (
-        "shoot/missing-value",
-        "the block that would hold all of them is missing",
-    ),
-    (
-        "shoot/workerless-setting",
-        "each setting that a Shoot without workers must not have",
-    ),
+    ("shoot/missing-value", "the block that would hold all of them is missing"),
+    ("shoot/workerless-setting", "each setting that a Shoot without workers must not have"),
 ];
 
 /// Fixes that also remove a finding of another rule: the rule with the fix, the other rule, and why
@@ -359,12 +285,7 @@ fn damaged(object: &Value, out: &mut dyn FnMut(Damage, &str, String)) {
     let mut pointers = Vec::new();
     pointers_of(object, "", &mut pointers);
     for pointer in pointers {
-        for damage in [
-            Damage::Removed,
-            Damage::Repeated,
-            Damage::WrongType,
-            Damage::Misspelt,
-        ] {
+        for damage in [Damage::Removed, Damage::Repeated, Damage::WrongType, Damage::Misspelt] {
             let mut object = object.clone();
             if apply(&mut object, damage, &pointer) {
                 out(damage, &pointer, written(&object));
@@ -418,9 +339,7 @@ fn pointers_of(value: &Value, at: &str, out: &mut Vec<String>) {
     match value {
         Value::Object(map) => map.iter().for_each(|(key, value)| go(key.clone(), value)),
         Value::Array(list) => {
-            list.iter()
-                .enumerate()
-                .for_each(|(at, value)| go(at.to_string(), value));
+            list.iter().enumerate().for_each(|(at, value)| go(at.to_string(), value));
         }
         _ => {}
     }
@@ -448,10 +367,7 @@ fn repeated(found: &[Finding]) -> BTreeSet<&'static str> {
         .map(|finding| (key(finding), &finding.message))
         .collect();
     let mut seen = BTreeSet::new();
-    all.iter()
-        .map(|((rule, _), _)| *rule)
-        .filter(|rule| !seen.insert(*rule))
-        .collect()
+    all.iter().map(|((rule, _), _)| *rule).filter(|rule| !seen.insert(*rule)).collect()
 }
 
 #[test]
@@ -539,17 +455,10 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
             }
             let mut sources = example.sources.clone();
             sources.replace(finding.place.file, text);
-            let mut left: Vec<_> = example
-                .lint(&sources)
-                .iter()
-                .map(rule_and_message)
-                .collect();
+            let mut left: Vec<_> = example.lint(&sources).iter().map(rule_and_message).collect();
             fixes += 1;
             for other in before.iter().filter(|other| other.rule != finding.rule) {
-                match left
-                    .iter()
-                    .position(|left| *left == rule_and_message(other))
-                {
+                match left.iter().position(|left| *left == rule_and_message(other)) {
                     Some(at) => drop(left.swap_remove(at)),
                     None if other.cause.is_some() || other.follows => {}
                     // Fixing a consequence may also fix its cause.
@@ -614,13 +523,9 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
         if !after.iter().any(|finding| finding.field == "nonsense") {
             continue;
         }
-        for finding in before
-            .iter()
-            .filter(|finding| finding.stage > Some(Stage::Decoding))
-        {
-            let again = after
-                .iter()
-                .find(|other| rule_and_message(other) == rule_and_message(finding));
+        for finding in before.iter().filter(|finding| finding.stage > Some(Stage::Decoding)) {
+            let again =
+                after.iter().find(|other| rule_and_message(other) == rule_and_message(finding));
             match again {
                 Some(again) if again.afterwards == finding.afterwards => kept += 1,
                 _ => wrong.push((example.page.clone(), again.is_some(), line(finding))),
@@ -763,10 +668,8 @@ fn two_mistakes_do_not_hide_each_other() {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        let (this, that) = (
-                            identify_finding(finding),
-                            identify_finding(cause_finding.unwrap()),
-                        );
+                        let (this, that) =
+                            (identify_finding(finding), identify_finding(cause_finding.unwrap()));
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {
                             a.contains(&this) && b.contains(&that)
                         };
@@ -823,9 +726,8 @@ fn inherited_findings_are_attributed_to_the_parent() {
     let children_file = example.sources.add(Source::new("c.yaml", children));
     let inherited = |example: &Example| -> Vec<(bool, bool)> {
         let found = example.lint(&example.sources);
-        let merged = found
-            .iter()
-            .filter(|finding| finding.field.to_string().starts_with("status."));
+        let merged =
+            found.iter().filter(|finding| finding.field.to_string().starts_with("status."));
         merged
             .map(|finding| {
                 let cause = finding.cause.as_ref();
@@ -843,15 +745,9 @@ fn inherited_findings_are_attributed_to_the_parent() {
     };
     example.inputs = vec![parent_file, children_file];
     let all = inherited(&example);
-    assert!(
-        all.len() >= 4 && all.iter().all(|flags| *flags == (true, true)),
-        "{all:?}"
-    );
+    assert!(all.len() >= 4 && all.iter().all(|flags| *flags == (true, true)), "{all:?}");
     // A parent that is not validated has no finding to follow from.
     (example.inputs, example.context) = (vec![children_file], vec![parent_file]);
     let all = inherited(&example);
-    assert!(
-        all.len() >= 4 && all.iter().all(|flags| *flags == (true, false)),
-        "{all:?}"
-    );
+    assert!(all.len() >= 4 && all.iter().all(|flags| *flags == (true, false)), "{all:?}");
 }

@@ -183,23 +183,11 @@ fn versions_that_affect_different_pools_are_reported_separately() {
         (
             one,
             vec![
-                (
-                    "from `1.0.0` (supported)",
-                    "compatible with pools with machine type `arm`",
-                ),
-                (
-                    "from `1.1.0` (supported)",
-                    "there is no newer supported version",
-                ),
+                ("from `1.0.0` (supported)", "compatible with pools with machine type `arm`"),
+                ("from `1.1.0` (supported)", "there is no newer supported version"),
             ],
         ),
-        (
-            both,
-            vec![(
-                "from `1.1.0` (supported)",
-                "there is no newer supported version",
-            )],
-        ),
+        (both, vec![("from `1.1.0` (supported)", "there is no newer supported version")]),
     ] {
         let all = [
             version("1.0.0", "supported", both),
@@ -208,9 +196,7 @@ fn versions_that_affect_different_pools_are_reported_separately() {
         ];
         let dir = Dir::with(&[(
             "profile.yaml",
-            profile(false, &all.join(", "))
-                .replace("machineTypes: [", arm)
-                .as_str(),
+            profile(false, &all.join(", ")).replace("machineTypes: [", arm).as_str(),
         )]);
         let ran = dir.run(&[
             "lint",
@@ -228,9 +214,7 @@ fn versions_that_affect_different_pools_are_reported_separately() {
         assert_eq!(reported.len(), groups.len(), "{reported:#?}");
         for (from, reason) in groups {
             assert!(
-                reported
-                    .iter()
-                    .any(|message| message.contains(from) && message.contains(reason)),
+                reported.iter().any(|message| message.contains(from) && message.contains(reason)),
                 "{from}, {reason}: {reported:#?}"
             );
         }
@@ -249,16 +233,10 @@ fn the_update_strategy_limits_what_is_reported() {
                 "{{version: 1.0.0, classification: supported}}, {{version: {deprecated}, \
                  classification: deprecated}}"
             );
-            let item = profile(false, &versions).replace(
-                "{name: linux, ",
-                &format!("{{name: linux, updateStrategy: {strategy}, "),
-            );
+            let item = profile(false, &versions)
+                .replace("{name: linux, ", &format!("{{name: linux, updateStrategy: {strategy}, "));
             let (message, shoot_part) = lint_and_maintain(&item, &shoot("AutoRollingUpdate"));
-            assert_eq!(
-                (message.is_some(), shoot_part),
-                (moves, moves),
-                "{strategy} {deprecated}"
-            );
+            assert_eq!((message.is_some(), shoot_part), (moves, moves), "{strategy} {deprecated}");
         }
     }
 }
@@ -271,10 +249,8 @@ fn a_duplicate_image_causes_no_panic() {
         "{version: 1.0.0, classification: supported}, {version: 1.1.0, classification: deprecated}";
     let other = "{version: 1.0.0, classification: supported}";
     for lists in [[moved, other], [other, moved], [moved, moved]] {
-        let twice = profile(
-            false,
-            &format!("{}]}}, {{name: linux, versions: [{}", lists[0], lists[1]),
-        );
+        let twice =
+            profile(false, &format!("{}]}}, {{name: linux, versions: [{}", lists[0], lists[1]));
         let dir = Dir::with(&[("profile.yaml", &twice)]);
         let ran = dir.run(&[
             "lint",
@@ -287,9 +263,7 @@ fn a_duplicate_image_causes_no_panic() {
             .unwrap_or_else(|_| panic!("{}{}", ran.stdout, ran.stderr));
         let findings = report["findings"].as_array().unwrap();
         assert!(
-            findings
-                .iter()
-                .any(|finding| finding["type"] == "FieldValueDuplicate"),
+            findings.iter().any(|finding| finding["type"] == "FieldValueDuplicate"),
             "{}",
             ran.stdout
         );

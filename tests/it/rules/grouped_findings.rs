@@ -27,15 +27,11 @@ fn example(page: &str) -> Option<Example> {
             return Some((files, command.split(' ').map(str::to_owned).collect()));
         }
         let words: Vec<&str> = info.split(' ').collect();
-        if words
-            .iter()
-            .any(|word| word.contains('=') || *word == "latin-1")
-        {
+        if words.iter().any(|word| word.contains('=') || *word == "latin-1") {
             return None;
         }
-        let name = words
-            .get(1)
-            .map_or_else(|| format!("bad.{}", words[0]), |name| (*name).to_owned());
+        let name =
+            words.get(1).map_or_else(|| format!("bad.{}", words[0]), |name| (*name).to_owned());
         files.push((name, block.join("\n") + "\n"));
     }
     None
@@ -44,17 +40,11 @@ fn example(page: &str) -> Option<Example> {
 /// Copies an example with different names, swapping values that rules treat alike.
 fn copy(text: &str, n: usize) -> String {
     let text = if n % 2 == 1 {
-        text.replace("amd64", "\0")
-            .replace("arm64", "amd64")
-            .replace('\0', "arm64")
+        text.replace("amd64", "\0").replace("arm64", "amd64").replace('\0', "arm64")
     } else {
         text.to_owned()
     };
-    let text = if n % 4 > 1 {
-        text.replace("gardenlinux", "suse-chost")
-    } else {
-        text
-    };
+    let text = if n % 4 > 1 { text.replace("gardenlinux", "suse-chost") } else { text };
     text.replace("1877.2.0", &format!("1877.{}.0", n + 2))
 }
 
@@ -132,9 +122,8 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
                 *unnamed.entry(rule.clone()).or_insert(0) += number;
                 continue;
             }
-            let output = rest
-                .split_once(" help: ")
-                .map_or(help.clone(), |(_, help)| squeezed(help));
+            let output =
+                rest.split_once(" help: ").map_or(help.clone(), |(_, help)| squeezed(help));
             *helps.entry((rule.clone(), output)).or_default() += number;
         }
     }
@@ -179,10 +168,8 @@ fn group_help_applies_to_each_finding() {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         let json = dir.run(&[&args[..], &["--format", "json"]].concat());
         let human = run_at(dir.path(), &args, "", &[], Some(10_000));
-        let (expected, (output, mut unnamed)) = (
-            count_json_helps(&json.stdout),
-            count_text_helps(&human.stdout),
-        );
+        let (expected, (output, mut unnamed)) =
+            (count_json_helps(&json.stdout), count_text_helps(&human.stdout));
         groups += human.stdout.matches(" more like this").count();
         several +=
             human.stdout.matches("help: ").count() - human.stdout.matches("\n  help: ").count();
@@ -190,11 +177,8 @@ fn group_help_applies_to_each_finding() {
         for (key, number) in &output {
             let known = expected.get(key).copied().unwrap_or_default();
             if *number > known {
-                writeln!(
-                    faults,
-                    "{name}: {number} times {key:?}, which {known} findings say"
-                )
-                .unwrap();
+                writeln!(faults, "{name}: {number} times {key:?}, which {known} findings say")
+                    .unwrap();
             }
         }
         for (key, number) in &expected {
@@ -207,17 +191,10 @@ fn group_help_applies_to_each_finding() {
                 writeln!(faults, "{name}: {left} findings with {key:?} are not shown").unwrap();
             }
         }
-        for line in human
-            .stdout
-            .lines()
-            .filter(|line| line.contains("with different help"))
-        {
+        for line in human.stdout.lines().filter(|line| line.contains("with different help")) {
             assert!(expected.len() >= NAMED, "{name}: {line}");
         }
     }
     assert!(faults.is_empty(), "{faults}");
-    assert!(
-        groups > 100 && several > 10,
-        "{groups} groups, {several} with other helps"
-    );
+    assert!(groups > 100 && several > 10, "{groups} groups, {several} with other helps");
 }

@@ -23,12 +23,8 @@ spec:
 ";
 
 fn findings(dir: &Dir, args: &[&str]) -> Vec<Value> {
-    let mut all = vec![
-        "lint",
-        "--level=note",
-        "--format=json",
-        "--ignore=namespaced/required-verbs",
-    ];
+    let mut all =
+        vec!["lint", "--level=note", "--format=json", "--ignore=namespaced/required-verbs"];
     all.extend(args);
     let ran = dir.run(&all);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
@@ -58,10 +54,7 @@ fn the_nearest_parent_wins() {
         ("b/c/child.yaml", CHILD),
     ]);
     let found = findings(&dir, &["--with", "a", "--with", "b", "b/c"]);
-    assert_eq!(
-        lines(&found),
-        ["namespaced/ambiguous-parent input b/c/child.yaml:5"]
-    );
+    assert_eq!(lines(&found), ["namespaced/ambiguous-parent input b/c/child.yaml:5"]);
     let used = &found[0]["related"][0];
     assert_eq!(used["file"], "b/parent.yaml");
     // An input file is not also loaded as context.
@@ -97,16 +90,10 @@ fn a_parent_that_cannot_be_read_is_not_missing() {
 fn a_similarly_named_parent_is_suggested() {
     let dir = Dir::with(&[
         ("parent.yaml", PARENT),
-        (
-            "child.yaml",
-            &CHILD.replace("name: example}", "name: exmaple}"),
-        ),
+        ("child.yaml", &CHILD.replace("name: example}", "name: exmaple}")),
     ]);
     let found = findings(&dir, &["--with", "parent.yaml", "child.yaml"]);
-    assert_eq!(
-        lines(&found),
-        ["namespaced/unknown-parent input child.yaml:5"]
-    );
+    assert_eq!(lines(&found), ["namespaced/unknown-parent input child.yaml:5"]);
     assert!(
         found[0]["help"]
             .as_str()
@@ -116,10 +103,7 @@ fn a_similarly_named_parent_is_suggested() {
         found[0]["help"]
     );
     let near = &found[0]["related"][0];
-    assert_eq!(
-        (&near["file"], &near["span"]["start"]["line"]),
-        (&"parent.yaml".into(), &3.into())
-    );
+    assert_eq!((&near["file"], &near["span"]["start"]["line"]), (&"parent.yaml".into(), &3.into()));
 }
 
 #[test]
@@ -130,22 +114,11 @@ fn inherited_errors_point_to_the_parent() {
     );
     let dir = Dir::with(&[("parent.yaml", &parent), ("child.yaml", CHILD)]);
     let found = findings(&dir, &["--with", "parent.yaml", "child.yaml"]);
-    assert_eq!(
-        lines(&found),
-        ["lifecycle/expiring-latest-version admission parent.yaml:7"]
-    );
+    assert_eq!(lines(&found), ["lifecycle/expiring-latest-version admission parent.yaml:7"]);
     assert_eq!(found[0]["name"], "mine");
-    assert!(
-        found[0]["message"]
-            .as_str()
-            .unwrap()
-            .contains("inherited from the parent")
-    );
+    assert!(found[0]["message"].as_str().unwrap().contains("inherited from the parent"));
     let related = found[0]["related"].as_array().unwrap();
-    assert!(
-        related.iter().any(|label| label["file"] == "child.yaml"),
-        "{related:?}"
-    );
+    assert!(related.iter().any(|label| label["file"] == "child.yaml"), "{related:?}");
 }
 
 #[test]
@@ -156,10 +129,7 @@ fn errors_involving_the_child_point_to_the_child() {
     );
     let dir = Dir::with(&[("parent.yaml", PARENT), ("child.yaml", &child)]);
     let found = findings(&dir, &["--with", "parent.yaml", "child.yaml"]);
-    assert_eq!(
-        lines(&found),
-        ["lifecycle/expiring-latest-version admission child.yaml:8"]
-    );
+    assert_eq!(lines(&found), ["lifecycle/expiring-latest-version admission child.yaml:8"]);
 }
 
 #[test]
@@ -195,10 +165,7 @@ fn a_truncated_child_is_validated_without_its_parent() {
     );
     let dir = Dir::with(&[("parent.yaml", PARENT), ("child.yaml", &child)]);
     let found = lines(&findings(&dir, &["--with", "parent.yaml", "child.yaml"]));
-    assert!(
-        found.iter().all(|line| !line.contains("admission")),
-        "{found:?}"
-    );
+    assert!(found.iter().all(|line| !line.contains("admission")), "{found:?}");
 }
 /// Selection rules use the merged profile, but report only the child's own entries.
 #[test]
@@ -214,19 +181,8 @@ fn selection_rules_apply_to_the_child() {
         {kind: CloudProfile, name: example}\n  machineTypes:\n  - \
         {name: arm, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {architecture: [arm64]}}\n";
     let dir = Dir::with(&[("parent.yaml", parent), ("child.yaml", child)]);
-    let ran = dir.run(&[
-        "lint",
-        "--format",
-        "compact",
-        "--with",
-        "parent.yaml",
-        "child.yaml",
-    ]);
-    let lines: Vec<&str> = ran
-        .stdout
-        .lines()
-        .filter(|line| line.contains("[selection/"))
-        .collect();
+    let ran = dir.run(&["lint", "--format", "compact", "--with", "parent.yaml", "child.yaml"]);
+    let lines: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("[selection/")).collect();
     assert_eq!(lines.len(), 1, "{}", ran.stdout);
     let wanted = "child.yaml:7:12: warning[selection/machine-type-without-image] \
         status.cloudProfileSpec.machineTypes[1]:";
@@ -246,12 +202,7 @@ fn entries_are_compared_as_the_server_stores_them() {
         let dir = Dir::with(&[("parent.yaml", &parent), ("child.yaml", &child)]);
         let found = findings(
             &dir,
-            &[
-                "--select=namespaced/shadowed-entry",
-                "--with",
-                "parent.yaml",
-                "child.yaml",
-            ],
+            &["--select=namespaced/shadowed-entry", "--with", "parent.yaml", "child.yaml"],
         );
         assert_eq!(found.len(), 1, "{found:?}");
         format!(
@@ -261,10 +212,7 @@ fn entries_are_compared_as_the_server_stores_them() {
         )
     };
     let (same, other) = (describe_finding("true"), describe_finding("false"));
-    assert!(
-        same.starts_with("note: ") && same.ends_with("differ in `cpu`"),
-        "{same}"
-    );
+    assert!(same.starts_with("note: ") && same.ends_with("differ in `cpu`"), "{same}");
     assert!(
         other.starts_with("note: ") && other.ends_with("differ in `cpu` and `usable`"),
         "{other}"
@@ -289,16 +237,10 @@ fn list_rejections(
     }
     args.extend(operation);
     let found = findings(&dir, &args);
-    let errors = found
-        .iter()
-        .filter(|finding| finding["severity"] == "error");
+    let errors = found.iter().filter(|finding| finding["severity"] == "error");
     errors
         .map(|finding| {
-            format!(
-                "{} {}",
-                finding["rule"].as_str().unwrap(),
-                finding["field"].as_str().unwrap()
-            )
+            format!("{} {}", finding["rule"].as_str().unwrap(), finding["field"].as_str().unwrap())
         })
         .collect()
 }
@@ -318,16 +260,8 @@ fn a_namespace_is_a_label() {
     ] {
         let child = CHILD.replace("namespace: garden", &format!("namespace: {namespace}"));
         let errors = vec!["metadata/malformed-namespace metadata.namespace"; faults];
-        assert_eq!(
-            list_rejections(PARENT, None, &child, &[]),
-            errors,
-            "{namespace}"
-        );
-        assert_eq!(
-            list_rejections(PARENT, Some(&child), &child, &[]),
-            errors,
-            "{namespace}"
-        );
+        assert_eq!(list_rejections(PARENT, None, &child, &[]), errors, "{namespace}");
+        assert_eq!(list_rejections(PARENT, Some(&child), &child, &[]), errors, "{namespace}");
     }
 }
 
@@ -345,18 +279,11 @@ fn an_update_cannot_begin_a_deletion() {
         (
             "",
             format!("{time}{}", period(5)),
-            vec![
-                rule("deletionTimestamp"),
-                rule("deletionGracePeriodSeconds"),
-            ],
+            vec![rule("deletionTimestamp"), rule("deletionGracePeriodSeconds")],
         ),
         (time, other.to_owned(), vec![]),
         (time, String::new(), vec![]),
-        (
-            "",
-            ", creationTimestamp: \"2026-01-02T00:00:00Z\"".to_owned(),
-            vec![],
-        ),
+        ("", ", creationTimestamp: \"2026-01-02T00:00:00Z\"".to_owned(), vec![]),
         (
             ", creationTimestamp: \"2026-01-01T00:00:00Z\"",
             ", creationTimestamp: \"2026-01-02T00:00:00Z\"".to_owned(),
@@ -381,27 +308,13 @@ fn equal_values_in_a_different_notation_are_a_change() {
         )
     };
     let machine = |fields: &str| {
-        child(&format!(
-            "  machineTypes: [{{name: own, architecture: amd64, {fields}}}]\n"
-        ))
+        child(&format!("  machineTypes: [{{name: own, architecture: amd64, {fields}}}]\n"))
     };
     let same = [
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: \"2\", gpu: \"0\", memory: 8Gi",
-        ),
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: 2, gpu: 0, memory: 8192Mi",
-        ),
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: 2, gpu: 0, memory: \" 8Gi \"",
-        ),
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: 2, gpu: 0, memory: 8Gi, usable: true",
-        ),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: \"2\", gpu: \"0\", memory: 8Gi"),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2, gpu: 0, memory: 8192Mi"),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2, gpu: 0, memory: \" 8Gi \""),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2, gpu: 0, memory: 8Gi, usable: true"),
         ("cpu: 2, memory: 8Gi", "cpu: 2, gpu: null, memory: 8Gi"),
     ];
     for (old, new) in same {
@@ -414,18 +327,9 @@ fn equal_values_in_a_different_notation_are_a_change() {
     let changed = [
         ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2, memory: 8Gi"),
         ("cpu: 2, memory: 8Gi", "cpu: 2, gpu: 0, memory: 8Gi"),
-        (
-            "cpu: 2, gpu: 0, memory: 1Gi",
-            "cpu: 2, gpu: 0, memory: 1024Mi",
-        ),
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: 2000m, gpu: 0, memory: 8Gi",
-        ),
-        (
-            "cpu: 2, gpu: 0, memory: 8Gi",
-            "cpu: 2, gpu: 0m, memory: 8Gi",
-        ),
+        ("cpu: 2, gpu: 0, memory: 1Gi", "cpu: 2, gpu: 0, memory: 1024Mi"),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2000m, gpu: 0, memory: 8Gi"),
+        ("cpu: 2, gpu: 0, memory: 8Gi", "cpu: 2, gpu: 0m, memory: 8Gi"),
         (
             "cpu: 2, gpu: 0, memory: 8Gi",
             "cpu: 2, gpu: 0, memory: 8Gi, storage: {minSize: 1Gi, type: a, class: b}",
@@ -435,17 +339,11 @@ fn equal_values_in_a_different_notation_are_a_change() {
         let errors = list_rejections(PARENT, Some(&machine(old)), &machine(new), &[]);
         let expected = "lifecycle/expiring-latest-version \
             status.cloudProfileSpec.kubernetes.versions[].expirationDate";
-        assert!(
-            errors.iter().any(|error| error == expected),
-            "{old} {new}: {errors:?}"
-        );
+        assert!(errors.iter().any(|error| error == expected), "{old} {new}: {errors:?}");
     }
     // A fraction of a second is a change too.
     let fraction = child("").replace("00:00:00Z", "00:00:00.5Z");
-    assert_eq!(
-        list_rejections(PARENT, Some(&fraction), &fraction, &[]),
-        Vec::<String>::new()
-    );
+    assert_eq!(list_rejections(PARENT, Some(&fraction), &fraction, &[]), Vec::<String>::new());
     assert!(!list_rejections(PARENT, Some(&child("")), &fraction, &[]).is_empty());
 }
 
@@ -477,13 +375,8 @@ fn an_image_without_content_is_dropped() {
     );
     for strategy in ["minor", "sideways"] {
         assert!(
-            !list_rejections(
-                PARENT,
-                None,
-                &image(&format!(", updateStrategy: {strategy}")),
-                &[]
-            )
-            .is_empty(),
+            !list_rejections(PARENT, None, &image(&format!(", updateStrategy: {strategy}")), &[])
+                .is_empty(),
             "{strategy}"
         );
     }
@@ -505,14 +398,8 @@ fn an_inactive_version_is_an_error_only_if_already_stored() {
         )
     };
     let table = [
-        (
-            kubernetes("1.20.0"),
-            "namespaced/unknown-kubernetes-version",
-        ),
-        (
-            kubernetes("latest"),
-            "cloudprofile/malformed-kubernetes-version",
-        ),
+        (kubernetes("1.20.0"), "namespaced/unknown-kubernetes-version"),
+        (kubernetes("latest"), "cloudprofile/malformed-kubernetes-version"),
         (image("own", ""), "namespaced/missing-cri"),
         (
             image("linux", ", kubeletVersionConstraint: nonsense"),
@@ -520,11 +407,7 @@ fn an_inactive_version_is_an_error_only_if_already_stored() {
         ),
     ];
     for (child, rule) in &table {
-        assert_eq!(
-            list_rejections(PARENT, None, child, &[]),
-            Vec::<String>::new(),
-            "{rule}"
-        );
+        assert_eq!(list_rejections(PARENT, None, child, &[]), Vec::<String>::new(), "{rule}");
         assert_eq!(
             list_rejections(PARENT, None, child, &["--operation", "create"]),
             Vec::<String>::new(),
@@ -537,10 +420,7 @@ fn an_inactive_version_is_an_error_only_if_already_stored() {
         );
         let changed = format!("{child}  limits: {{maxNodesTotal: 5}}\n");
         let stored = list_rejections(PARENT, Some(child), &changed, &[]);
-        assert!(
-            stored.iter().any(|error| error.starts_with(rule)),
-            "{rule}: {stored:?}"
-        );
+        assert!(stored.iter().any(|error| error.starts_with(rule)), "{rule}: {stored:?}");
     }
     // Findings that follow a possibly dropped version are still definite.
     let both = format!(
@@ -601,16 +481,11 @@ fn images_that_differ_by_case_only_are_found() {
                  architectures: [amd64], cri: [{{name: containerd}}]}}]}}"
             )
         };
-        format!(
-            "machineImages: [{}]",
-            names.iter().map(image).collect::<Vec<_>>().join(", ")
-        )
+        format!("machineImages: [{}]", names.iter().map(image).collect::<Vec<_>>().join(", "))
     };
     let profile = |names: &[&str]| {
-        PARENT.replace(
-            "machineImages: [{name: linux, versions: [{version: 1.0.0}]}]",
-            &images(names),
-        )
+        PARENT
+            .replace("machineImages: [{name: linux, versions: [{version: 1.0.0}]}]", &images(names))
     };
     let child = |names: &[&str]| format!("{CHILD}  {}\n", images(names));
     for (names, count) in [
@@ -625,12 +500,9 @@ fn images_that_differ_by_case_only_are_found() {
             "{names:?}"
         );
     }
-    for (names, count) in [
-        (&["Linux"][..], 1),
-        (&["own", "Own"], 1),
-        (&["own"], 0),
-        (&["Linux", "LINUX"], 2),
-    ] {
+    for (names, count) in
+        [(&["Linux"][..], 1), (&["own", "Own"], 1), (&["own"], 0), (&["Linux", "LINUX"], 2)]
+    {
         assert_eq!(
             count_findings(PARENT, &child(names), "namespaced/image-name-in-other-case"),
             count,
@@ -692,10 +564,7 @@ fn types_that_are_available_nowhere_are_found() {
         );
     }
     let hidden = profile(&one(machine)).replace("memory: 8Gi}", "memory: 8Gi, usable: false}");
-    assert_eq!(
-        count_findings(&hidden, CHILD, "design/type-available-nowhere"),
-        0
-    );
+    assert_eq!(count_findings(&hidden, CHILD, "design/type-available-nowhere"), 0);
     // Entries that the child adds are reported only for the child.
     let own = format!(
         "{CHILD}  machineTypes: [{{name: other, cpu: 1, gpu: 0, memory: 1Gi}}]\n  volumeTypes: \
@@ -705,18 +574,8 @@ fn types_that_are_available_nowhere_are_found() {
     for (regions, count) in [
         (one(", unavailableMachineTypes: [other]"), 1),
         (one(nvme), 1),
-        (
-            format!(
-                "{}, {{name: asia, zones: [{}]}}",
-                one(nvme),
-                zone("b", nvme)
-            ),
-            1,
-        ),
-        (
-            format!("{}, {{name: asia, zones: [{}]}}", one(nvme), zone("b", "")),
-            0,
-        ),
+        (format!("{}, {{name: asia, zones: [{}]}}", one(nvme), zone("b", nvme)), 1),
+        (format!("{}, {{name: asia, zones: [{}]}}", one(nvme), zone("b", "")), 0),
         (one(machine), 2),
     ] {
         assert_eq!(
@@ -735,10 +594,7 @@ fn incomplete_legacy_architectures_are_reported() {
              machineImages: [{{name: linux, versions: [{{version: 1.0.0{architectures}, \
              capabilityFlavors: [{flavors}]}}]}}]"
         );
-        PARENT.replace(
-            "machineImages: [{name: linux, versions: [{version: 1.0.0}]}]",
-            &image,
-        )
+        PARENT.replace("machineImages: [{name: linux, versions: [{version: 1.0.0}]}]", &image)
     };
     let both = "{architecture: [amd64]}, {architecture: [arm64]}";
     for (architectures, flavors, count) in [
@@ -767,11 +623,7 @@ fn incomplete_legacy_architectures_are_reported() {
                  capabilityFlavors: [{flavors}]}}]}}]\n"
             );
             assert_eq!(
-                count_findings(
-                    &profile("", both),
-                    &child,
-                    "capability/incomplete-architectures"
-                ),
+                count_findings(&profile("", both), &child, "capability/incomplete-architectures"),
                 count,
                 "{child}"
             );
@@ -803,10 +655,8 @@ fn help_for_an_inherited_lifecycle_is_actionable_in_the_child() {
             "child.yaml",
         ],
     );
-    let mixed = found
-        .iter()
-        .find(|finding| finding["rule"] == "lifecycle/mixed-lifecycle")
-        .unwrap();
+    let mixed =
+        found.iter().find(|finding| finding["rule"] == "lifecycle/mixed-lifecycle").unwrap();
     let help = mixed["help"].as_str().unwrap();
     assert!(
         help.contains("which only the parent can change") && !help.contains("either remove"),
@@ -828,10 +678,7 @@ fn a_missing_field_does_not_hide_errors_at_the_same_key() {
         r#""lifecycle": [{"classification": "deprecated", "startTime": "2026-06-01T00:00:00Z"}]"#;
     let constraint = r#""kubeletVersionConstraint": "< 1.34""#;
     let mut reported = Vec::new();
-    for entry in [
-        [constraint, timeline, version],
-        [timeline, constraint, version],
-    ] {
+    for entry in [[constraint, timeline, version], [timeline, constraint, version]] {
         let child = format!(
             r#"{{"apiVersion": "core.gardener.cloud/v1beta1", "kind": "NamespacedCloudProfile",
             "metadata": {{"name": "c", "namespace": "n"}}, "spec": {{"parent": {{"kind": "CloudProfile", "name": "p"}},
@@ -840,21 +687,15 @@ fn a_missing_field_does_not_hide_errors_at_the_same_key() {
         );
         let dir = Dir::with(&[("parent.yaml", parent), ("child.yaml", &child)]);
         let found = findings(&dir, &["--with", "parent.yaml", "child.yaml"]);
-        let mut rules: Vec<String> = found
-            .iter()
-            .map(|finding| finding["rule"].to_string())
-            .collect();
+        let mut rules: Vec<String> =
+            found.iter().map(|finding| finding["rule"].to_string()).collect();
         rules.sort();
         reported.push(rules);
     }
     assert_eq!(reported[0], reported[1]);
     assert!(
-        reported[0]
-            .iter()
-            .any(|rule| rule.contains("disabled-gate"))
-            && reported[0]
-                .iter()
-                .any(|rule| rule.contains("missing-flavors")),
+        reported[0].iter().any(|rule| rule.contains("disabled-gate"))
+            && reported[0].iter().any(|rule| rule.contains("missing-flavors")),
         "{reported:?}"
     );
 }

@@ -3,10 +3,8 @@
 #[test]
 fn every_page_belongs_to_a_rule() {
     for path in crate::common::files_below("docs/rules") {
-        let name = path
-            .strip_prefix(crate::common::root().join("docs/rules"))
-            .unwrap()
-            .with_extension("");
+        let name =
+            path.strip_prefix(crate::common::root().join("docs/rules")).unwrap().with_extension("");
         let name = name.to_str().unwrap().replace('\\', "/");
         assert!(
             cpcap::check::rules::find(&name).is_some(),
@@ -46,11 +44,6 @@ fn pages_start_with_the_rule_name_and_summary() {
         let title = format!("# {}\n", rule.name);
         assert!(rule.docs.starts_with(&title), "{}", rule.name);
         let paragraph = page.lines().skip(2).take_while(|line| !line.is_empty());
-        assert_eq!(
-            paragraph.collect::<Vec<_>>().join(" "),
-            rule.summary,
-            "{}",
-            rule.name
-        );
+        assert_eq!(paragraph.collect::<Vec<_>>().join(" "), rule.summary, "{}", rule.name);
     }
 }

@@ -13,12 +13,10 @@ use crate::common::{Dir, golden, root};
 
 /// Builds an object that has only the field at `path`.
 fn manifest(kind: &str, path: &str, value: Value) -> String {
-    let mut object = path
-        .rsplit('.')
-        .fold(value, |inner, step| match step.strip_suffix("[]") {
-            Some(list) => json!({list: [inner]}),
-            None => json!({step: inner}),
-        });
+    let mut object = path.rsplit('.').fold(value, |inner, step| match step.strip_suffix("[]") {
+        Some(list) => json!({list: [inner]}),
+        None => json!({step: inner}),
+    });
     object["apiVersion"] = json!("core.gardener.cloud/v1beta1");
     object["kind"] = json!(kind);
     object["metadata"] = json!({"name": "example"});
@@ -56,22 +54,16 @@ fn each_field_is_known_on_one_side_of_its_release() {
             assert_eq!(findings.len(), 1, "{path}");
             assert_eq!(findings[0]["field"], path.replace("[]", "[0]"));
             let message = findings[0]["message"].as_str().unwrap();
-            assert!(
-                message.contains(&format!("Gardener 1.{minor}")),
-                "{message}"
-            );
+            assert!(message.contains(&format!("Gardener 1.{minor}")), "{message}");
         }
     }
 }
 
 #[test]
 fn kubernetes_support_changes_with_the_release() {
-    for (kubernetes, supported, unsupported) in [
-        ("1.35.0", 136, 135),
-        ("1.30.9", 140, 141),
-        ("1.31", 141, 142),
-        ("1.36.1", 145, 144),
-    ] {
+    for (kubernetes, supported, unsupported) in
+        [("1.35.0", 136, 135), ("1.30.9", 140, 141), ("1.31", 141, 142), ("1.36.1", 145, 144)]
+    {
         let shoot = manifest("Shoot", "spec.kubernetes.version", json!(kubernetes));
         let counts = [supported, unsupported]
             .map(|minor| lint(&shoot, minor, "lifecycle/unsupported-kubernetes").len());
@@ -89,16 +81,11 @@ fn each_behavior_has_a_transcript_on_both_sides_of_its_release() {
             continue;
         };
         let title = format!("{behavior:?}\n");
-        let section = transcript
-            .split("\n## ")
-            .find(|section| section.starts_with(&title))
-            .expect(&title);
+        let section =
+            transcript.split("\n## ").find(|section| section.starts_with(&title)).expect(&title);
         let previous = GardenerRelease::new(change.release.minor() - 1, 0);
         for release in [previous, change.release].iter().chain(change.backports) {
-            assert!(
-                section.contains(&format!("--gardener-version {release}")),
-                "{title}{release}"
-            );
+            assert!(section.contains(&format!("--gardener-version {release}")), "{title}{release}");
         }
     }
 }
@@ -110,9 +97,7 @@ fn the_language_server_uses_the_configured_release() {
         let dir = Dir::with(&[(".cpcap.yaml", &format!("gardener-version: v{version}"))]);
         let mut client = crate::lsp::client::Client::new(dir.path(), &json!({}));
         client.open(&dir.path().join("unsaved.json"), &profile);
-        let published = client
-            .wait_for_notification("textDocument/publishDiagnostics")
-            .to_string();
+        let published = client.wait_for_notification("textDocument/publishDiagnostics").to_string();
         assert_eq!(
             published.contains("requires Gardener 1.150 or later"),
             is_reported,
@@ -128,10 +113,7 @@ fn the_language_server_uses_the_configured_release() {
 fn the_reference_shows_the_table() {
     let path = root().join("docs/reference/releases.md");
     let (page, header) = (fs::read_to_string(&path).unwrap(), "| Release | Change |\n");
-    let mut expected = format!(
-        "{}{header}| --- | --- |\n",
-        page.split_once(header).unwrap().0
-    );
+    let mut expected = format!("{}{header}| --- | --- |\n", page.split_once(header).unwrap().0);
     for change in CHANGES {
         let description = match change.effect {
             Introduces(_, text) => text.to_owned(),
@@ -143,11 +125,8 @@ fn the_reference_shows_the_table() {
             NotSimulated(text) => format!("{text} *Not simulated.*"),
             _ => panic!("no description for {change:?}"),
         };
-        let releases: Vec<String> = [change.release]
-            .iter()
-            .chain(change.backports)
-            .map(ToString::to_string)
-            .collect();
+        let releases: Vec<String> =
+            [change.release].iter().chain(change.backports).map(ToString::to_string).collect();
         writeln!(expected, "| {} | {description} |", releases.join(", ")).unwrap();
     }
     golden(path, &expected);

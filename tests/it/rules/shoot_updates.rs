@@ -64,20 +64,10 @@ const OWN: &str = "kind: NamespacedCloudProfile, name: own";
 
 /// Lints an object with `profiles` as context, as an update of `old` if given.
 fn lint(profiles: &[&str], old: Option<&str>, object: &str, more: &[&str]) -> Vec<Value> {
-    let names: Vec<String> = (0..profiles.len())
-        .map(|at| format!("profile{at}.yaml"))
-        .collect();
-    let mut files: Vec<(&str, &str)> = names
-        .iter()
-        .map(String::as_str)
-        .zip(profiles.iter().copied())
-        .collect();
-    let mut args = vec![
-        "lint",
-        "--level=note",
-        "--format=json",
-        "--now=2026-11-27T00:00:00Z",
-    ];
+    let names: Vec<String> = (0..profiles.len()).map(|at| format!("profile{at}.yaml")).collect();
+    let mut files: Vec<(&str, &str)> =
+        names.iter().map(String::as_str).zip(profiles.iter().copied()).collect();
+    let mut args = vec!["lint", "--level=note", "--format=json", "--now=2026-11-27T00:00:00Z"];
     files.push(("object.yaml", object));
     for name in &names {
         args.extend(["--with", name.as_str()]);
@@ -103,20 +93,15 @@ fn errors(findings: &[Value]) -> Vec<String> {
             finding["field"].as_str()?
         ))
     };
-    let mut all: Vec<String> = findings
-        .iter()
-        .filter(|finding| finding["afterwards"] != true)
-        .filter_map(error)
-        .collect();
+    let mut all: Vec<String> =
+        findings.iter().filter(|finding| finding["afterwards"] != true).filter_map(error).collect();
     all.sort();
     all
 }
 
 fn messages(findings: &[Value], rule: &str) -> Vec<String> {
     let rule_findings = findings.iter().filter(|finding| finding["rule"] == rule);
-    rule_findings
-        .map(|finding| finding["message"].as_str().unwrap().to_owned())
-        .collect()
+    rule_findings.map(|finding| finding["message"].as_str().unwrap().to_owned()).collect()
 }
 
 /// Calls `check` for both profile formats, with references to the profile and to its child.
@@ -129,35 +114,15 @@ fn each_profile(mut check: impl FnMut(&[&str], &str)) {
 
 #[test]
 fn existing_pools_may_move_to_an_expired_image_version_but_not_to_an_unavailable_one() {
-    let at = |index: usize| {
-        vec![format!(
-            "Invalid spec.provider.workers[{index}].machine.image"
-        )]
-    };
+    let at = |index: usize| vec![format!("Invalid spec.provider.workers[{index}].machine.image")];
     each_profile(|profiles, reference| {
         let stored = shoot(reference, &pool("a", "small", "2.0.0"), "");
         let update = |pools: &[String]| {
-            errors(&lint(
-                profiles,
-                Some(&stored),
-                &shoot(reference, &pools.join(", "), ""),
-                &[],
-            ))
+            errors(&lint(profiles, Some(&stored), &shoot(reference, &pools.join(", "), ""), &[]))
         };
-        assert!(
-            update(&[pool("a", "small", "3.0.0")]).is_empty(),
-            "expired and higher"
-        );
-        assert_eq!(
-            update(&[pool("a", "small", "1.0.0")]),
-            at(0),
-            "expired and lower"
-        );
-        assert_eq!(
-            update(&[pool("a", "small", "4.0.0")]),
-            at(0),
-            "not available yet"
-        );
+        assert!(update(&[pool("a", "small", "3.0.0")]).is_empty(), "expired and higher");
+        assert_eq!(update(&[pool("a", "small", "1.0.0")]), at(0), "expired and lower");
+        assert_eq!(update(&[pool("a", "small", "4.0.0")]), at(0), "not available yet");
         let kept = pool("a", "small", "2.0.0");
         for version in ["1.0.0", "3.0.0", "4.0.0"] {
             assert_eq!(
@@ -171,11 +136,7 @@ fn existing_pools_may_move_to_an_expired_image_version_but_not_to_an_unavailable
             errors(&lint(profiles, Some(&unavailable), &unavailable, &[])).is_empty(),
             "what stays is not asked"
         );
-        assert_eq!(
-            errors(&lint(profiles, None, &unavailable, &[])),
-            at(0),
-            "a new Shoot"
-        );
+        assert_eq!(errors(&lint(profiles, None, &unavailable, &[])), at(0), "a new Shoot");
     });
 }
 
@@ -183,16 +144,10 @@ fn existing_pools_may_move_to_an_expired_image_version_but_not_to_an_unavailable
 fn profile_switches_are_checked_even_with_missing_profiles() {
     let pools = pool("a", "small", "2.0.0");
     let other = LEGACY.replace("name: example}", "name: other}");
-    let elsewhere = CHILD
-        .replace("name: own", "name: theirs")
-        .replace("name: example", "name: other");
+    let elsewhere =
+        CHILD.replace("name: own", "name: theirs").replace("name: example", "name: other");
     let moves = |profiles: &[&str], from: &str, to: &str| {
-        let findings = lint(
-            profiles,
-            Some(&shoot(from, &pools, "")),
-            &shoot(to, &pools, ""),
-            &[],
-        );
+        let findings = lint(profiles, Some(&shoot(from, &pools, "")), &shoot(to, &pools, ""), &[]);
         let rejected = messages(&findings, "shoot/forbidden-profile-move");
         assert!(errors(&findings).is_empty(), "the server names no field");
         !rejected.is_empty()
@@ -224,12 +179,7 @@ fn profile_switches_are_checked_even_with_missing_profiles() {
         // An equivalent reference to the same profile.
         (&[LEGACY], "name: example", PROFILE, false),
     ] {
-        assert_eq!(
-            moves(profiles, from, to),
-            rejected,
-            "{from} -> {to}, {} files",
-            profiles.len()
-        );
+        assert_eq!(moves(profiles, from, to), rejected, "{from} -> {to}, {} files", profiles.len());
     }
 }
 
@@ -247,10 +197,7 @@ fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
                 assert!(errors(&findings).is_empty(), "{findings:?}");
                 !output.is_empty()
             };
-            assert!(
-                !is_blocked(&stored),
-                "an update that changes nothing is not checked"
-            );
+            assert!(!is_blocked(&stored), "an update that changes nothing is not checked");
             let changed = [
                 shoot(reference, &pools("2.0.0"), ""),
                 shoot(reference, &pools("1.0.0"), "  purpose: testing\n"),
@@ -264,10 +211,7 @@ fn a_removed_machine_type_blocks_updates_in_capability_profiles() {
                 assert_eq!(is_blocked(&object), fails, "{object}");
             }
             let away = stored.replace("type: gone", "type: small");
-            assert!(
-                !is_blocked(&away),
-                "the pool moves to a machine type that there is"
-            );
+            assert!(!is_blocked(&away), "the pool moves to a machine type that there is");
         }
     }
 }
@@ -313,10 +257,7 @@ fn a_removed_or_unknown_region_counts_as_changed() {
     );
     assert!(update(&unknown(restricted), &unknown(restricted)).is_empty());
     assert!(update(&unknown(""), &unknown("")).is_empty());
-    assert!(
-        update(&stored(restricted), &stored("")).is_empty(),
-        "the region is known"
-    );
+    assert!(update(&stored(restricted), &stored("")).is_empty(), "the region is known");
 }
 
 #[test]
@@ -339,10 +280,7 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
             &[LEGACY],
             None,
             text,
-            &[
-                "--ignore=shoot/malformed-kubernetes-version",
-                "--ignore=shoot/unchecked-extension",
-            ],
+            &["--ignore=shoot/malformed-kubernetes-version", "--ignore=shoot/unchecked-extension"],
         );
         if text.contains("1.33.x") {
             findings.retain(|finding| finding["rule"] != "shoot/unsupported-cri");
@@ -358,11 +296,8 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
     let same = shoot(PROFILE, &pools, "");
     let other = same.replace("type: example", "type: another");
     let with_parts = |more: &[&str]| {
-        let mut all: Vec<String> = parts
-            .iter()
-            .cloned()
-            .chain(more.iter().map(|error| (*error).to_owned()))
-            .collect();
+        let mut all: Vec<String> =
+            parts.iter().cloned().chain(more.iter().map(|error| (*error).to_owned())).collect();
         all.sort();
         all
     };
@@ -374,17 +309,11 @@ fn internal_api_versions_are_rejected_regardless_of_other_errors() {
     let unreadable = |text: &str| text.replace("version: 1.33.1", "version: 1.33.x");
     assert_eq!(
         item(&unreadable(&other)),
-        with_parts(&[
-            "Invalid spec.provider.type",
-            "NotSupported spec.kubernetes.version"
-        ])
+        with_parts(&["Invalid spec.provider.type", "NotSupported spec.kubernetes.version"])
     );
     assert_eq!(
         item(&unreadable(&same)),
-        with_parts(&[
-            "Invalid spec.kubernetes.version",
-            "NotSupported spec.kubernetes.version"
-        ])
+        with_parts(&["Invalid spec.kubernetes.version", "NotSupported spec.kubernetes.version"])
     );
 }
 
@@ -405,36 +334,25 @@ fn unresolvable_versions_are_reported_at_their_own_fields() {
             }
         };
         let pools: Vec<String> = pools.iter().enumerate().map(pool).collect();
-        shoot(PROFILE, &pools.join(", "), "").replace(
-            "version: 1.33.1}",
-            &format!("version: \"{control_plane}\"}}"),
-        )
+        shoot(PROFILE, &pools.join(", "), "")
+            .replace("version: 1.33.1}", &format!("version: \"{control_plane}\"}}"))
     };
     let stored = with("1.33.1", ["", "", ""]);
-    let profile = LEGACY.replace(
-        "{version: 1.33.1}",
-        "{version: 1.33.1, classification: supported}",
-    );
+    let profile =
+        LEGACY.replace("{version: 1.33.1}", "{version: 1.33.1, classification: supported}");
     let control_plane = "Invalid spec.kubernetes.version".to_owned();
     let pool_part = |at: usize| format!("Invalid spec.provider.workers[{at}].kubernetes.version");
     for (versions, wanted) in [
         (("1.33", ["1.29", "", ""]), vec![pool_part(0)]),
         (("1.29", ["", "", ""]), vec![control_plane.clone()]),
-        (
-            ("1.29", ["", "1.28", "1.27"]),
-            vec![control_plane.clone(), pool_part(1)],
-        ),
+        (("1.29", ["", "1.28", "1.27"]), vec![control_plane.clone(), pool_part(1)]),
         (("x", ["", "", "y"]), vec![control_plane, pool_part(2)]),
         (("1.33", ["", "1.28", "1.27"]), vec![pool_part(1)]),
         (("1.33", ["1.33", "", ""]), vec![]),
     ] {
         let object = with(versions.0, versions.1);
         for old in [None, Some(stored.as_str())] {
-            assert_eq!(
-                errors(&lint(&[&profile], old, &object, &[])),
-                wanted,
-                "{versions:?}"
-            );
+            assert_eq!(errors(&lint(&[&profile], old, &object, &[])), wanted, "{versions:?}");
         }
     }
 }
@@ -446,12 +364,7 @@ fn object_metadata_times_come_from_the_server() {
         let with = |more: &str| object.replacen("metadata: {", &format!("metadata: {{{more}, "), 1);
         let parents: &[&str] = if object == LEGACY { &[] } else { &[LEGACY] };
         let update = |old: &str, new: &str| {
-            errors(&lint(
-                parents,
-                Some(old),
-                new,
-                &["--select=change/immutable-metadata"],
-            ))
+            errors(&lint(parents, Some(old), new, &["--select=change/immutable-metadata"]))
         };
         let [then, later] = ["2026-01-01", "2026-02-02"].map(|day| format!("\"{day}T00:00:00Z\""));
         let created = |at: &str| with(&format!("creationTimestamp: {at}"));
@@ -461,17 +374,11 @@ fn object_metadata_times_come_from_the_server() {
         );
         assert!(update(object, &created(&later)).is_empty());
         assert!(update(&created(&then), object).is_empty());
-        let deleted = |at: &str| {
-            with(&format!(
-                "deletionTimestamp: {at}, deletionGracePeriodSeconds: 30"
-            ))
-        };
+        let deleted =
+            |at: &str| with(&format!("deletionTimestamp: {at}, deletionGracePeriodSeconds: 30"));
         assert_eq!(
             update(object, &deleted(&then)),
-            [
-                "Invalid metadata.deletionGracePeriodSeconds",
-                "Invalid metadata.deletionTimestamp"
-            ]
+            ["Invalid metadata.deletionGracePeriodSeconds", "Invalid metadata.deletionTimestamp"]
         );
         assert!(
             update(&deleted(&then), &deleted(&later)).is_empty(),
@@ -487,10 +394,8 @@ fn a_shoot_being_deleted_is_treated_as_already_stored() {
     each_profile(|profiles, reference| {
         let text = shoot(reference, &pool("a", "small", "1.0.0"), "")
             .replace("version: 1.33.1", "version: 1.31.9");
-        let going = text.replace(
-            "name: mine,",
-            "name: mine, deletionTimestamp: \"2026-11-01T00:00:00Z\",",
-        );
+        let going =
+            text.replace("name: mine,", "name: mine, deletionTimestamp: \"2026-11-01T00:00:00Z\",");
         let wanted = [
             "Invalid spec.provider.workers[0].machine.image",
             "NotSupported spec.kubernetes.version",
@@ -504,11 +409,8 @@ fn a_shoot_being_deleted_is_treated_as_already_stored() {
         );
         let unknown_type = going.replace("type: small", "type: gone");
         assert!(
-            messages(
-                &lint(profiles, None, &unknown_type, &[]),
-                "shoot/unknown-machine-type"
-            )
-            .is_empty()
+            messages(&lint(profiles, None, &unknown_type, &[]), "shoot/unknown-machine-type")
+                .is_empty()
         );
     });
 }
@@ -519,10 +421,7 @@ fn a_shoot_that_loses_all_pools_fails_in_the_mutator_only_with_a_reference() {
     let without =
         |text: &str| text.replace("  cloudProfile: {kind: CloudProfile, name: example}\n", "");
     let ssh = |text: &str| {
-        text.replace(
-            "workers: []",
-            "workers: [], workersSettings: {sshAccess: {enabled: true}}",
-        )
+        text.replace("workers: []", "workers: [], workersSettings: {sshAccess: {enabled: true}}")
     };
     let empty = shoot(PROFILE, "", "");
     let forbidden = "Forbidden spec.provider.workers";
@@ -541,10 +440,6 @@ fn a_shoot_that_loses_all_pools_fails_in_the_mutator_only_with_a_reference() {
                 || finding["field"] == "spec.provider.workersSettings"
         });
         assert_eq!(errors(&findings), wanted, "{object}");
-        assert_eq!(
-            messages(&findings, "shoot/workers-come-or-go").len(),
-            1,
-            "{findings:?}"
-        );
+        assert_eq!(messages(&findings, "shoot/workers-come-or-go").len(), 1, "{findings:?}");
     }
 }

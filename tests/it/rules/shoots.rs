@@ -66,19 +66,13 @@ struct Run {
 impl Run {
     fn new(files: &[(&str, &str)], args: &[&str]) -> Self {
         let dir = Dir::with(files);
-        let mut all = vec![
-            "lint",
-            "--level=note",
-            "--format=json",
-            "--ignore=namespaced/required-verbs",
-        ];
+        let mut all =
+            vec!["lint", "--level=note", "--format=json", "--ignore=namespaced/required-verbs"];
         all.extend(args);
         let ran = dir.run(&all);
         let report: Value = serde_json::from_str(&ran.stdout)
             .unwrap_or_else(|_| panic!("{}{}", ran.stdout, ran.stderr));
-        Self {
-            findings: report["findings"].as_array().unwrap().clone(),
-        }
+        Self { findings: report["findings"].as_array().unwrap().clone() }
     }
 
     /// A Shoot with the profile as context.
@@ -91,22 +85,12 @@ impl Run {
 
     /// An update of a Shoot.
     fn update(old: &str, shoot: &str) -> Self {
-        let files = [
-            ("profile.yaml", PROFILE),
-            ("old.yaml", old),
-            ("shoot.yaml", shoot),
-        ];
-        Self::new(
-            &files,
-            &["--with", "profile.yaml", "--old", "old.yaml", "shoot.yaml"],
-        )
+        let files = [("profile.yaml", PROFILE), ("old.yaml", old), ("shoot.yaml", shoot)];
+        Self::new(&files, &["--with", "profile.yaml", "--old", "old.yaml", "shoot.yaml"])
     }
 
     fn rules(&self) -> Vec<&str> {
-        self.findings
-            .iter()
-            .map(|finding| finding["rule"].as_str().unwrap())
-            .collect()
+        self.findings.iter().map(|finding| finding["rule"].as_str().unwrap()).collect()
     }
 
     fn finding(&self, rule: &str) -> &Value {
@@ -137,14 +121,10 @@ fn an_omitted_architecture_is_inferred_from_the_machine_type() {
         "{text}"
     );
     assert!(
-        Run::for_shoot(&shoot("1.33.1", "type: arm, architecture: arm64", ""))
-            .rules()
-            .is_empty()
+        Run::for_shoot(&shoot("1.33.1", "type: arm, architecture: arm64", "")).rules().is_empty()
     );
     assert!(
-        Run::for_shoot(&shoot("1.33.1", "type: small", ""))
-            .rules()
-            .is_empty(),
+        Run::for_shoot(&shoot("1.33.1", "type: small", "")).rules().is_empty(),
         "amd64 is what it always was"
     );
 }
@@ -152,11 +132,7 @@ fn an_omitted_architecture_is_inferred_from_the_machine_type() {
 #[test]
 fn the_default_image_version_is_never_a_preview() {
     // The newest non-preview version is 1592.9.0, which is valid.
-    assert!(
-        Run::for_shoot(&shoot("1.33.1", "type: small", ""))
-            .rules()
-            .is_empty()
-    );
+    assert!(Run::for_shoot(&shoot("1.33.1", "type: small", "")).rules().is_empty());
     assert!(
         Run::for_shoot(&shoot(
             "1.33.1",
@@ -172,8 +148,7 @@ fn the_default_image_version_is_never_a_preview() {
         "",
     ));
     assert!(
-        run.text("shoot/no-default-image")
-            .contains("in preview and must be requested explicitly"),
+        run.text("shoot/no-default-image").contains("in preview and must be requested explicitly"),
         "{:?}",
         run.findings
     );
@@ -186,30 +161,20 @@ fn a_deprecated_default_image_is_a_last_resort() {
         "{version: 1592.9.0, classification: deprecated}",
     );
     let profile = profile.lines().filter(|line| {
-        !["1443", "\"12.0\"", "12.0.5", "7.1.0"]
-            .iter()
-            .any(|version| line.contains(version))
+        !["1443", "\"12.0\"", "12.0.5", "7.1.0"].iter().any(|version| line.contains(version))
     });
     let profile: String = profile.map(|line| format!("{line}\n")).collect();
-    let files = [
-        ("profile.yaml", profile.as_str()),
-        ("shoot.yaml", &shoot("1.33.1", "type: small", "")),
-    ];
+    let files =
+        [("profile.yaml", profile.as_str()), ("shoot.yaml", &shoot("1.33.1", "type: small", ""))];
     let run = Run::new(&files, &["--with", "profile.yaml", "shoot.yaml"]);
     assert_eq!(run.rules(), ["shoot/deprecated-default-image"]);
-    assert!(
-        run.text("shoot/deprecated-default-image")
-            .contains("`1592.9.0`")
-    );
+    assert!(run.text("shoot/deprecated-default-image").contains("`1592.9.0`"));
 }
 
 #[test]
 fn an_expired_default_image_is_selected_and_then_rejected() {
-    let run = Run::for_shoot(&shoot(
-        "1.33.1",
-        "type: small, image: {name: linux, version: v7}",
-        "",
-    ));
+    let run =
+        Run::for_shoot(&shoot("1.33.1", "type: small, image: {name: linux, version: v7}", ""));
     assert_eq!(run.rules(), ["shoot/unfit-image-version"]);
     let text = run.text("shoot/unfit-image-version");
     assert!(
@@ -232,10 +197,8 @@ fn an_exact_version_wins_over_a_prefix_match() {
     }
     // The profile defines `12.0`, so it is not a prefix of 12.0.5. A kubelet constraint reveals
     // which one is selected.
-    let profile = PROFILE.replace(
-        "{version: 12.0.5}",
-        "{version: 12.0.5, kubeletVersionConstraint: \"< 1\"}",
-    );
+    let profile = PROFILE
+        .replace("{version: 12.0.5}", "{version: 12.0.5, kubeletVersionConstraint: \"< 1\"}");
     let with = |version: &str| {
         let shoot = shoot(
             "1.33.1",
@@ -243,25 +206,16 @@ fn an_exact_version_wins_over_a_prefix_match() {
             "",
         );
         let files = [("profile.yaml", profile.as_str()), ("shoot.yaml", &shoot)];
-        Run::new(&files, &["--with", "profile.yaml", "shoot.yaml"])
-            .rules()
-            .join(" ")
+        Run::new(&files, &["--with", "profile.yaml", "shoot.yaml"]).rules().join(" ")
     };
     assert_eq!(with("12.0"), "");
-    assert_eq!(
-        with("12"),
-        "shoot/unmet-kubelet-constraint",
-        "the beginning takes the highest"
-    );
+    assert_eq!(with("12"), "shoot/unmet-kubelet-constraint", "the beginning takes the highest");
 }
 
 #[test]
 fn an_unsatisfied_kubelet_constraint_is_reported() {
     let machine = "type: small, image: {name: linux, version: 1443.3.0}";
-    assert_eq!(
-        Run::for_shoot(&shoot("1.32.5", machine, "")).rules(),
-        ["shoot/upgrade-blocker"]
-    );
+    assert_eq!(Run::for_shoot(&shoot("1.32.5", machine, "")).rules(), ["shoot/upgrade-blocker"]);
     let run = Run::for_shoot(&shoot("1.33.1", machine, ""));
     assert_eq!(run.rules(), ["shoot/unmet-kubelet-constraint"]);
     let text = run.text("shoot/unmet-kubelet-constraint");
@@ -290,18 +244,12 @@ fn an_unavailable_machine_type_lists_the_zones() {
     assert_eq!(run.rules(), ["shoot/unfit-machine-type"]);
     let finding = run.finding("shoot/unfit-machine-type");
     assert!(
-        finding["message"]
-            .as_str()
-            .unwrap()
-            .contains("unavailable in zones `b` and `c`"),
+        finding["message"].as_str().unwrap().contains("unavailable in zones `b` and `c`"),
         "{finding}"
     );
     let related = finding["related"].as_array().unwrap();
     assert_eq!(
-        related
-            .iter()
-            .filter(|label| label["file"] == "profile.yaml")
-            .count(),
+        related.iter().filter(|label| label["file"] == "profile.yaml").count(),
         2,
         "the places in the profile: {related:?}"
     );
@@ -324,10 +272,7 @@ fn error_lists_name_only_valid_values_of_the_same_image() {
     );
     let run = Run::for_shoot(&shoot("1.33.1", "type: smal", ", zones: [a]"));
     let text = run.text("shoot/unknown-machine-type");
-    assert!(
-        text.contains("did you mean `small`?") && !text.contains("`arm`"),
-        "{text}"
-    );
+    assert!(text.contains("did you mean `small`?") && !text.contains("`arm`"), "{text}");
 }
 
 #[test]
@@ -337,34 +282,17 @@ fn cloud_profile_name_and_cloud_profile_together() {
             .replace("  region", "  cloudProfileName: example\n  region")
     };
     let deprecated = ["shoot/deprecated-setting", "shoot/upgrade-blocker"];
-    assert_eq!(
-        Run::for_shoot(&both("1.33.1")).rules(),
-        deprecated,
-        "stored Shoots have both"
-    );
+    assert_eq!(Run::for_shoot(&both("1.33.1")).rules(), deprecated, "stored Shoots have both");
     let files = [("profile.yaml", PROFILE), ("shoot.yaml", &both("1.33.1"))];
-    let run = Run::new(
-        &files,
-        &["--operation=create", "--with", "profile.yaml", "shoot.yaml"],
-    );
-    assert_eq!(
-        run.rules(),
-        ["shoot/upgrade-blocker", "shoot/bad-profile-reference"]
-    );
+    let run = Run::new(&files, &["--operation=create", "--with", "profile.yaml", "shoot.yaml"]);
+    assert_eq!(run.rules(), ["shoot/upgrade-blocker", "shoot/bad-profile-reference"]);
     // The rules change with the Shoot's Kubernetes version.
-    assert_eq!(
-        Run::for_shoot(&both("1.34.0")).rules(),
-        ["shoot/retired-profile-name"]
-    );
+    assert_eq!(Run::for_shoot(&both("1.34.0")).rules(), ["shoot/retired-profile-name"]);
     let alone = |kubernetes: &str| {
         both(kubernetes).replace("  cloudProfile: {kind: CloudProfile, name: example}\n", "")
     };
     assert_eq!(Run::for_shoot(&alone("1.33.1")).rules(), deprecated);
-    assert!(
-        Run::for_shoot(&alone("1.34.0"))
-            .rules()
-            .contains(&"shoot/retired-profile-name")
-    );
+    assert!(Run::for_shoot(&alone("1.34.0")).rules().contains(&"shoot/retired-profile-name"));
     // A Kubernetes upgrade drops a redundant `cloudProfileName`.
     assert_eq!(
         Run::update(&both("1.33.1"), &both("1.34.0")).rules(),
@@ -375,21 +303,13 @@ fn cloud_profile_name_and_cloud_profile_together() {
 #[test]
 fn only_the_sum_of_minimums_counts_against_max_nodes_total() {
     let pool = |minimum: i64| {
-        shoot("1.33.1", "type: small", "").replace(
-            "minimum: 1, maximum: 3",
-            &format!("minimum: {minimum}, maximum: 500"),
-        )
+        shoot("1.33.1", "type: small", "")
+            .replace("minimum: 1, maximum: 3", &format!("minimum: {minimum}, maximum: 500"))
     };
-    assert!(
-        Run::for_shoot(&pool(10)).rules().is_empty(),
-        "a maximum may exceed it"
-    );
+    assert!(Run::for_shoot(&pool(10)).rules().is_empty(), "a maximum may exceed it");
     let run = Run::for_shoot(&pool(11));
     assert_eq!(run.rules(), ["shoot/node-limit-exceeded"]);
-    assert!(
-        run.text("shoot/node-limit-exceeded")
-            .contains("do not count towards the limit")
-    );
+    assert!(run.text("shoot/node-limit-exceeded").contains("do not count towards the limit"));
 }
 
 #[test]
@@ -397,10 +317,7 @@ fn a_missing_profile_is_reported_once_and_hides_no_other_findings() {
     let text =
         shoot("1.33.1", "type: small, image: {name: nope}", "").replace("minimum: 1", "minimum: 7");
     let run = Run::new(&[("shoot.yaml", &text)], &["shoot.yaml"]);
-    assert_eq!(
-        run.rules(),
-        ["shoot/unknown-profile", "shoot/bad-node-count"]
-    );
+    assert_eq!(run.rules(), ["shoot/unknown-profile", "shoot/bad-node-count"]);
     assert_eq!(run.finding("shoot/unknown-profile")["origin"], "input");
 }
 
@@ -436,28 +353,14 @@ fn an_unreadable_part_of_a_profile_hides_only_what_depends_on_it() {
             "{version: 1.33.1, expirationDate: 2028-01-01}",
             &["shoot/unknown-kubernetes-version"][..],
         ),
-        (
-            "machine images",
-            "{version: 1443.3.0,",
-            "{version: [1],",
-            &["shoot/no-default-image"],
-        ),
+        ("machine images", "{version: 1443.3.0,", "{version: [1],", &["shoot/no-default-image"]),
         (
             "regions",
             "{name: a}",
             "7",
-            &[
-                "shoot/unknown-machine-type",
-                "shoot/unknown-region",
-                "shoot/unknown-zone",
-            ],
+            &["shoot/unknown-machine-type", "shoot/unknown-region", "shoot/unknown-zone"],
         ),
-        (
-            "limits",
-            "maxNodesTotal: 10",
-            "maxNodesTotal: [10]",
-            &["shoot/node-limit-exceeded"],
-        ),
+        ("limits", "maxNodesTotal: 10", "maxNodesTotal: [10]", &["shoot/node-limit-exceeded"]),
     ] {
         assert!(PROFILE.contains(from), "{from}");
         let profile = PROFILE.replacen(from, to, 1);
@@ -484,8 +387,7 @@ fn a_similarly_named_profile_is_suggested() {
     let text = shoot("1.33.1", "type: small", "");
     let typo = Run::for_shoot(&text.replace("name: example}", "name: exmaple}"));
     assert!(
-        typo.text("shoot/unknown-profile")
-            .contains("did you mean `example`? add the CloudProfile"),
+        typo.text("shoot/unknown-profile").contains("did you mean `example`? add the CloudProfile"),
         "{:?}",
         typo.findings
     );
@@ -514,11 +416,7 @@ fn a_similarly_named_profile_is_suggested() {
 
 #[test]
 fn an_unknown_image_name_is_reported() {
-    let old = shoot(
-        "1.33.1",
-        "type: small, image: {name: nope, version: 1.0.0}",
-        "",
-    );
+    let old = shoot("1.33.1", "type: small, image: {name: nope, version: 1.0.0}", "");
     let output = Run::update(
         &old,
         &old.replace("name: nope, version: 1.0.0", "name: nopes, version: 1.0.0"),
@@ -529,10 +427,7 @@ fn an_unknown_image_name_is_reported() {
         .map(|finding| finding["message"].as_str().unwrap())
         .collect::<Vec<_>>()
         .join(" ");
-    assert!(
-        output.contains("no image `nopes`") && !output.contains("whose version"),
-        "{output}"
-    );
+    assert!(output.contains("no image `nopes`") && !output.contains("whose version"), "{output}");
 }
 
 #[test]
@@ -540,10 +435,7 @@ fn mutator_errors_come_first() {
     let text =
         shoot("1.33.1", "type: small, image: {name: nope}", "").replace("minimum: 1", "minimum: 7");
     let run = Run::for_shoot(&text);
-    assert_eq!(
-        run.rules(),
-        ["shoot/bad-node-count", "shoot/no-default-image"]
-    );
+    assert_eq!(run.rules(), ["shoot/bad-node-count", "shoot/no-default-image"]);
     let afterwards = |rule: &str| run.finding(rule)["afterwards"] == true;
     assert!(afterwards("shoot/bad-node-count") && !afterwards("shoot/no-default-image"));
 }
@@ -558,11 +450,7 @@ fn admission_is_checked_even_if_static_validation_fails() {
     rules.sort_unstable();
     assert_eq!(
         rules,
-        [
-            "shoot/bad-node-count",
-            "shoot/unknown-machine-type",
-            "shoot/unknown-region"
-        ]
+        ["shoot/bad-node-count", "shoot/unknown-machine-type", "shoot/unknown-region"]
     );
 }
 
@@ -574,11 +462,8 @@ fn an_update_may_keep_an_image_version_that_a_create_rejects() {
         ["shoot/unfit-image-version"]
     );
     assert_eq!(
-        Run::update(
-            &shoot("1.33.1", machine, ""),
-            &shoot("1.33.1", machine, ", zones: [a]")
-        )
-        .rules(),
+        Run::update(&shoot("1.33.1", machine, ""), &shoot("1.33.1", machine, ", zones: [a]"))
+            .rules(),
         ["change/version-drift"]
     );
 }
@@ -618,11 +503,7 @@ fn a_shoot_cannot_switch_to_an_unrelated_profile() {
             ],
         )
     };
-    assert!(
-        run(&to("NamespacedCloudProfile", "child"))
-            .rules()
-            .is_empty()
-    );
+    assert!(run(&to("NamespacedCloudProfile", "child")).rules().is_empty());
     let moved = run(&to("CloudProfile", "other"));
     assert_eq!(moved.rules(), ["shoot/forbidden-profile-move"]);
     assert_eq!(
@@ -640,11 +521,8 @@ fn parallel_and_sequential_validation_agree() {
         .collect();
     let run = Run::for_shoot(&many);
     assert_eq!(run.findings.len(), 300);
-    let names: Vec<String> = run
-        .findings
-        .iter()
-        .map(|finding| finding["name"].as_str().unwrap().to_owned())
-        .collect();
+    let names: Vec<String> =
+        run.findings.iter().map(|finding| finding["name"].as_str().unwrap().to_owned()).collect();
     assert_eq!(
         names,
         (0..300).map(|n| format!("s{n}")).collect::<Vec<_>>(),
@@ -697,11 +575,8 @@ fn provider_shoot(provider: &str, region: &str, machine_type: &str, version: &st
 
 /// Lints a Shoot with a profile and an optional stored object.
 fn with_profile(profile: &str, old: Option<&str>, shoot: &str, args: &[&str]) -> Run {
-    let files = [
-        ("profile.yaml", profile),
-        ("shoot.yaml", shoot),
-        ("old.yaml", old.unwrap_or_default()),
-    ];
+    let files =
+        [("profile.yaml", profile), ("shoot.yaml", shoot), ("old.yaml", old.unwrap_or_default())];
     let mut all = vec!["--with", "profile.yaml", "shoot.yaml"];
     if old.is_some() {
         all.extend(["--old", "old.yaml"]);
@@ -720,24 +595,12 @@ fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
     for run in [lint(None, &shoot, &[]), lint(Some(&shoot), &shoot, &[])] {
         assert_eq!(run.rules(), ["shoot/no-artifact"]);
         let found = run.finding("shoot/no-artifact");
-        assert_eq!(
-            (&found["origin"], &found["severity"]),
-            (&"provider".into(), &"error".into())
-        );
+        assert_eq!((&found["origin"], &found["severity"]), (&"provider".into(), &"error".into()));
         assert_eq!(
             (&found["type"], &found["field"]),
-            (
-                &"FieldValueInvalid".into(),
-                &"spec.provider.workers[0].machine.image".into()
-            )
+            (&"FieldValueInvalid".into(), &"spec.provider.workers[0].machine.image".into())
         );
-        assert!(
-            found["message"]
-                .as_str()
-                .unwrap()
-                .contains("only for other regions"),
-            "{found}"
-        );
+        assert!(found["message"].as_str().unwrap().contains("only for other regions"), "{found}");
     }
     // A defaulted version needs an AMI too.
     assert_eq!(
@@ -746,45 +609,26 @@ fn the_aws_webhook_rejects_a_pool_without_a_regional_ami() {
     );
     for (region, version) in [("eu", "2.0.0"), ("us", "1.0.0")] {
         assert!(
-            lint(None, &provider_shoot("aws", region, "small", version), &[])
-                .rules()
-                .is_empty(),
+            lint(None, &provider_shoot("aws", region, "small", version), &[]).rules().is_empty(),
             "{region} {version}"
         );
     }
-    assert!(
-        lint(None, &shoot, &["--provider-rules=off"])
-            .rules()
-            .is_empty()
-    );
-    let going = shoot.replace(
-        "name: mine,",
-        "name: mine, deletionTimestamp: \"2026-01-01T00:00:00Z\", ",
-    );
-    assert!(
-        !lint(Some(&going), &going, &[])
-            .rules()
-            .contains(&"shoot/no-artifact")
-    );
+    assert!(lint(None, &shoot, &["--provider-rules=off"]).rules().is_empty());
+    let going =
+        shoot.replace("name: mine,", "name: mine, deletionTimestamp: \"2026-01-01T00:00:00Z\", ");
+    assert!(!lint(Some(&going), &going, &[]).rules().contains(&"shoot/no-artifact"));
 }
 
 #[test]
 fn the_aws_webhook_rejects_a_removed_machine_type_that_admission_allows() {
     let shoot = provider_shoot("aws", "eu", "gone", "2.0.0")
         .replace("type: gone", "type: gone, architecture: amd64");
-    let run = with_profile(
-        &provided("aws", AMIS),
-        Some(&shoot),
-        &shoot,
-        &["--select=shoot/no-artifact"],
-    );
+    let run =
+        with_profile(&provided("aws", AMIS), Some(&shoot), &shoot, &["--select=shoot/no-artifact"]);
     let found = run.finding("shoot/no-artifact");
     assert_eq!(
         (&found["type"], &found["field"]),
-        (
-            &"FieldValueInvalid".into(),
-            &"spec.provider.workers[0].machine.type".into()
-        )
+        (&"FieldValueInvalid".into(), &"spec.provider.workers[0].machine.type".into())
     );
 }
 
@@ -842,21 +686,16 @@ fn a_missing_image_is_a_warning_for_other_providers() {
         (&"selection".into(), &"warning".into(), &Value::Null)
     );
     assert!(
-        run.text("shoot/no-artifact")
-            .contains("admits the Shoot, but machine creation fails"),
+        run.text("shoot/no-artifact").contains("admits the Shoot, but machine creation fails"),
         "{found}"
     );
     // The Worker status may still record the pool's previous image.
     assert!(
-        !with_profile(&profile, Some(&shoot), &shoot, &[])
-            .rules()
-            .contains(&"shoot/no-artifact")
+        !with_profile(&profile, Some(&shoot), &shoot, &[]).rules().contains(&"shoot/no-artifact")
     );
     let older = provider_shoot("alicloud", "us", "small", "1.0.0");
     assert!(
-        with_profile(&profile, Some(&older), &shoot, &[])
-            .rules()
-            .contains(&"shoot/no-artifact")
+        with_profile(&profile, Some(&older), &shoot, &[]).rules().contains(&"shoot/no-artifact")
     );
 }
 
@@ -882,17 +721,11 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
                 args.push("--old=old.yaml");
             }
             let run = Run::new(&files, &args);
-            let rule_findings = run
-                .findings
-                .iter()
-                .filter(|finding| finding["rule"] == "shoot/replaced-version");
+            let rule_findings =
+                run.findings.iter().filter(|finding| finding["rule"] == "shoot/replaced-version");
             rule_findings
                 .map(|finding| {
-                    format!(
-                        "{} {}",
-                        finding["field"].as_str().unwrap(),
-                        finding["message"]
-                    )
+                    format!("{} {}", finding["field"].as_str().unwrap(), finding["message"])
                 })
                 .collect::<Vec<_>>()
         };
@@ -902,11 +735,7 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
         found
     };
     let pool = |version: &str| {
-        shoot(
-            "1.33.1",
-            &format!("type: small, image: {{name: linux, version: \"{version}\"}}"),
-            "",
-        )
+        shoot("1.33.1", &format!("type: small, image: {{name: linux, version: \"{version}\"}}"), "")
     };
     for version in ["1592.1.0-sec.2", "v1592.1.0-sec.2", "1592.1.0.1"] {
         let found = output(profile, None, &pool(version));
@@ -917,10 +746,7 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
     }
     // Shorter versions resolve normally, and a version that the profile defines is used as is.
     for version in ["1592", "1592.9", "1592.9.0", ""] {
-        assert!(
-            output(profile, None, &pool(version)).is_empty(),
-            "{version}"
-        );
+        assert!(output(profile, None, &pool(version)).is_empty(), "{version}");
     }
     assert!(output(&many, None, &pool("1592.1.0-sec.2")).is_empty());
     let control_plane = |version: &str| shoot(version, "type: small", "");
@@ -930,20 +756,11 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
         "{found:?}"
     );
     assert_eq!(
-        output(
-            profile,
-            Some(&control_plane("1.32.5")),
-            &control_plane("1.32.0-rc.1")
-        )
-        .len(),
+        output(profile, Some(&control_plane("1.32.5")), &control_plane("1.32.0-rc.1")).len(),
         1
     );
     assert!(output(profile, None, &control_plane("1.33")).is_empty());
-    let own = shoot(
-        "1.33.1",
-        "type: small",
-        ", kubernetes: {version: 1.32.0-rc.1}",
-    );
+    let own = shoot("1.33.1", "type: small", ", kubernetes: {version: 1.32.0-rc.1}");
     let found = output(profile, None, &own);
     assert!(
         matches!(&found[..], [one] if one.starts_with("spec.provider.workers[0].kubernetes.version")),
@@ -964,10 +781,7 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
     assert_eq!(
         available(
             "c.yaml",
-            &child.replace(
-                "spec: {parent: {kind: CloudProfile, name: example}}",
-                images
-            )
+            &child.replace("spec: {parent: {kind: CloudProfile, name: example}}", images)
         ),
         1
     );
@@ -977,18 +791,12 @@ fn a_version_with_over_three_components_resolves_within_its_major() {
 fn a_conflicting_cloud_profile_name_is_reported() {
     let with = |kubernetes: &str, name: &str, reference: &str| {
         let both = format!("  cloudProfileName: {name}\n  cloudProfile: {{{reference}}}\n");
-        shoot(kubernetes, "type: small", "").replace(
-            "  cloudProfile: {kind: CloudProfile, name: example}\n",
-            &both,
-        )
+        shoot(kubernetes, "type: small", "")
+            .replace("  cloudProfile: {kind: CloudProfile, name: example}\n", &both)
     };
     let output = |text: &str, args: &[&str]| {
         let files = [("p.yaml", PROFILE), ("s.yaml", text)];
-        let args: Vec<&str> = args
-            .iter()
-            .copied()
-            .chain(["--with=p.yaml", "s.yaml"])
-            .collect();
+        let args: Vec<&str> = args.iter().copied().chain(["--with=p.yaml", "s.yaml"]).collect();
         let run = Run::new(&files, &args);
         run.findings
             .iter()
@@ -1004,20 +812,12 @@ fn a_conflicting_cloud_profile_name_is_reported() {
         ("example", "name: elsewhere", 1),
         ("own", "kind: NamespacedCloudProfile, name: own", 1),
     ] {
-        assert_eq!(
-            output(&with("1.32.5", name, reference), &[]),
-            found,
-            "{name} {reference}"
-        );
+        assert_eq!(output(&with("1.32.5", name, reference), &[]), found, "{name} {reference}");
         assert_eq!(
             output(&with("1.32.5", name, reference), &["--operation=create"]),
             0,
             "a new Shoot is refused"
         );
     }
-    assert_eq!(
-        output(&with("1.34.0", "other", "name: example"), &[]),
-        0,
-        "the name is refused"
-    );
+    assert_eq!(output(&with("1.34.0", "other", "name: example"), &[]), 0, "the name is refused");
 }

@@ -14,10 +14,7 @@ fn size_rules(machine_types: usize, mode: &str) -> Vec<Value> {
         "spec": {"machineTypes": (0..machine_types).map(machine_type).collect::<Value>()},
     })
     .to_string();
-    assert!(
-        profile.len() < 1_200_000,
-        "the manifest itself is well below the limit"
-    );
+    assert!(profile.len() < 1_200_000, "the manifest itself is well below the limit");
     let ran = Dir::with(&[("big.json", profile.as_str())]).run(&[
         "lint",
         "big.json",
@@ -29,12 +26,7 @@ fn size_rules(machine_types: usize, mode: &str) -> Vec<Value> {
         mode,
     ]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
-    report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|finding| finding["rule"].clone())
-        .collect()
+    report["findings"].as_array().unwrap().iter().map(|finding| finding["rule"].clone()).collect()
 }
 
 /// A running API server refused to create a profile of this size.

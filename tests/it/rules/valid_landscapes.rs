@@ -102,28 +102,16 @@ const PROVIDERS: &[(&str, &str, &str)] = &[
         "urn: sap:gardenlinux:greatest:VERSION",
     ),
     ("equinixmetal", "", "id: id-VERSION"),
-    (
-        "gcp",
-        "",
-        "image: projects/p/global/images/gardenlinux-VERSION",
-    ),
+    ("gcp", "", "image: projects/p/global/images/gardenlinux-VERSION"),
     ("hcloud", "", "imageName: gardenlinux-VERSION"),
     ("ionos", "", "imageName: gardenlinux-VERSION"),
-    (
-        "ironcore",
-        "",
-        "image: registry.example/gardenlinux:VERSION\n        architecture: amd64",
-    ),
+    ("ironcore", "", "image: registry.example/gardenlinux:VERSION\n        architecture: amd64"),
     (
         "ironcore-metal",
         "",
         "image: registry.example/gardenlinux:VERSION\n        architecture: amd64",
     ),
-    (
-        "kubevirt",
-        "",
-        "sourceURL: https://images.example/VERSION.qcow2",
-    ),
+    ("kubevirt", "", "sourceURL: https://images.example/VERSION.qcow2"),
     ("local", "", "image: registry.example/gardenlinux:VERSION"),
     (
         "metal",
@@ -165,10 +153,7 @@ fn profile(provider: &str, settings: &str, image: &str) -> String {
              {name}-a, datacenter: dc, datastore: ds, computeCluster: cc}}]}}"
         )
     };
-    text += &settings.replace(
-        "[north, south]",
-        &format!("[{}]", REGIONS.map(region).join(", ")),
-    );
+    text += &settings.replace("[north, south]", &format!("[{}]", REGIONS.map(region).join(", ")));
     if image.is_empty() {
         return text;
     }
@@ -178,12 +163,7 @@ fn profile(provider: &str, settings: &str, image: &str) -> String {
         match image.strip_prefix("regions: ") {
             Some(field) => {
                 let region = |name| format!("{{name: {name}, {field}: {field}-{version}-{name}}}");
-                writeln!(
-                    text,
-                    "        regions: [{}]",
-                    REGIONS.map(region).join(", ")
-                )
-                .unwrap();
+                writeln!(text, "        regions: [{}]", REGIONS.map(region).join(", ")).unwrap();
             }
             None => writeln!(text, "        {}", image.replace("VERSION", version)).unwrap(),
         }
@@ -219,28 +199,15 @@ fn a_clean_landscape_prints_one_line() {
     assert_eq!(PROVIDERS.len(), known, "every provider is here");
     let dir = Dir::new();
     for (provider, settings, image) in PROVIDERS {
-        dir.write(
-            &format!("{provider}/profile.yaml"),
-            profile(provider, settings, image),
-        );
-        dir.write(
-            &format!("{provider}/mine.yaml"),
-            CHILD.replace("TYPE", provider),
-        );
+        dir.write(&format!("{provider}/profile.yaml"), profile(provider, settings, image));
+        dir.write(&format!("{provider}/mine.yaml"), CHILD.replace("TYPE", provider));
         dir.write(&format!("{provider}/shoots.yaml"), shoots(provider));
     }
-    let paths = PROVIDERS
-        .iter()
-        .map(|(provider, ..)| *provider)
-        .chain(["."]);
+    let paths = PROVIDERS.iter().map(|(provider, ..)| *provider).chain(["."]);
     for path in paths {
         let ran = dir.run(&["lint", path]);
         assert_eq!(
-            (
-                ran.exit.code(),
-                ran.stdout.lines().count(),
-                ran.stderr.as_str()
-            ),
+            (ran.exit.code(), ran.stdout.lines().count(), ran.stderr.as_str()),
             (0, 1, ""),
             "{path}: {}",
             ran.stdout

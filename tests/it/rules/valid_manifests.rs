@@ -32,10 +32,8 @@ fn landscapes() -> Dir {
     for landscape in ["canary", "live"] {
         dir.write(&format!("{landscape}/profiles/example.yaml"), VALID);
         // A machine type of its own.
-        let mine = CHILD.replace(
-            "arm-medium\n",
-            "arm-large\n    capabilities: {architecture: [arm64]}\n",
-        );
+        let mine =
+            CHILD.replace("arm-medium\n", "arm-large\n    capabilities: {architecture: [arm64]}\n");
         dir.write(&format!("{landscape}/projects/mine.yaml"), mine);
         let mut shoots = String::new();
         for n in 0..20 {
@@ -49,11 +47,9 @@ fn landscapes() -> Dir {
 #[test]
 fn valid_files_print_one_line() {
     let dir = landscapes();
-    for args in [
-        &["lint"][..],
-        &["lint", "canary"],
-        &["lint", "--with", "live/profiles", "live/projects"],
-    ] {
+    for args in
+        [&["lint"][..], &["lint", "canary"], &["lint", "--with", "live/profiles", "live/projects"]]
+    {
         let ran = dir.run(args);
         assert_eq!(
             (ran.exit.code(), ran.stdout.lines().count()),
@@ -68,11 +64,7 @@ fn valid_files_print_one_line() {
             ran.stderr
         );
     }
-    assert!(
-        dir.run(&["lint"])
-            .stdout
-            .contains(" notes not shown (--level note shows them)")
-    );
+    assert!(dir.run(&["lint"]).stdout.contains(" notes not shown (--level note shows them)"));
     let one = Dir::with(&[("valid.yaml", VALID)]).run(&["lint"]).stdout;
     assert_eq!(
         one,
@@ -99,14 +91,10 @@ fn counts(dir: &Dir, args: &[&str]) -> [usize; 3] {
         usize::try_from(report["summary"]["notShown"][name].as_u64().unwrap()).unwrap()
     };
     let all: Value = serde_json::from_str(
-        &dir.run(&["lint", "--format", "json", "--level", "note", "--no-config"])
-            .stdout,
+        &dir.run(&["lint", "--format", "json", "--level", "note", "--no-config"]).stdout,
     )
     .unwrap();
-    if !args
-        .iter()
-        .any(|arg| arg.starts_with("--select") || arg.starts_with("--severity"))
-    {
+    if !args.iter().any(|arg| arg.starts_with("--select") || arg.starts_with("--severity")) {
         assert_eq!(
             all["findings"].as_array().unwrap().len(),
             counts.iter().sum::<usize>() + hidden("warnings") + hidden("notes")
@@ -127,42 +115,28 @@ fn the_level_applies_to_every_format() {
         .replace("  type: local\n", "  typ: local\n");
     let dir = Dir::with(&[("valid.yaml", &wrong)]);
     let [errors, warnings, notes] = counts(&dir, &["--level", "note"]);
-    assert!(
-        errors > 0 && warnings > 0 && notes > 0,
-        "{errors} {warnings} {notes}"
-    );
+    assert!(errors > 0 && warnings > 0 && notes > 0, "{errors} {warnings} {notes}");
     assert_eq!(counts(&dir, &[]), [errors, warnings, 0]);
     assert_eq!(counts(&dir, &["--level", "warning"]), [errors, warnings, 0]);
     assert_eq!(counts(&dir, &["--level", "error"]), [errors, 0, 0]);
     // Findings that fail a run are shown.
     assert_eq!(counts(&dir, &["--deny", "note"]), [errors, warnings, notes]);
-    assert_eq!(
-        counts(&dir, &["--level", "error", "--deny", "warning"]),
-        [errors, warnings, 0]
-    );
+    assert_eq!(counts(&dir, &["--level", "error", "--deny", "warning"]), [errors, warnings, 0]);
     // An explicitly selected rule is shown at any level. `all` is not an explicit selection.
     let note = "design/redundant-all-values";
     assert_eq!(counts(&dir, &["--select", note]), [0, 0, 1]);
     assert_eq!(counts(&dir, &["--select", "design"]), [0, 0, 1]);
     assert_eq!(counts(&dir, &["--select", "all"]), [errors, warnings, 0]);
-    assert_eq!(
-        counts(&dir, &[&format!("--severity={note}=warning")]),
-        [errors, warnings + 1, 0]
-    );
+    assert_eq!(counts(&dir, &[&format!("--severity={note}=warning")]), [errors, warnings + 1, 0]);
     dir.write(".cpcap.yaml", "level: note\n");
     assert_eq!(counts(&dir, &[]), [errors, warnings, notes]);
     assert_eq!(counts(&dir, &["--level", "error"]), [errors, 0, 0]);
     dir.write(".cpcap.yaml", "select: [design]\n");
-    assert_eq!(
-        dir.run(&["lint", "-f", "compact"]).stdout.lines().count(),
-        1
-    );
+    assert_eq!(dir.run(&["lint", "-f", "compact"]).stdout.lines().count(), 1);
     dir.write(".cpcap.yaml", "");
     for format in formats("lint") {
-        let shown = |args: &[&str]| {
-            dir.run(&[&["lint", "--format", &format], args].concat())
-                .stdout
-        };
+        let shown =
+            |args: &[&str]| dir.run(&[&["lint", "--format", &format], args].concat()).stdout;
         // SARIF lists all rules, whatever they find.
         let has = |text: &str| match format.as_str() {
             "sarif" => {
@@ -175,15 +149,11 @@ fn the_level_applies_to_every_format() {
             }
             _ => text.contains(note),
         };
-        assert!(
-            has(&shown(&["--level", "note"])) && !has(&shown(&[])),
-            "{format}"
-        );
+        assert!(has(&shown(&["--level", "note"])) && !has(&shown(&[])), "{format}");
     }
     let ran = dir.run(&["lint", "--format", "compact", "--level", "error"]);
     assert!(
-        ran.stderr
-            .contains("warning, 1 note not shown (--level note shows them)"),
+        ran.stderr.contains("warning, 1 note not shown (--level note shows them)"),
         "{}",
         ran.stderr
     );
@@ -204,16 +174,9 @@ fn baselines_and_fixes_cover_only_visible_findings() {
             .starts_with("wrote 0 findings")
     );
     assert!(
-        dir.run(&[
-            "lint",
-            "--baseline",
-            "base.json",
-            "--write-baseline",
-            "--level",
-            "note"
-        ])
-        .stderr
-        .starts_with("wrote 1 finding")
+        dir.run(&["lint", "--baseline", "base.json", "--write-baseline", "--level", "note"])
+            .stderr
+            .starts_with("wrote 1 finding")
     );
     // A baseline entry below the display level is not stale.
     assert_eq!(
@@ -235,14 +198,7 @@ fn children_do_not_repeat_what_their_parent_causes() {
         {name: small, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {architecture: [amd64]}}\n  regions: [{name: europe}]\n";
     let dir = Dir::with(&[("parent.yaml", parent)]);
     let found = |args: &[&str]| {
-        dir.run(
-            &[
-                &["lint", "--format", "compact", "--select", "selection"],
-                args,
-            ]
-            .concat(),
-        )
-        .stdout
+        dir.run(&[&["lint", "--format", "compact", "--select", "selection"], args].concat()).stdout
     };
     let parent_part = found(&[]);
     assert!(
@@ -273,11 +229,7 @@ fn children_do_not_repeat_what_their_parent_causes() {
          - {architecture: [amd64], storageAccess: [SCSI]}\n",
     );
     let own = found(&["--with", "parent.yaml", "child-0.yaml"]);
-    assert_eq!(
-        own.matches("selection/unreachable-flavor").count(),
-        1,
-        "{own}"
-    );
+    assert_eq!(own.matches("selection/unreachable-flavor").count(), 1, "{own}");
 }
 
 #[test]
@@ -298,25 +250,14 @@ fn one_entry_has_one_finding() {
         "parent.yaml",
         "child.yaml",
     ]);
-    let per_version: Vec<&str> = ran
-        .stdout
-        .lines()
-        .filter(|line| line.contains("machineImages[0].versions[0]"))
-        .collect();
+    let per_version: Vec<&str> =
+        ran.stdout.lines().filter(|line| line.contains("machineImages[0].versions[0]")).collect();
     assert_eq!(
-        per_version
-            .iter()
-            .filter(|line| line.contains("shadowed-entry"))
-            .count(),
+        per_version.iter().filter(|line| line.contains("shadowed-entry")).count(),
         0,
         "{per_version:?}"
     );
-    assert!(
-        per_version
-            .iter()
-            .any(|line| line.contains("overridden-field")),
-        "{per_version:?}"
-    );
+    assert!(per_version.iter().any(|line| line.contains("overridden-field")), "{per_version:?}");
     assert!(
         ran.stdout.contains("machineTypes[0]") && ran.stdout.contains("shadowed-entry"),
         "{}",
@@ -341,17 +282,11 @@ fn several_profiles_are_a_warning_only_where_none_is_nearest() {
             ]
             .concat(),
         );
-        (
-            ran.stdout.matches(": warning[").count(),
-            ran.stdout.matches(": note[").count(),
-        )
+        (ran.stdout.matches(": warning[").count(), ran.stdout.matches(": note[").count())
     };
     assert_eq!(severity(&[]).0, 0);
     assert!(severity(&[]).1 > 0);
     dir.write("elsewhere/shoot.yaml", shoot(0));
     dir.write("elsewhere/mine.yaml", CHILD);
-    assert_eq!(
-        severity(&["elsewhere", "--with", "canary", "--with", "live"]),
-        (2, 0)
-    );
+    assert_eq!(severity(&["elsewhere", "--with", "canary", "--with", "live"]), (2, 0));
 }

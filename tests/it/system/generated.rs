@@ -19,10 +19,7 @@ fn schema_tables() {
         "/// The kinds of `core.gardener.cloud/v1beta1` and their types.\npub static \
         ROOTS: &[(&str, &Type)] = &[\n",
     );
-    for (kind, name) in schema["roots"]["core.gardener.cloud/v1beta1"]
-        .as_object()
-        .unwrap()
-    {
+    for (kind, name) in schema["roots"]["core.gardener.cloud/v1beta1"].as_object().unwrap() {
         writeln!(out, "    ({kind:?}, &{}),", ident(name.as_str().unwrap())).unwrap();
     }
     out.push_str("];\n");
@@ -43,19 +40,12 @@ fn provider_schema_tables() {
          crate::base::model::schema::{Field, Omit, Shape, Type};\n",
     );
     for (provider, schema) in schema["providers"].as_object().unwrap() {
-        let roots: Vec<&str> = schema["roots"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(|root| root.as_str().unwrap())
-            .collect();
+        let roots: Vec<&str> =
+            schema["roots"].as_array().unwrap().iter().map(|root| root.as_str().unwrap()).collect();
         for (name, fields) in schema["types"].as_object().unwrap() {
             let kind = name.strip_prefix("v1alpha1.").unwrap_or(name);
-            let visibility = if roots.contains(&name.as_str()) {
-                "pub(crate) static"
-            } else {
-                "static"
-            };
+            let visibility =
+                if roots.contains(&name.as_str()) { "pub(crate) static" } else { "static" };
             out.push_str(&table(provider, visibility, name, kind, fields));
         }
     }
@@ -105,11 +95,7 @@ fn ident(name: &str) -> String {
 fn omit(field: &Value) -> &'static str {
     let is_pointer = field[1].get("optional").is_some()
         || field[1].as_str().is_some_and(|name| name.starts_with('?'));
-    match (
-        field[2].as_bool().unwrap(),
-        is_pointer,
-        field[1].get("ref").is_some(),
-    ) {
+    match (field[2].as_bool().unwrap(), is_pointer, field[1].get("ref").is_some()) {
         (false, ..) | (true, false, true) => "Omit::Never",
         (true, true, _) => "Omit::Unset",
         (true, false, false) => "Omit::Empty",
@@ -142,10 +128,7 @@ fn shape_of(prefix: &str, value: &Value) -> String {
             } else if let Some(inner) = map.get("optional") {
                 shape(inner)
             } else {
-                format!(
-                    "Shape::Object(&{})",
-                    ident_of(prefix, map["ref"].as_str().unwrap())
-                )
+                format!("Shape::Object(&{})", ident_of(prefix, map["ref"].as_str().unwrap()))
             }
         }
         other => panic!("not a type: {other}"),
@@ -172,11 +155,7 @@ fn rule_table() {
         let page = std::fs::read_to_string(crate::common::root().join("docs/rules.md")).unwrap();
         let counts = page.split_once(found).map_or("", |(_, rest)| rest);
         text.push_str(counts);
-        for name in counts
-            .split("| `")
-            .skip(1)
-            .filter_map(|row| row.split('`').next())
-        {
+        for name in counts.split("| `").skip(1).filter_map(|row| row.split('`').next()) {
             assert!(
                 cpcap::check::rules::find(name).is_some(),
                 "docs/rules.md counts findings of `{name}`, which is no rule"
@@ -188,32 +167,18 @@ fn rule_table() {
 
 /// Counts each rule's findings in a directory, linting each file separately.
 fn found_in(directory: &std::path::Path) -> String {
-    let mut files: Vec<_> = [
-        "CloudProfile",
-        "CloudProfileConfig",
-        "NamespacedCloudProfile",
-        "Shoot",
-        "derived",
-    ]
-    .iter()
-    .flat_map(|kind| std::fs::read_dir(directory.join(kind)).unwrap())
-    .map(|entry| entry.unwrap().path())
-    .collect();
+    let mut files: Vec<_> =
+        ["CloudProfile", "CloudProfileConfig", "NamespacedCloudProfile", "Shoot", "derived"]
+            .iter()
+            .flat_map(|kind| std::fs::read_dir(directory.join(kind)).unwrap())
+            .map(|entry| entry.unwrap().path())
+            .collect();
     files.sort();
-    let (mut counts, mut lines) = (
-        std::collections::BTreeMap::<(usize, String), [usize; 2]>::new(),
-        [0, 0],
-    );
+    let (mut counts, mut lines) =
+        (std::collections::BTreeMap::<(usize, String), [usize; 2]>::new(), [0, 0]);
     for file in &files {
-        let args = [
-            "lint",
-            "--no-config",
-            "--level",
-            "note",
-            "--format",
-            "json",
-            file.to_str().unwrap(),
-        ];
+        let args =
+            ["lint", "--no-config", "--level", "note", "--format", "json", file.to_str().unwrap()];
         let report: Value =
             serde_json::from_str(&crate::common::run_in(directory, &args, "", &[]).stdout).unwrap();
         let mut rules = std::collections::BTreeSet::new();
@@ -308,9 +273,7 @@ fn provider_page() {
         .unwrap();
         let path = format!("docs/gardener/providers/{}.md", provider.name);
         let own = std::fs::read_to_string(crate::common::root().join(&path)).unwrap_or_default();
-        let section = own
-            .split_once("\n## Coverage\n")
-            .map_or("", |(_, section)| section);
+        let section = own.split_once("\n## Coverage\n").map_or("", |(_, section)| section);
         assert!(
             section.contains("\nChecked: ") && section.contains("\nNot checked: "),
             "{path} has no Coverage section"
@@ -321,9 +284,8 @@ fn provider_page() {
             provider.name
         );
     }
-    let pages = std::fs::read_dir(crate::common::root().join("docs/gardener/providers"))
-        .unwrap()
-        .count();
+    let pages =
+        std::fs::read_dir(crate::common::root().join("docs/gardener/providers")).unwrap().count();
     assert_eq!(pages, cpcap::gardener::provider::ALL.len() + 1);
     golden(
         "docs/gardener/providers/README.md",
@@ -355,10 +317,8 @@ fn json_schemas() {
         "verbs",
     ]
     .map(str::to_owned);
-    let editors: Vec<String> = cpcap::output::schemas::names()
-        .into_iter()
-        .map(|(name, _)| name)
-        .collect();
+    let editors: Vec<String> =
+        cpcap::output::schemas::names().into_iter().map(|(name, _)| name).collect();
     for output in outputs.iter().chain(&editors) {
         let ran = dir.run(&["schema", output]);
         golden(format!("docs/schemas/{output}.schema.json"), &ran.stdout);
@@ -378,51 +338,28 @@ fn help() {
         .collect();
     let mut short = String::from("What `-h` prints.\n");
     for command in std::iter::once("").chain(commands.iter().map(String::as_str)) {
-        let args: Vec<&str> = if command.is_empty() {
-            vec!["--help"]
-        } else {
-            vec![command, "--help"]
-        };
+        let args: Vec<&str> =
+            if command.is_empty() { vec!["--help"] } else { vec![command, "--help"] };
         let ran = dir.run(&args);
         assert_eq!(ran.exit.code(), 0);
-        let title = if command.is_empty() {
-            "cpcap".to_owned()
-        } else {
-            format!("cpcap {command}")
-        };
+        let title =
+            if command.is_empty() { "cpcap".to_owned() } else { format!("cpcap {command}") };
         let trimmed = |text: &str| {
-            text.lines()
-                .map(|line| line.trim_end().to_owned() + "\n")
-                .collect::<String>()
+            text.lines().map(|line| line.trim_end().to_owned() + "\n").collect::<String>()
         };
-        write!(
-            text,
-            "\n## {title}\n\n```text\n{}```\n",
-            trimmed(&ran.stdout)
-        )
-        .unwrap();
-        let examples = ran
-            .stdout
-            .split_once("Examples:\n")
-            .map(|(_, examples)| examples);
+        write!(text, "\n## {title}\n\n```text\n{}```\n", trimmed(&ran.stdout)).unwrap();
+        let examples = ran.stdout.split_once("Examples:\n").map(|(_, examples)| examples);
         assert!(
             examples.is_some_and(|examples| examples.contains("cpcap")),
             "{title}: there are no examples"
         );
         // A wrapped example cannot be copied.
-        let for_examples = examples
-            .unwrap_or_default()
-            .lines()
-            .take_while(|line| !line.is_empty());
+        let for_examples = examples.unwrap_or_default().lines().take_while(|line| !line.is_empty());
         assert!(
             for_examples.clone().all(|line| line.starts_with("  ")),
             "{title}: an example is too wide"
         );
-        let args: Vec<&str> = if command.is_empty() {
-            vec!["-h"]
-        } else {
-            vec![command, "-h"]
-        };
+        let args: Vec<&str> = if command.is_empty() { vec!["-h"] } else { vec![command, "-h"] };
         write!(short, "\n# {title}\n\n{}", trimmed(&dir.run(&args).stdout)).unwrap();
     }
     golden("docs/reference/cli.md", &text);

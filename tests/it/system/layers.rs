@@ -12,26 +12,16 @@ fn modules() -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     let mut dirs = vec![(Path::new("src").to_path_buf(), String::new())];
     while let Some((dir, at)) = dirs.pop() {
-        for entry in fs::read_dir(&dir)
-            .unwrap()
-            .map(|entry| entry.unwrap().path())
-        {
+        for entry in fs::read_dir(&dir).unwrap().map(|entry| entry.unwrap().path()) {
             let name = entry.file_stem().unwrap().to_str().unwrap();
-            let module = if at.is_empty() {
-                name.to_owned()
-            } else {
-                format!("{at}::{name}")
-            };
+            let module = if at.is_empty() { name.to_owned() } else { format!("{at}::{name}") };
             if entry.is_dir() {
                 dirs.push((entry, module));
             } else if entry.extension().unwrap() == "rs"
                 && !["lib", "main", "tests"].contains(&name)
             {
                 let module = if name == "mod" { at.clone() } else { module };
-                found.insert(
-                    module,
-                    production_code(&fs::read_to_string(&entry).unwrap()),
-                );
+                found.insert(module, production_code(&fs::read_to_string(&entry).unwrap()));
             }
         }
     }
@@ -47,9 +37,7 @@ const LAYERS: [&str; 11] = [
 /// The source of a module without comments and unit tests.
 fn production_code(text: &str) -> String {
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
-    let lines = text
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//"));
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with("//"));
     lines.flat_map(|line| ["\n", line]).collect()
 }
 
@@ -119,22 +107,14 @@ fn uses(module: &str, text: &str, all: &BTreeMap<String, String>, reexported: bo
         .match_indices('\n')
         .filter(|(at, _)| starts(text[at + 1..].lines().next().unwrap_or_default()))
     {
-        let statement = text[at..]
-            .split_once("use ")
-            .unwrap()
-            .1
-            .split(';')
-            .next()
-            .unwrap();
+        let statement = text[at..].split_once("use ").unwrap().1.split(';').next().unwrap();
         for name in names(statement) {
             let parent = module.rsplit_once("::").map_or("", |(parent, _)| parent);
             let child = format!("{module}::{}", name.split("::").next().unwrap());
             found.extend(match name.split_once("::") {
                 Some(("crate", path)) => Some(path.to_owned()),
                 Some(("super", path)) => Some(format!("{parent}::{path}")),
-                _ => all
-                    .contains_key(&child)
-                    .then(|| format!("{module}::{name}")),
+                _ => all.contains_key(&child).then(|| format!("{module}::{name}")),
             });
         }
     }
@@ -151,10 +131,7 @@ fn defining_module(path: &str, all: &BTreeMap<String, String>) -> Option<String>
     let reexported = uses(module, &all[module], all, true)
         .into_iter()
         .find(|path| path.rsplit("::").next() == Some(next));
-    reexported.map_or_else(
-        || Some(module.to_owned()),
-        |path| defining_module(&path, all),
-    )
+    reexported.map_or_else(|| Some(module.to_owned()), |path| defining_module(&path, all))
 }
 
 /// Mutually dependent modules cannot be understood separately. Cycles between a module and its

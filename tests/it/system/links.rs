@@ -15,11 +15,7 @@ fn texts(start: &str, end: &str) -> Texts {
     let (mut found, mut rest) = (Texts::new(), vec![root().join(start)]);
     while let Some(path) = rest.pop() {
         if path.is_dir() {
-            rest.extend(
-                std::fs::read_dir(path)
-                    .unwrap()
-                    .map(|entry| entry.unwrap().path()),
-            );
+            rest.extend(std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
         } else if path.exists() && path.to_str().unwrap().ends_with(end) {
             found.insert(
                 path.strip_prefix(root()).unwrap().to_path_buf(),
@@ -65,24 +61,18 @@ fn pieces(line: &str, from: usize) -> impl Iterator<Item = &str> {
 fn has_heading(text: &str, anchor: &str) -> bool {
     prose(text)
         .filter_map(|line| {
-            line.trim_start_matches('#')
-                .strip_prefix(' ')
-                .filter(|_| line.starts_with('#'))
+            line.trim_start_matches('#').strip_prefix(' ').filter(|_| line.starts_with('#'))
         })
         .any(|title| {
             let slug = title.trim().to_lowercase().replace(' ', "-");
-            slug.chars()
-                .filter(|c| c.is_alphanumeric() || "-_".contains(*c))
-                .collect::<String>()
+            slug.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).collect::<String>()
                 == anchor
         })
 }
 
 /// Returns an error if a link in `file` is broken. The link is relative to `from`.
 fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> {
-    let (to, anchor) = link
-        .split_once('#')
-        .map_or((link, None), |(to, anchor)| (to, Some(anchor)));
+    let (to, anchor) = link.split_once('#').map_or((link, None), |(to, anchor)| (to, Some(anchor)));
     let mut path = PathBuf::new();
     for part in from.join(to).components() {
         if part == Component::ParentDir {
@@ -92,17 +82,10 @@ fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> 
         }
     }
     // A bare anchor refers to the current page.
-    let path = if to.is_empty() {
-        file.to_path_buf()
-    } else {
-        path
-    };
+    let path = if to.is_empty() { file.to_path_buf() } else { path };
     let holds = root().join(&path).exists()
-        && anchor.is_none_or(|anchor| {
-            pages
-                .get(&path)
-                .is_some_and(|text| has_heading(text, anchor))
-        });
+        && anchor
+            .is_none_or(|anchor| pages.get(&path).is_some_and(|text| has_heading(text, anchor)));
     (!holds).then(|| format!("{}: {link}", file.display()))
 }
 
@@ -123,23 +106,16 @@ fn documentation_links_resolve() {
             }
         }
     }
-    assert!(
-        count > 200 && dead.is_empty(),
-        "{count} links; dead: {dead:#?}"
-    );
+    assert!(count > 200 && dead.is_empty(), "{count} links; dead: {dead:#?}");
 }
 
 #[test]
 fn comments_refer_to_existing_pages() {
     let pages = pages();
     let (mut count, mut dead) = (0, Vec::new());
-    for (file, text) in ["src", "tests", "benches", "fuzz"]
-        .iter()
-        .flat_map(|dir| texts(dir, ".rs"))
+    for (file, text) in ["src", "tests", "benches", "fuzz"].iter().flat_map(|dir| texts(dir, ".rs"))
     {
-        let comments = text
-            .lines()
-            .filter(|line| line.trim_start().starts_with("//"));
+        let comments = text.lines().filter(|line| line.trim_start().starts_with("//"));
         let words = comments.flat_map(|line| {
             line.split(|c: char| c.is_whitespace() || "`'\"(),;:[]<>".contains(c))
         });
@@ -147,19 +123,13 @@ fn comments_refer_to_existing_pages() {
             .map(|word| word.trim_end_matches('.'))
             .filter(|word| word.contains('/') && !word.contains('*'))
         {
-            if [".md", ".json"]
-                .iter()
-                .any(|end| page.split('#').next().unwrap().ends_with(end))
-            {
+            if [".md", ".json"].iter().any(|end| page.split('#').next().unwrap().ends_with(end)) {
                 count += 1;
                 dead.extend(fault(&file, Path::new(""), page, &pages));
             }
         }
     }
-    assert!(
-        count > 100 && dead.is_empty(),
-        "{count} pages; dead: {dead:#?}"
-    );
+    assert!(count > 100 && dead.is_empty(), "{count} pages; dead: {dead:#?}");
 }
 
 /// The files, rules, conformance areas and tests that the Gardener reference cites must exist.
@@ -171,11 +141,8 @@ fn evidence_in_the_reference_exists() {
             .strip_prefix("fn ")
             .map(|rest| format!("_{}_", rest.split('(').next().unwrap()))
     };
-    let names: Vec<String> = tests
-        .values()
-        .flat_map(|text| text.lines())
-        .filter_map(name)
-        .collect();
+    let names: Vec<String> =
+        tests.values().flat_map(|text| text.lines()).filter_map(name).collect();
     let is_name = |word: &&str| {
         word.contains('_')
             && word.starts_with(|c: char| c.is_lowercase())
@@ -187,44 +154,26 @@ fn evidence_in_the_reference_exists() {
         })
     };
     let exists = |word: &str| {
-        let area = word
-            .trim_start_matches("mutated ")
-            .split(' ')
-            .next()
-            .unwrap();
-        [
-            word.to_owned(),
-            format!("docs/rules/{word}"),
-            format!("docs/rules/{word}.md"),
-        ]
-        .iter()
-        .any(|path| root().join(path).exists())
+        let area = word.trim_start_matches("mutated ").split(' ').next().unwrap();
+        [word.to_owned(), format!("docs/rules/{word}"), format!("docs/rules/{word}.md")]
+            .iter()
+            .any(|path| root().join(path).exists())
             || tests[Path::new("tests/it/conformance.rs")].contains(&format!("\"{area}\""))
-            || names
-                .iter()
-                .any(|name| name.contains(&format!("_{}_", word.trim_matches('_'))))
+            || names.iter().any(|name| name.contains(&format!("_{}_", word.trim_matches('_'))))
     };
     let mut missing = Vec::new();
     for (file, text) in texts("docs/gardener", ".md") {
-        for paragraph in prose(&text)
-            .collect::<Vec<_>>()
-            .split(|line| line.is_empty())
-        {
+        for paragraph in prose(&text).collect::<Vec<_>>().split(|line| line.is_empty()) {
             let shown = paragraph
                 .iter()
                 .skip_while(|line| !line.starts_with("Shown by: "))
                 .flat_map(|line| pieces(line, 1));
-            let rows = paragraph.iter().filter_map(|line| {
-                line.strip_prefix("| `")
-                    .and_then(|_| line.split('|').nth(1))
-            });
-            let rules = paragraph
+            let rows = paragraph
                 .iter()
-                .flat_map(|line| pieces(line, 1))
-                .filter(is_rule);
-            let named = shown
-                .chain(rows.flat_map(|cell| pieces(cell, 1)).filter(is_name))
-                .chain(rules);
+                .filter_map(|line| line.strip_prefix("| `").and_then(|_| line.split('|').nth(1)));
+            let rules = paragraph.iter().flat_map(|line| pieces(line, 1)).filter(is_rule);
+            let named =
+                shown.chain(rows.flat_map(|cell| pieces(cell, 1)).filter(is_name)).chain(rules);
             missing.extend(
                 named
                     .filter(|word| !exists(word))

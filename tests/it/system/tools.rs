@@ -19,10 +19,7 @@ fn scripts_print_usage_for_missing_arguments() {
         ("tools/reproducible", &["--keep"]),
     ] {
         let (code, output) = run_script(&root().join(script), args);
-        assert!(
-            code.is_some_and(|code| code > 0),
-            "{script} {args:?}: {output}"
-        );
+        assert!(code.is_some_and(|code| code > 0), "{script} {args:?}: {output}");
         let usage = format!("usage: {script} ");
         assert!(
             output.contains(&usage) && output.lines().count() == 1,
@@ -49,13 +46,9 @@ fn corpus_minimisation_keeps_regression_inputs() {
     std::fs::copy(root().join("fuzz/coverage/run"), &place).unwrap();
     let version = Command::new("rustc").arg("-vV").output().unwrap().stdout;
     let version = String::from_utf8(version).unwrap();
-    let triple = version
-        .lines()
-        .find_map(|line| line.strip_prefix("host: "))
-        .unwrap();
-    let binary = dir.path().join(format!(
-        "target/coverage/{triple}/release/examples/cpcap-coverage"
-    ));
+    let triple = version.lines().find_map(|line| line.strip_prefix("host: ")).unwrap();
+    let binary =
+        dir.path().join(format!("target/coverage/{triple}/release/examples/cpcap-coverage"));
     std::fs::create_dir_all(binary.parent().unwrap()).unwrap();
     // Copy an existing script to get its executable mode.
     std::fs::copy(root().join("tools/install"), &binary).unwrap();
@@ -66,11 +59,7 @@ fn corpus_minimisation_keeps_regression_inputs() {
         .env("CPCAP_COVERAGE_BUILT", "1")
         .output()
         .unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let kept = std::fs::read_dir(dir.path().join("fuzz/corpus/readers")).unwrap();
     let mut kept: Vec<_> = kept.map(|entry| entry.unwrap().file_name()).collect();
     kept.sort();

@@ -33,11 +33,7 @@ pub(super) fn select_pool_image<'a>(
     };
     let architecture = worker.architecture.unwrap_or_default();
     let (compatible, flavor) = select_flavor(revision, *machine, *index);
-    if !compatible
-        || !revision.matcher.versions()[*index]
-            .architectures
-            .contains(&architecture)
-    {
+    if !compatible || !revision.matcher.versions()[*index].architectures.contains(&architecture) {
         return PoolImageSelection::default();
     }
     let requirements = WorkerRequirements::of(worker, *shoot.provider.provider_type);
@@ -62,10 +58,5 @@ pub(super) fn select_pool_image<'a>(
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };
-    PoolImageSelection {
-        is_compatible: true,
-        flavor,
-        artifact,
-        missing,
-    }
+    PoolImageSelection { is_compatible: true, flavor, artifact, missing }
 }

@@ -36,17 +36,13 @@ pub struct ShootRevision<'s, 'a> {
 
 impl<'s, 'a> ShootRevision<'s, 'a> {
     fn availability(self) -> ProfileAvailability<'s, 'a> {
-        self.profile
-            .map_or(ProfileAvailability::Absent { family: None }, |revision| {
-                ProfileAvailability::Offer(&revision.offer)
-            })
+        self.profile.map_or(ProfileAvailability::Absent { family: None }, |revision| {
+            ProfileAvailability::Offer(&revision.offer)
+        })
     }
 
     fn place(self, span: Span) -> Option<Place> {
-        Some(Place {
-            file: self.item.file,
-            span,
-        })
+        Some(Place { file: self.item.file, span })
     }
 }
 
@@ -82,10 +78,7 @@ pub(crate) fn shoot_changes<'a>(
         manifests: Revisions::new(&previous, &written),
         shoots: Revisions::new(&before, after),
         clusters: Revisions::new(&before, after).map(Cluster::new),
-        user: AffectedPool {
-            region: *after.region,
-            ..AffectedPool::whole(new.item)
-        },
+        user: AffectedPool { region: *after.region, ..AffectedPool::whole(new.item) },
         switches_profile: format_reference(&before) != format_reference(after),
         windows: forecasters.map(|forecasters| ShootWindows::new(forecasters, subjects)),
         changes: Vec::new(),
@@ -97,10 +90,7 @@ pub(crate) fn shoot_changes<'a>(
         comparison.compare_node_count();
     }
     if readable.kubernetes {
-        comparison.compare_window(
-            Revisions::both(Component::ControlPlane),
-            Revisions::default(),
-        );
+        comparison.compare_window(Revisions::both(Component::ControlPlane), Revisions::default());
     }
     comparison.compare_pools(&readable, &rejected);
     comparison.changes
@@ -113,11 +103,7 @@ fn non_empty(value: &str) -> Option<String> {
 /// Formats the profile reference, for example `CloudProfile aws`.
 fn format_reference(shoot: &Shoot<'_>) -> Option<String> {
     let reference = shoot.profile()?;
-    let kind = if reference.kind.is_empty() {
-        "CloudProfile"
-    } else {
-        *reference.kind
-    };
+    let kind = if reference.kind.is_empty() { "CloudProfile" } else { *reference.kind };
     Some(format!("{kind} {}", *reference.name))
 }
 
@@ -132,25 +118,21 @@ fn index_workers<'a>(shoot: &Shoot<'a>) -> BTreeMap<&'a str, usize> {
 
 /// The location of a pool's field, or of its name if the field is omitted.
 fn locate_field(worker: &Worker<'_>, list: ImpactEntryKind) -> Span {
-    let image = worker.image.as_ref().map(|image| {
-        if image.version.is_some() {
-            image.version.span
-        } else {
-            image.name.span
-        }
-    });
+    let image = worker
+        .image
+        .as_ref()
+        .map(|image| if image.version.is_some() { image.version.span } else { image.name.span });
     match list {
         ImpactEntryKind::MachineType => worker.machine_type.span,
         ImpactEntryKind::ImageVersion => image.unwrap_or(worker.name.span),
         ImpactEntryKind::Architecture if worker.architecture.is_some() => worker.architecture.span,
-        ImpactEntryKind::KubernetesVersion => worker
-            .kubernetes_version()
-            .map_or(worker.name.span, |version| version.span),
+        ImpactEntryKind::KubernetesVersion => {
+            worker.kubernetes_version().map_or(worker.name.span, |version| version.span)
+        }
         ImpactEntryKind::Zone if !worker.zones.is_empty() => worker.zones.span,
-        ImpactEntryKind::VolumeType | ImpactEntryKind::Volume => worker
-            .volume
-            .as_ref()
-            .map_or(worker.name.span, |volume| volume.at),
+        ImpactEntryKind::VolumeType | ImpactEntryKind::Volume => {
+            worker.volume.as_ref().map_or(worker.name.span, |volume| volume.at)
+        }
         _ => worker.name.span,
     }
 }
@@ -158,11 +140,7 @@ fn locate_field(worker: &Worker<'_>, list: ImpactEntryKind) -> Span {
 /// Formats a pool's image, for example `gardenlinux 1877.2.0`.
 fn format_image(worker: &Worker<'_>) -> Option<String> {
     let image = worker.image.as_ref()?;
-    Some(
-        format!("{} {}", *image.name, image.version.unwrap_or_default())
-            .trim_end()
-            .to_owned(),
-    )
+    Some(format!("{} {}", *image.name, image.version.unwrap_or_default()).trim_end().to_owned())
 }
 
 struct ShootComparison<'s, 'a> {
@@ -228,11 +206,7 @@ impl<'a> ShootComparison<'_, 'a> {
         self.compare_field(
             ImpactEntryKind::Profile,
             shoots.map(format_reference),
-            manifests.map(|shoot| {
-                shoot
-                    .profile()
-                    .map_or(shoot.at, |profile| profile.name.span)
-            }),
+            manifests.map(|shoot| shoot.profile().map_or(shoot.at, |profile| profile.name.span)),
         );
         self.compare_field(
             ImpactEntryKind::KubernetesVersion,
@@ -260,9 +234,7 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Compares the minimum node count, if the profile has a node limit.
     fn compare_node_count(&mut self) {
-        let limits = self
-            .revisions
-            .map(|revision| *revision.profile?.spec().max_nodes_total);
+        let limits = self.revisions.map(|revision| *revision.profile?.spec().max_nodes_total);
         let counts = self.shoots.map(minimum_node_count);
         if !counts.is_changed() || limits == Revisions::both(None) {
             return;
@@ -280,10 +252,7 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Matches the pools by name. `rejected` names those that the API server rejects.
     fn compare_pools(&mut self, readable: &ReadableShootParts<'a>, rejected: &BTreeSet<&str>) {
-        let Revisions {
-            old: old_pools,
-            new: pools,
-        } = self.shoots.map(index_workers);
+        let Revisions { old: old_pools, new: pools } = self.shoots.map(index_workers);
         for (name, &index) in &old_pools {
             if readable.pools && !pools.contains_key(name) {
                 self.add_unpaired_pool(ImpactDetail::Removed, Side::Old, index);
@@ -316,16 +285,11 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Whether either revision of the profile sets a minimum for the pool's volume size.
     fn has_minimum_volume_size(&self, worker: &Worker<'a>) -> bool {
-        let mut profiles = self
-            .revisions
-            .iter()
-            .filter_map(|revision| revision.profile);
+        let mut profiles = self.revisions.iter().filter_map(|revision| revision.profile);
         profiles.any(|profile| {
             let machine = profile.offer.machine(*worker.machine_type);
             let storage = machine.and_then(|index| profile.machine_type(index).storage.as_ref());
-            let volume = worker
-                .volume_type()
-                .and_then(|name| profile.offer.volume_type(*name));
+            let volume = worker.volume_type().and_then(|name| profile.offer.volume_type(*name));
             storage.is_some_and(|storage| storage.min_size.is_some())
                 || volume.is_some_and(|volume| volume.min_size.is_some())
         })
@@ -340,9 +304,7 @@ impl<'a> ShootComparison<'_, 'a> {
             let zones: Vec<_> = worker.zones.iter().map(|zone| zone.value).collect();
             non_empty(&zones.join(", "))
         });
-        let is_sized = workers
-            .iter()
-            .any(|worker| self.has_minimum_volume_size(worker));
+        let is_sized = workers.iter().any(|worker| self.has_minimum_volume_size(worker));
         let sizes =
             workers.map(|worker| non_empty(*worker.volume.as_ref().filter(|_| is_sized)?.size));
         let machine_types = workers.map(|worker| non_empty(*worker.machine_type));
@@ -350,10 +312,7 @@ impl<'a> ShootComparison<'_, 'a> {
         // A pool inherits the control plane's version. If it does so in both revisions, only the
         // control plane's change is reported.
         let kubernetes = match workers.map(Worker::kubernetes_version) {
-            Revisions {
-                old: None,
-                new: None,
-            } => Revisions::default(),
+            Revisions { old: None, new: None } => Revisions::default(),
             own => Revisions::from_fn(|side| {
                 non_empty(*own[side].unwrap_or(self.shoots[side].kubernetes_version))
             }),
@@ -368,11 +327,7 @@ impl<'a> ShootComparison<'_, 'a> {
             (ImpactEntryKind::KubernetesVersion, kubernetes),
             (ImpactEntryKind::VolumeType, volume_types),
         ] {
-            self.compare_field(
-                list,
-                texts,
-                written.map(|worker| locate_field(worker, list)),
-            );
+            self.compare_field(list, texts, written.map(|worker| locate_field(worker, list)));
         }
     }
 
@@ -430,11 +385,7 @@ impl<'a> ShootComparison<'_, 'a> {
             (false, false) => {}
             (false, true) if is_rejected => {}
             (true, true) if is_rejected => {
-                changes.push((
-                    impossible,
-                    vec![ImpactCause::ChangedShoot],
-                    Revisions::default(),
-                ));
+                changes.push((impossible, vec![ImpactCause::ChangedShoot], Revisions::default()));
             }
             (true, false) => {
                 let causes = self.attribute(!by_shoot.is_compatible, !by_profile.is_compatible);
@@ -446,10 +397,8 @@ impl<'a> ShootComparison<'_, 'a> {
             }
             (true, true) => {
                 if was.flavor != is.flavor {
-                    let causes = self.attribute(
-                        by_shoot.flavor != was.flavor,
-                        by_profile.flavor != was.flavor,
-                    );
+                    let causes = self
+                        .attribute(by_shoot.flavor != was.flavor, by_profile.flavor != was.flavor);
                     changes.push((
                         ImpactDetail::Flavor,
                         causes,
@@ -476,10 +425,7 @@ impl<'a> ShootComparison<'_, 'a> {
             }
         }
         let machines = workers.map(|worker| (*worker.machine_type, format_image(worker)));
-        let image = workers
-            .new
-            .image
-            .map(|image| (*image.name, image.version.unwrap_or_default()));
+        let image = workers.new.image.map(|image| (*image.name, image.version.unwrap_or_default()));
         for (detail, causes, values) in changes {
             let is_impossible = matches!(detail, ImpactDetail::Impossible { .. });
             // This pool keeps its machine type and image, so the impact is reported with the

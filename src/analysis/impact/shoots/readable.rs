@@ -24,11 +24,7 @@ impl<'a> ReadableShootParts<'a> {
     pub(crate) fn new(sides: Revisions<(ShootRevision<'_, 'a>, &Shoot<'a>)>) -> Self {
         let list = FieldPath::from("spec.provider.workers");
         let kubernetes = FieldPath::from("spec.kubernetes");
-        let mut parts = Self {
-            kubernetes: true,
-            pools: true,
-            unreadable_pools: BTreeSet::new(),
-        };
+        let mut parts = Self { kubernetes: true, pools: true, unreadable_pools: BTreeSet::new() };
         for (revision, shoot) in sides {
             let unread: &UnreadableFields = &revision.item.unread;
             parts.kubernetes &= !unread.hides(&kubernetes);

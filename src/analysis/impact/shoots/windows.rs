@@ -22,11 +22,7 @@ impl<'s, 'a> ShootWindows<'s, 'a> {
         forecasters: Revisions<&'s Forecaster<'s, 'a>>,
         subjects: Revisions<ForecastSubject<'s, 'a>>,
     ) -> Self {
-        Self {
-            forecasters,
-            subjects,
-            windows: Revisions::default(),
-        }
+        Self { forecasters, subjects, windows: Revisions::default() }
     }
 
     fn get(&self, profile: Side, shoot: Side) -> Option<&NextWindow<'s, 'a>> {
@@ -47,10 +43,7 @@ impl<'a> ShootComparison<'_, 'a> {
             return;
         };
         let compare = |profile, shoot: Side| {
-            let (old, new) = (
-                windows.get(Side::Old, Side::Old)?,
-                windows.get(profile, shoot)?,
-            );
+            let (old, new) = (windows.get(Side::Old, Side::Old)?, windows.get(profile, shoot)?);
             new.compare(components[shoot], old, components.old)
         };
         let Some(update) = compare(Side::New, Side::New).filter(|update| update.new.is_some())

@@ -72,8 +72,7 @@ impl StoredObject {
         let ignored = [UNUSED_FIELDS, &[ROTATION, &["metadata", "uid"]]].concat();
         let documents = yaml::read(self.text.as_str());
         let tree = documents.first().map(|document| &document.tree);
-        tree.and_then(|tree| Some(hash_node(tree, tree.root()?, &ignored)))
-            .unwrap_or_default()
+        tree.and_then(|tree| Some(hash_node(tree, tree.root()?, &ignored))).unwrap_or_default()
     }
 }
 
@@ -218,11 +217,7 @@ pub(crate) fn merge_files(
             has_neighbor: kinds().any(|kind| NEIGHBOR_KINDS.contains(&kind)),
             ..FileResult::default()
         });
-        copies.extend(
-            objects
-                .into_iter()
-                .map(|object| ObjectCopy { file, object }),
-        );
+        copies.extend(objects.into_iter().map(|object| ObjectCopy { file, object }));
     }
     // The newest copy comes first. Of equal ones that is the last by name, as for dated files.
     copies.stable_sort_by(|a, b| {
@@ -234,9 +229,8 @@ pub(crate) fn merge_files(
     for copy in copies {
         let rivals = kept.iter().rev();
         let rivals = rivals.take_while(|rival| rival.object.key == copy.object.key);
-        let outcomes: Vec<_> = rivals
-            .map(|rival| (rival, rival.object.replaces(&copy.object)))
-            .collect();
+        let outcomes: Vec<_> =
+            rivals.map(|rival| (rival, rival.object.replaces(&copy.object))).collect();
         if let Some(is_outdated) = outcomes.iter().find_map(|(_, outcome)| outcome.ok()) {
             results[copy.file].outdated += usize::from(is_outdated);
             continue;
@@ -274,10 +268,7 @@ impl FileResult {
         }
         let is_replaced = self.has_profile_or_shoot && self.objects.is_empty();
         let (mut shoots, mut profiles, mut objects) = (Vec::new(), Vec::new(), Vec::new());
-        for StoredObject {
-            key, state, text, ..
-        } in self.objects
-        {
+        for StoredObject { key, state, text, .. } in self.objects {
             let identity = state.uid.unwrap_or_else(|| hash(text.as_str()));
             match key.is_shoot() {
                 true => shoots.push(text),

@@ -46,11 +46,9 @@ pub(super) fn decode<'a>(input: impl Read + 'a) -> Result<Box<dyn Read + 'a>, Ex
         }
     }
     Ok(match detect_utf16(&head) {
-        Some(is_big_endian) => Box::new(Utf16Reader {
-            input,
-            is_big_endian,
-            decoded: io::Cursor::default(),
-        }),
+        Some(is_big_endian) => {
+            Box::new(Utf16Reader { input, is_big_endian, decoded: io::Cursor::default() })
+        }
         None => input,
     })
 }
@@ -58,10 +56,7 @@ pub(super) fn decode<'a>(input: impl Read + 'a) -> Result<Box<dyn Read + 'a>, Ex
 /// Returns the first bytes of `input`, and a reader that still has them.
 fn peek<'a>(mut input: Box<dyn Read + 'a>) -> io::Result<(Vec<u8>, Box<dyn Read + 'a>)> {
     let mut head = Vec::new();
-    input
-        .by_ref()
-        .take(SIGNATURE_BYTES)
-        .read_to_end(&mut head)?;
+    input.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut head)?;
     Ok((head.clone(), Box::new(io::Cursor::new(head).chain(input))))
 }
 
@@ -75,16 +70,13 @@ struct GzipReader<R> {
 impl<R: Read> Read for GzipReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let corrupt = |reason| io::Error::other(ExportError::CorruptGzip(reason));
-        let count = self
-            .decoder
-            .read(buffer)
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::UnexpectedEof => corrupt("truncated".to_owned()),
-                io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData => {
-                    corrupt(format!("damaged ({error})"))
-                }
-                _ => error,
-            })?;
+        let count = self.decoder.read(buffer).map_err(|error| match error.kind() {
+            io::ErrorKind::UnexpectedEof => corrupt("truncated".to_owned()),
+            io::ErrorKind::InvalidInput | io::ErrorKind::InvalidData => {
+                corrupt(format!("damaged ({error})"))
+            }
+            _ => error,
+        })?;
         self.expanded += count as u64;
         let compressed = u64::MAX - self.decoder.get_ref().limit();
         if self.expanded.saturating_sub(FREE_EXPANSION) / MAX_RATIO > compressed {
@@ -116,10 +108,7 @@ impl<R: Read> Utf16Reader<R> {
         }
         let (pairs, odd_byte) = bytes.as_chunks();
         let characters = char::decode_utf16(pairs.iter().copied().map(to_unit));
-        Ok(characters
-            .map(Result::unwrap_or_default)
-            .chain(odd_byte.iter().map(|_| '\0'))
-            .collect())
+        Ok(characters.map(Result::unwrap_or_default).chain(odd_byte.iter().map(|_| '\0')).collect())
     }
 }
 

@@ -38,10 +38,7 @@ pub(crate) fn decode_head(head: &[u8]) -> Vec<u8> {
 }
 
 fn inspect(mut head: &[u8]) -> FirstObject {
-    let mut first = FirstObject {
-        is_stored: None,
-        is_list: false,
-    };
+    let mut first = FirstObject { is_stored: None, is_list: false };
     // The error only ends the search.
     drop(split_stream(&mut head, &mut |kind, part| {
         let text = String::from_utf8_lossy(&part.bytes);

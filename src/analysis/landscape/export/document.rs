@@ -15,11 +15,8 @@ use crate::base::yaml::{NodeId, NodeValue, ProblemKind, YamlDocument};
 /// The kinds that are kept besides the three: they have feature gates and the owners of Shoots.
 const RELATED_KINDS: [&str; 2] = ["Garden", "Project"];
 /// A ConfigMap is kept only if it has one of these. Gardens have several others for each Shoot.
-const CONFIG_MAP_MARKERS: [&str; 3] = [
-    "audit.k8s.io/",
-    "AuthenticationConfiguration",
-    "gardenerAPIServer",
-];
+const CONFIG_MAP_MARKERS: [&str; 3] =
+    ["audit.k8s.io/", "AuthenticationConfiguration", "gardenerAPIServer"];
 const LIST_FIELDS: [&str; 4] = ["apiVersion", "kind", "metadata", "items"];
 
 /// A parsed document, and where its text is in the export.
@@ -68,13 +65,7 @@ pub(super) struct ObjectCollector<'a> {
 
 impl<'a> ObjectCollector<'a> {
     pub(super) fn new(has_manifest: &'a dyn Fn(&OwnedObjectKey) -> bool) -> Self {
-        Self {
-            has_manifest,
-            objects: Vec::new(),
-            untyped: Vec::new(),
-            others: 0,
-            size: 0,
-        }
+        Self { has_manifest, objects: Vec::new(), untyped: Vec::new(), others: 0, size: 0 }
     }
 
     /// The number of objects of all kinds.
@@ -133,11 +124,7 @@ impl<'a> ObjectCollector<'a> {
             "Status" if *object.field("status").string() != "Success" => {
                 let message = Some(*object.field("message").string());
                 let message = message.filter(|message| !message.is_empty());
-                let message = quote(
-                    message
-                        .unwrap_or(*object.field("reason").string())
-                        .as_bytes(),
-                );
+                let message = quote(message.unwrap_or(*object.field("reason").string()).as_bytes());
                 return Err(ExportError::Status { line, message });
             }
             "Table" => TABLE,
@@ -180,9 +167,7 @@ impl<'a> ObjectCollector<'a> {
         let items = list.field("items");
         // `jq` makes up `"items": null` for an input that is no List.
         if items.is_set() || source.document.json && !kind.is_set() {
-            let sequence = items
-                .node()
-                .filter(|_| items.value() == NodeValue::Sequence);
+            let sequence = items.node().filter(|_| items.value() == NodeValue::Sequence);
             let line = line_of(items);
             self.add_node(source, sequence.ok_or(ExportError::NotAnObject { line })?)?;
         }
@@ -218,10 +203,7 @@ impl<'a> ObjectCollector<'a> {
         let (document, text) = (source.document, source.text);
         // Client libraries write a missing type as null. It must make room for that of the list.
         let is_blank = |field: &&str| object.field(field).node().is_some() && read(field).is_none();
-        let blank: Vec<_> = ["apiVersion", "kind"]
-            .into_iter()
-            .filter(is_blank)
-            .collect();
+        let blank: Vec<_> = ["apiVersion", "kind"].into_iter().filter(is_blank).collect();
         let is_whole_text = document.tree.root() == Some(node)
             && (is_typed || blank.is_empty() && document.tree.span(node).start == 0);
         let text = match source.origins.filter(|_| is_whole_text) {
@@ -315,9 +297,5 @@ fn build_key(kind: &'static str, mut namespace: String, name: String) -> OwnedOb
     if !is_namespaced && !NEIGHBOR_KINDS.contains(&kind) {
         namespace.clear();
     }
-    OwnedObjectKey {
-        kind,
-        namespace,
-        name,
-    }
+    OwnedObjectKey { kind, namespace, name }
 }

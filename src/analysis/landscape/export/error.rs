@@ -111,10 +111,9 @@ impl fmt::Display for ExportError {
                 f,
                 "line {line} is binary data or in an unexpected encoding; save the export as UTF-8"
             ),
-            Self::ColorCodes { line } => write!(
-                f,
-                "line {line} contains terminal color codes; export it without colors"
-            ),
+            Self::ColorCodes { line } => {
+                write!(f, "line {line} contains terminal color codes; export it without colors")
+            }
             Self::Kubectl(message) => write!(f, "it contains an error from kubectl: {message}"),
             Self::Status { line, message } => write!(
                 f,
@@ -145,10 +144,9 @@ impl fmt::Display for ExportError {
             Self::Truncated { line } => {
                 write!(f, "it is truncated at line {line}; export it again")
             }
-            Self::Paginated { line } => write!(
-                f,
-                "it is one page of a longer list (`continue` at line {line}); {USE_YAML}"
-            ),
+            Self::Paginated { line } => {
+                write!(f, "it is one page of a longer list (`continue` at line {line}); {USE_YAML}")
+            }
             Self::OnlyOtherKinds => {
                 f.write_str("it has objects, but no CloudProfile, NamespacedCloudProfile or Shoot")
             }
@@ -158,11 +156,9 @@ impl fmt::Display for ExportError {
                 "it is larger than {} GiB, or its specs exceed 2 GiB; {SPLIT}",
                 MAX_BYTES >> 30
             ),
-            Self::ObjectTooLarge { line } => write!(
-                f,
-                "the object at line {line} is larger than {} MiB",
-                MAX_OBJECT_BYTES >> 20
-            ),
+            Self::ObjectTooLarge { line } => {
+                write!(f, "the object at line {line} is larger than {} MiB", MAX_OBJECT_BYTES >> 20)
+            }
         }
     }
 }

@@ -44,23 +44,21 @@ pub(super) fn reject_other_output(line: &[u8]) -> Result<(), ExportError> {
         line.contains(&b'/') && resource.is_some_and(|name| name.ends_with(b".gardener.cloud"))
     };
     let mut errors = KUBECTL_ERRORS.iter();
-    Err(
-        if errors.any(|prefix| starts_with_ignoring_case(line, prefix)) {
-            ExportError::Kubectl(quote(line))
-        } else if starts("NAME  ") || starts("NAMESPACE  ") || line.trim_ascii_end() == b"NAME" {
-            ExportError::OutputFormat(TABLE)
-        } else if starts("Name:  ") {
-            ExportError::OutputFormat("the output of `kubectl describe`")
-        } else if is_name() {
-            ExportError::OutputFormat("a list of names, as `-o name` prints it")
-        } else if starts("<") && !starts("<<") {
-            ExportError::WebPage
-        } else if starts("version https://git-lfs.") {
-            ExportError::LfsPointer
-        } else {
-            return Ok(());
-        },
-    )
+    Err(if errors.any(|prefix| starts_with_ignoring_case(line, prefix)) {
+        ExportError::Kubectl(quote(line))
+    } else if starts("NAME  ") || starts("NAMESPACE  ") || line.trim_ascii_end() == b"NAME" {
+        ExportError::OutputFormat(TABLE)
+    } else if starts("Name:  ") {
+        ExportError::OutputFormat("the output of `kubectl describe`")
+    } else if is_name() {
+        ExportError::OutputFormat("a list of names, as `-o name` prints it")
+    } else if starts("<") && !starts("<<") {
+        ExportError::WebPage
+    } else if starts("version https://git-lfs.") {
+        ExportError::LfsPointer
+    } else {
+        return Ok(());
+    })
 }
 
 /// Returns the start of a message.
@@ -70,6 +68,5 @@ pub(super) fn quote(message: &[u8]) -> String {
 }
 
 fn starts_with_ignoring_case(line: &[u8], prefix: &str) -> bool {
-    line.get(..prefix.len())
-        .is_some_and(|start| start.eq_ignore_ascii_case(prefix.as_bytes()))
+    line.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix.as_bytes()))
 }

@@ -32,12 +32,8 @@ use section::ObjectText;
 use split::{Part, PartKind, split_stream};
 
 /// The kinds that Shoots are checked against.
-const NEIGHBOR_KINDS: [&str; 4] = [
-    "ConfigMap",
-    "ControllerRegistration",
-    "CredentialsBinding",
-    "SecretBinding",
-];
+const NEIGHBOR_KINDS: [&str; 4] =
+    ["ConfigMap", "ControllerRegistration", "CredentialsBinding", "SecretBinding"];
 /// The maximum number of objects in one export.
 const MAX_OBJECTS: usize = 200_000;
 /// The maximum size of one export, after decompression.
@@ -87,17 +83,9 @@ pub(crate) struct ExportedObject {
 /// Something to tell the user about a usable export. It is displayed after the name of the file.
 pub(crate) enum ExportWarning {
     NoObjects,
-    LogLines {
-        count: usize,
-        line: u32,
-        message: String,
-    },
-    UnterminatedLine {
-        line: u32,
-    },
-    OutdatedCopies {
-        count: usize,
-    },
+    LogLines { count: usize, line: u32, message: String },
+    UnterminatedLine { line: u32 },
+    OutdatedCopies { count: usize },
 }
 
 impl fmt::Display for ExportWarning {
@@ -107,19 +95,12 @@ impl fmt::Display for ExportWarning {
                 "has no CloudProfile, NamespacedCloudProfile or Shoot; check that it is from the \
                  garden cluster",
             ),
-            Self::LogLines {
-                count: 1,
-                line,
-                message,
-            } => write!(f, "has a message from kubectl at line {line}: {message}"),
-            Self::LogLines {
-                count,
-                line,
-                message,
-            } => write!(
-                f,
-                "has {count} messages from kubectl, the first at line {line}: {message}"
-            ),
+            Self::LogLines { count: 1, line, message } => {
+                write!(f, "has a message from kubectl at line {line}: {message}")
+            }
+            Self::LogLines { count, line, message } => {
+                write!(f, "has {count} messages from kubectl, the first at line {line}: {message}")
+            }
             Self::UnterminatedLine { line } => write!(
                 f,
                 "ends within line {line}, unlike the output of kubectl; check that it is complete"

@@ -21,11 +21,7 @@ impl ObjectText {
         omitted: &[Range<usize>],
         is_json: bool,
     ) -> Self {
-        let mut copy = Self {
-            text: String::new(),
-            origins: LineOrigins::default(),
-            is_json,
-        };
+        let mut copy = Self { text: String::new(), origins: LineOrigins::default(), is_json };
         let mut from = 0;
         for range in omitted.iter().chain([&(text.len()..text.len())]) {
             let kept = from..range.start.max(from);
@@ -36,8 +32,7 @@ impl ObjectText {
                     copy.text.replace_range(end - 1..end, " ");
                 }
             }
-            copy.origins
-                .copy_run(copy.text.len(), origins, text, kept.clone());
+            copy.origins.copy_run(copy.text.len(), origins, text, kept.clone());
             copy.text.push_str(&text[kept]);
             from = range.end;
         }
@@ -49,11 +44,7 @@ impl ObjectText {
     pub(super) fn reformatted(object: &Value, start: FilePosition) -> Self {
         let mut origins = LineOrigins::default();
         origins.start_reformatted_run(0, start);
-        Self {
-            text: object.to_string(),
-            origins,
-            is_json: true,
-        }
+        Self { text: object.to_string(), origins, is_json: true }
     }
 
     pub(super) fn as_str(&self) -> &str {

@@ -66,12 +66,7 @@ pub(super) fn split_stream(
     consume: &mut Consumer<'_>,
 ) -> Result<Vec<ExportWarning>, ExportError> {
     let mut splitter = Splitter {
-        parts: PendingParts {
-            consume,
-            document: Part::default(),
-            item: None,
-            has_items: false,
-        },
+        parts: PendingParts { consume, document: Part::default(), item: None, has_items: false },
         json: JsonState::default(),
         yaml: YamlState::default(),
         position: FilePosition::START,
@@ -136,8 +131,7 @@ impl Splitter<'_, '_> {
         let mut used = bytes.len();
         if is_start && is_log_line(bytes) {
             self.log_lines += 1;
-            self.first_log_line
-                .get_or_insert_with(|| (start.line, quote(bytes)));
+            self.first_log_line.get_or_insert_with(|| (start.line, quote(bytes)));
             // An empty line keeps the numbers of the following ones.
             self.parts.push(b"\n", start)?;
             self.line = LineState::Skipped;
@@ -198,11 +192,7 @@ impl Splitter<'_, '_> {
             result => result,
         }?;
         if let Some((line, message)) = self.first_log_line {
-            warnings.push(ExportWarning::LogLines {
-                count: self.log_lines,
-                line,
-                message,
-            });
+            warnings.push(ExportWarning::LogLines { count: self.log_lines, line, message });
         }
         Ok(warnings)
     }

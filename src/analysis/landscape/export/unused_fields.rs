@@ -33,9 +33,7 @@ pub(super) const ROTATION: &[&str] = &["status", "credentials", "rotation"];
 fn is_rotating(shoot: Cursor<'_>) -> bool {
     let rotation = ROTATION.iter().copied().fold(shoot, Cursor::field);
     let phases = rotation.map(|_, credential| *credential.field("phase").string());
-    phases
-        .iter()
-        .any(|phase| !matches!(*phase, "" | "Completed"))
+    phases.iter().any(|phase| !matches!(*phase, "" | "Completed"))
 }
 
 /// Returns the ranges of the [`UNUSED_FIELDS`] that can be removed from `text`, in order.
@@ -51,9 +49,7 @@ pub(super) fn find_unused_fields(
     }
     let find = |path: &[&str]| {
         let (name, parents) = path.split_last()?;
-        let map = parents
-            .iter()
-            .try_fold(root, |map, name| Some(tree.get(map, name)?.value))?;
+        let map = parents.iter().try_fold(root, |map, name| Some(tree.get(map, name)?.value))?;
         let entry = tree.get(map, name)?;
         let (key, value) = (tree.span(entry.key).range(), tree.span(entry.value).range());
         let rest = text.get(value.end..)?;

@@ -35,10 +35,7 @@ fn parse_path(path: &str) -> Option<Vec<String>> {
         let (name, index) = step.split_once('[').unwrap_or((step, "]"));
         let is_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-_/".contains(&byte);
         let is_valid = (name == "*" || !name.is_empty() && name.bytes().all(is_name))
-            && index
-                .strip_suffix(']')?
-                .bytes()
-                .all(|byte| byte.is_ascii_digit());
+            && index.strip_suffix(']')?.bytes().all(|byte| byte.is_ascii_digit());
         is_valid.then(|| name.to_owned())
     };
     let names: Vec<String> = path.split('.').map(parse_step).collect::<Option<_>>()?;

@@ -8,24 +8,11 @@ use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, NodeValue};
 
-const LANDSCAPE_KEYS: [&str; 7] = [
-    "name",
-    "sources",
-    "stored",
-    "variables",
-    "gardener-version",
-    "feature-gates",
-    "extra-fields",
-];
+const LANDSCAPE_KEYS: [&str; 7] =
+    ["name", "sources", "stored", "variables", "gardener-version", "feature-gates", "extra-fields"];
 const SOURCE_KEYS: [&str; 5] = ["path", "kustomize", "helm", "flux", "argo-cd"];
-const HELM_KEYS: [&str; 6] = [
-    "chart",
-    "values",
-    "release",
-    "namespace",
-    "kube-version",
-    "api-versions",
-];
+const HELM_KEYS: [&str; 6] =
+    ["chart", "values", "release", "namespace", "kube-version", "api-versions"];
 
 /// A Gardener installation. References between objects resolve within it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -143,9 +130,7 @@ impl ConfigParser<'_, '_> {
             "path" => self.string(node, &path, "a path").map(ManifestSource::Path),
             "flux" => self.string(node, &path, "a path").map(ManifestSource::Flux),
             "argo-cd" => self.applications(node, &path),
-            "kustomize" => self
-                .string(node, &path, "a directory")
-                .map(ManifestSource::Kustomize),
+            "kustomize" => self.string(node, &path, "a directory").map(ManifestSource::Kustomize),
             _ => Some(ManifestSource::Helm(self.helm_release(node, &path))),
         }
     }
@@ -165,10 +150,7 @@ impl ConfigParser<'_, '_> {
         } else {
             path = self.string(item, field, "a path");
         }
-        Some(ManifestSource::ArgoCd {
-            path: path?,
-            destination,
-        })
+        Some(ManifestSource::ArgoCd { path: path?, destination })
     }
 
     fn helm_release(&mut self, item: NodeId, field: &str) -> HelmRelease {
@@ -210,9 +192,7 @@ impl ConfigParser<'_, '_> {
     fn identifier(&mut self, node: NodeId, field: &str) -> Option<String> {
         let name = self.string(node, field, "a name")?;
         let is_valid = name.starts_with(|first: char| first.is_ascii_alphanumeric())
-            && name
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
         if !is_valid {
             let help = "use letters, digits, `-`, `_` and `.`, starting with a letter or digit";
             let message = format!("invalid name `{name}`");

@@ -97,9 +97,8 @@ impl ConfigParser<'_, '_> {
             match key {
                 "fail-on" => {
                     let items = self.list_items(node, &path).into_iter();
-                    policy.fail_on = items
-                        .filter_map(|(item, path)| self.risk(item, &path))
-                        .collect();
+                    policy.fail_on =
+                        items.filter_map(|(item, path)| self.risk(item, &path)).collect();
                 }
                 "deny-node-replacement" => {
                     policy.deny_node_replacement = match self.tree.value(node) {
@@ -126,9 +125,8 @@ impl ConfigParser<'_, '_> {
                 }
                 _ => {
                     let items = self.list_items(node, &path).into_iter();
-                    policy.accept = items
-                        .map(|(item, path)| self.accepted_risk(item, &path))
-                        .collect();
+                    policy.accept =
+                        items.map(|(item, path)| self.accepted_risk(item, &path)).collect();
                 }
             }
         }
@@ -137,10 +135,8 @@ impl ConfigParser<'_, '_> {
 
     /// Without `landscapes`, the names come from `--rendered` or from discovery.
     pub(super) fn validate_promotion_order(&mut self, configuration: &Configuration) {
-        let (order, landscapes) = (
-            &configuration.policy.promotion_order,
-            &configuration.landscapes,
-        );
+        let (order, landscapes) =
+            (&configuration.policy.promotion_order, &configuration.landscapes);
         for (index, stage) in order.iter().enumerate() {
             let name = stage.as_str();
             let message = if order[..index].iter().any(|earlier| earlier.value == name) {
@@ -166,11 +162,9 @@ impl ConfigParser<'_, '_> {
             }
             let expected = format!("one of {}", SHOOT_PURPOSES.join(", "));
             for (item, path) in self.list_items(node, &path) {
-                protected
-                    .purposes
-                    .extend(self.parsed(item, &path, &expected, |text| {
-                        SHOOT_PURPOSES.iter().copied().find(|name| *name == text)
-                    }));
+                protected.purposes.extend(self.parsed(item, &path, &expected, |text| {
+                    SHOOT_PURPOSES.iter().copied().find(|name| *name == text)
+                }));
             }
         }
         protected

@@ -28,13 +28,8 @@ pub const KEYS: [&str; 12] = [
     "overrides",
 ];
 /// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] = &[
-    "apply-mode",
-    "extra-fields",
-    "landscapes",
-    "check",
-    "stored",
-];
+pub(super) const EXTRA_KEYS: &[&str] =
+    &["apply-mode", "extra-fields", "landscapes", "check", "stored"];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 
@@ -68,23 +63,14 @@ pub fn read_configuration(
     parsers: ValueParsers,
 ) -> (Configuration, Vec<ConfigProblem>) {
     let mut file = Configuration::default();
-    let Some((document, root)) = documents
-        .first()
-        .and_then(|document| Some((document, document.tree.root()?)))
+    let Some((document, root)) =
+        documents.first().and_then(|document| Some((document, document.tree.root()?)))
     else {
         return (file, Vec::new());
     };
-    let mut parser = ConfigParser {
-        tree: &document.tree,
-        text,
-        parsers,
-        problems: Vec::new(),
-    };
+    let mut parser = ConfigParser { tree: &document.tree, text, parsers, problems: Vec::new() };
     if let Some(second) = documents.get(1) {
-        let start = second
-            .tree
-            .root()
-            .map_or(second.span, |root| second.tree.span(root));
+        let start = second.tree.root().map_or(second.span, |root| second.tree.span(root));
         parser.problem(
             Span::at(start.start as usize),
             "",
@@ -202,11 +188,7 @@ impl<'t> ConfigParser<'t, '_> {
         for entry in self.tree.entries(node) {
             let (key, span) = (self.tree.key(entry.key), self.tree.span(entry.key));
             if valid_keys.is_empty() || valid_keys.contains(&key) {
-                entries.push(ConfigEntry {
-                    key,
-                    span,
-                    node: entry.value,
-                });
+                entries.push(ConfigEntry { key, span, node: entry.value });
                 continue;
             }
             let list = || format!("valid keys are {}", valid_keys.join(", "));
@@ -272,9 +254,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.problem(self.tree.span(node), field, message);
         }
         let items = self.tree.items(node).iter().enumerate();
-        items
-            .map(|(index, item)| (*item, format!("{field}[{index}]")))
-            .collect()
+        items.map(|(index, item)| (*item, format!("{field}[{index}]"))).collect()
     }
 
     /// Reports each of `keys` that a map lacks.
@@ -295,10 +275,7 @@ impl<'t> ConfigParser<'t, '_> {
                 .into_iter()
                 .filter_map(|(item, path)| self.scalar(item, &path, expected))
                 .collect(),
-            _ => self
-                .scalar(node, field, &format!("a list of {expected}"))
-                .into_iter()
-                .collect(),
+            _ => self.scalar(node, field, &format!("a list of {expected}")).into_iter().collect(),
         }
     }
 
@@ -363,20 +340,13 @@ impl<'t> ConfigParser<'t, '_> {
 
     fn level(&mut self, node: NodeId, field: &str) -> Option<Spanned<Severity>> {
         let scalar = self.scalar(node, field, "error, warning or note")?;
-        let level = Severity::ALL
-            .into_iter()
-            .find(|severity| severity.as_str() == scalar.value);
+        let level = Severity::ALL.into_iter().find(|severity| severity.as_str() == scalar.value);
         if level.is_none() {
             let names = Severity::ALL.map(Severity::as_str);
-            let intended = near(scalar.value, names).or_else(|| {
-                names
-                    .into_iter()
-                    .find(|name| name.starts_with(scalar.value))
-            });
-            let message = format!(
-                "unknown severity `{}` (available: error, warning, note)",
-                scalar.value
-            );
+            let intended = near(scalar.value, names)
+                .or_else(|| names.into_iter().find(|name| name.starts_with(scalar.value)));
+            let message =
+                format!("unknown severity `{}` (available: error, warning, note)", scalar.value);
             let help = match intended {
                 Some(intended) => Some(format!("did you mean `{intended}`?")),
                 None if matches!(field, "deny" | "level") => None,
@@ -437,9 +407,7 @@ impl<'t> ConfigParser<'t, '_> {
             self.report(self.tree.span(node), field, message, Some(help));
         }
         let items = self.tree.items(node).iter().enumerate();
-        items
-            .map(|(index, item)| self.path_override(*item, &format!("{field}[{index}]")))
-            .collect()
+        items.map(|(index, item)| self.path_override(*item, &format!("{field}[{index}]"))).collect()
     }
 
     fn path_override(&mut self, item: NodeId, field: &str) -> PathOverride {
@@ -476,12 +444,7 @@ impl<'t> ConfigParser<'t, '_> {
             NodeValue::Sequence => "a list".to_owned(),
             NodeValue::Null => "nothing".to_owned(),
             _ => {
-                let text = self
-                    .tree
-                    .raw(node, self.text)
-                    .lines()
-                    .next()
-                    .unwrap_or_default();
+                let text = self.tree.raw(node, self.text).lines().next().unwrap_or_default();
                 format!("`{}`", text.chars().take(60).collect::<String>())
             }
         }

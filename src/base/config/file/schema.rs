@@ -280,19 +280,11 @@ mod tests {
     fn the_schema_has_the_keys_of_the_reader() {
         let schema = schemars::schema_for!(Schema);
         let keys = |value: &serde_json::Value| {
-            value["properties"]
-                .as_object()
-                .unwrap()
-                .keys()
-                .cloned()
-                .collect::<BTreeSet<_>>()
+            value["properties"].as_object().unwrap().keys().cloned().collect::<BTreeSet<_>>()
         };
         assert_eq!(
             keys(schema.as_value()),
-            KEYS.iter()
-                .chain(EXTRA_KEYS)
-                .map(|key| (*key).to_owned())
-                .collect::<BTreeSet<_>>()
+            KEYS.iter().chain(EXTRA_KEYS).map(|key| (*key).to_owned()).collect::<BTreeSet<_>>()
         );
         assert_eq!(
             keys(&schema.as_value()["$defs"]["Override"]),

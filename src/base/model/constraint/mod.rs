@@ -84,16 +84,10 @@ impl fmt::Display for ConstraintError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ConstraintError::TooLong { bytes } => {
-                write!(
-                    f,
-                    "the constraint is {bytes} bytes long, more than {MAX_CONSTRAINT_BYTES}"
-                )
+                write!(f, "the constraint is {bytes} bytes long, more than {MAX_CONSTRAINT_BYTES}")
             }
             ConstraintError::TooManyAlternatives { count } => {
-                write!(
-                    f,
-                    "the constraint has {count} alternatives, more than {MAX_ALTERNATIVES}"
-                )
+                write!(f, "the constraint has {count} alternatives, more than {MAX_ALTERNATIVES}")
             }
             ConstraintError::EmptyAlternative { .. } => {
                 f.write_str("a comparison such as `>= 1.30` is missing")
@@ -142,10 +136,7 @@ impl Constraint {
         let mut alternatives = Vec::with_capacity(count);
         let mut start = 0;
         for alternative in source.text.split("||") {
-            alternatives.push(parse_alternative(
-                &source,
-                start..start + alternative.len(),
-            )?);
+            alternatives.push(parse_alternative(&source, start..start + alternative.len())?);
             start += alternative.len() + 2;
         }
         Ok(Constraint { alternatives })
@@ -166,9 +157,7 @@ impl Constraint {
             patch: version.patch,
             pre: Box::default(),
         };
-        Some(Self {
-            alternatives: vec![vec![term]],
-        })
+        Some(Self { alternatives: vec![vec![term]] })
     }
 
     /// Whether a version meets the constraint. An alternative that names no pre-release admits no
@@ -176,13 +165,8 @@ impl Constraint {
     pub fn check(&self, version: &Version<'_>) -> bool {
         self.alternatives.iter().any(|comparisons| {
             let admitted = !version.is_pre_release()
-                || comparisons
-                    .iter()
-                    .any(|comparison| !comparison.pre.is_empty());
-            admitted
-                && comparisons
-                    .iter()
-                    .all(|comparison| comparison.holds(version))
+                || comparisons.iter().any(|comparison| !comparison.pre.is_empty());
+            admitted && comparisons.iter().all(|comparison| comparison.holds(version))
         })
     }
 }
@@ -298,11 +282,8 @@ struct ConstraintText<'a> {
 impl<'a> ConstraintText<'a> {
     fn with_ranges_replaced(original: &'a str) -> ConstraintText<'a> {
         let bytes = original.as_bytes();
-        let mut source = ConstraintText {
-            original,
-            text: Cow::Borrowed(original),
-            origins: Vec::new(),
-        };
+        let mut source =
+            ConstraintText { original, text: Cow::Borrowed(original), origins: Vec::new() };
         let mut text = String::new();
         let (mut copied, mut offset) = (0, 0);
         while offset < bytes.len() {
@@ -336,10 +317,7 @@ impl<'a> ConstraintText<'a> {
         if self.origins.is_empty() {
             offset
         } else {
-            self.origins
-                .get(offset)
-                .copied()
-                .unwrap_or(self.original.len())
+            self.origins.get(offset).copied().unwrap_or(self.original.len())
         }
     }
 }
@@ -379,9 +357,7 @@ fn parse_alternative(
     let bytes = &source.text.as_bytes()[..range.end];
     let mut offset = skip_blanks(bytes, range.start);
     if offset == range.end {
-        return Err(ConstraintError::EmptyAlternative {
-            at: source.origin(range.start),
-        });
+        return Err(ConstraintError::EmptyAlternative { at: source.origin(range.start) });
     }
     let mut comparisons = Vec::new();
     loop {
@@ -432,10 +408,7 @@ fn describe_unexpected_text(
         Some(stop) => stop,
         None => rest.len(),
     };
-    ConstraintError::Unexpected {
-        at: source.origin(offset),
-        found: rest[..stop].to_owned(),
-    }
+    ConstraintError::Unexpected { at: source.origin(offset), found: rest[..stop].to_owned() }
 }
 
 fn parse_operator(text: &[u8]) -> Option<Operator> {
@@ -463,11 +436,7 @@ struct ScannedVersion {
 /// The longest version at `start`, if there is one.
 fn scan_version(bytes: &[u8], start: usize) -> Option<ScannedVersion> {
     let run = |offset: usize, allowed: fn(u8) -> bool| {
-        offset
-            + bytes[offset.min(bytes.len())..]
-                .iter()
-                .take_while(|byte| allowed(**byte))
-                .count()
+        offset + bytes[offset.min(bytes.len())..].iter().take_while(|byte| allowed(**byte)).count()
     };
     let identifiers = |offset: usize| {
         let mut end = run(offset, is_identifier_byte);
@@ -501,12 +470,7 @@ fn scan_version(bytes: &[u8], start: usize) -> Option<ScannedVersion> {
     if bytes.get(end) == Some(&b'+') && identifiers(end + 1) > end + 1 {
         end = identifiers(end + 1);
     }
-    Some(ScannedVersion {
-        start,
-        end,
-        numbers,
-        pre,
-    })
+    Some(ScannedVersion { start, end, numbers, pre })
 }
 
 /// The comparison that a scanned version makes; `None` if a part of it that counts is not valid.
@@ -532,13 +496,8 @@ fn build_term(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
     }
     // The bound itself must not be longer than a version may be. An incomplete one is completed
     // with zeros first, and loses its `v`, its build metadata and what does not count.
-    let counted = |count: usize| {
-        version.numbers[..count]
-            .iter()
-            .flatten()
-            .map(Range::len)
-            .sum::<usize>()
-    };
+    let counted =
+        |count: usize| version.numbers[..count].iter().flatten().map(Range::len).sum::<usize>();
     let pre_bytes = if pre.is_empty() { 0 } else { 1 + pre.len() };
     let bytes = match precision {
         VersionPrecision::Nothing => "0.0.0".len() + pre_bytes,
@@ -550,14 +509,7 @@ fn build_term(text: &str, operator: Operator, version: &ScannedVersion) -> Optio
         return None;
     }
     let [major, minor, patch] = values;
-    Some(ConstraintTerm {
-        operator,
-        precision,
-        major,
-        minor,
-        patch,
-        pre: pre.into(),
-    })
+    Some(ConstraintTerm { operator, precision, major, minor, patch, pre: pre.into() })
 }
 
 fn is_number_byte(byte: u8) -> bool {

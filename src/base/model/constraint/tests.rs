@@ -1,9 +1,7 @@
 use super::*;
 
 fn check(constraint: &str, version: &str) -> bool {
-    Constraint::parse(constraint)
-        .unwrap()
-        .check(&Version::parse(version).unwrap())
+    Constraint::parse(constraint).unwrap().check(&Version::parse(version).unwrap())
 }
 
 #[test]
@@ -51,16 +49,10 @@ fn checks_as_the_page_says() {
     ];
     for (constraint, admitted, rejected) in table {
         for version in admitted.split(' ') {
-            assert!(
-                check(constraint, version),
-                "{constraint:?} admits {version}"
-            );
+            assert!(check(constraint, version), "{constraint:?} admits {version}");
         }
         for version in rejected.split(' ') {
-            assert!(
-                !check(constraint, version),
-                "{constraint:?} refuses {version}"
-            );
+            assert!(!check(constraint, version), "{constraint:?} refuses {version}");
         }
     }
 }
@@ -87,14 +79,8 @@ fn says_where_it_fails() {
         (">= 1.2.3-01", "BadVersion 3 1.2.3-01"),
         ("1.x-01", "BadVersion 0 1.x-01"),
         ("2x", "BadVersion 0 2x"),
-        (
-            "1.18446744073709551616",
-            "BadVersion 0 1.18446744073709551616",
-        ),
-        (
-            "1 - 18446744073709551616",
-            "BadVersion 4 18446744073709551616",
-        ),
+        ("1.18446744073709551616", "BadVersion 0 1.18446744073709551616"),
+        ("1 - 18446744073709551616", "BadVersion 4 18446744073709551616"),
         ("1|2", "BadVersion 0 1|2"),
     ];
     for (text, expected) in table {

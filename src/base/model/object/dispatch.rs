@@ -33,9 +33,7 @@ pub(super) fn classify_node<'t>(
     if let (EnclosingList::List(Some(item_kind)), None, None) =
         (enclosing_list, *api_version, *kind)
     {
-        contents.push(DocumentContent::Object(read_recognized(
-            cursor, node, item_kind, prefix,
-        )));
+        contents.push(DocumentContent::Object(read_recognized(cursor, node, item_kind, prefix)));
         return;
     }
     let skipped = |prefix| read_foreign(cursor, api_version, *kind, prefix);
@@ -58,10 +56,9 @@ pub(super) fn classify_node<'t>(
     }
     let list_kind = match (*api_version, *kind) {
         (Some("v1"), Some("List")) => Some(None),
-        (Some(API_VERSION), Some(name)) => name
-            .strip_suffix("List")
-            .and_then(ObjectKind::from_name)
-            .map(Some),
+        (Some(API_VERSION), Some(name)) => {
+            name.strip_suffix("List").and_then(ObjectKind::from_name).map(Some)
+        }
         _ => None,
     };
     if let Some(item_kind) = list_kind {
@@ -80,9 +77,7 @@ pub(super) fn classify_node<'t>(
             Some(_) => Some(ListFault::NoItems),
         };
         if let Some(fault) = fault {
-            let span = other
-                .or(entry)
-                .map_or(cursor.at(), |entry| tree.span(entry.key));
+            let span = other.or(entry).map_or(cursor.at(), |entry| tree.span(entry.key));
             contents.push(faulty_list(prefix, fault, span));
             return;
         }
@@ -90,10 +85,8 @@ pub(super) fn classify_node<'t>(
             contents.push(DocumentContent::Foreign(skipped(prefix)));
             return;
         }
-        let has_ours = item_kind.is_some()
-            || items
-                .iter()
-                .any(|item| has_gardener_group(tree, text, *item));
+        let has_ours =
+            item_kind.is_some() || items.iter().any(|item| has_gardener_group(tree, text, *item));
         let enclosing_list = if has_ours || !items.iter().any(|item| is_map(tree, *item)) {
             EnclosingList::List(item_kind)
         } else {
@@ -153,14 +146,11 @@ fn is_malformed_list(cursor: Cursor<'_>, text: &str, node: NodeId, kind: Option<
         && is_text("apiVersion")
         && is_text("kind")
         && tree.entries(node).all(is_listed)
-        && tree
-            .get(node, "items")
-            .or_else(|| find_misspelt_items(tree, node))
-            .is_some_and(|entry| {
-                tree.items(entry.value)
-                    .iter()
-                    .any(|item| has_gardener_group(tree, text, *item))
-            })
+        && tree.get(node, "items").or_else(|| find_misspelt_items(tree, node)).is_some_and(
+            |entry| {
+                tree.items(entry.value).iter().any(|item| has_gardener_group(tree, text, *item))
+            },
+        )
 }
 
 /// Finds a misspelt `items` key.
@@ -186,12 +176,7 @@ fn read_recognized<'t>(
     kind: ObjectKind,
     prefix: FieldPath,
 ) -> RecognizedObject<'t> {
-    RecognizedObject {
-        kind,
-        node,
-        prefix,
-        meta: ObjectMeta::read(cursor),
-    }
+    RecognizedObject { kind, node, prefix, meta: ObjectMeta::read(cursor) }
 }
 
 fn read_unrecognized(
@@ -226,14 +211,10 @@ fn read_foreign<'t>(
     let has_known_kind = kind.is_some_and(ObjectKind::is_meant_by);
     let looks_like_ours = api_version.is_none() && has_known_kind
         || (api_version.is_none() || kind.is_none())
-            && gardener_fields
-                .iter()
-                .any(|field| spec.field(field).is_set());
+            && gardener_fields.iter().any(|field| spec.field(field).is_set());
     let no_text = ["apiVersion", "kind"].into_iter().find_map(|name| {
         let field = cursor.field(name);
-        let node = field
-            .node()
-            .filter(|_| field.is_set() && field.optional_string().is_none())?;
+        let node = field.node().filter(|_| field.is_set() && field.optional_string().is_none())?;
         let is_readable = cursor.tree().value(node) != NodeValue::Invalid;
         Some((name, is_readable.then(|| field.span())))
     });

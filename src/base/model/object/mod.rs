@@ -55,11 +55,7 @@ pub enum ObjectKind {
 }
 
 impl ObjectKind {
-    pub const ALL: [Self; 3] = [
-        Self::CloudProfile,
-        Self::NamespacedCloudProfile,
-        Self::Shoot,
-    ];
+    pub const ALL: [Self; 3] = [Self::CloudProfile, Self::NamespacedCloudProfile, Self::Shoot];
 
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -115,11 +111,7 @@ pub struct RecognizedObject<'t> {
 /// `garden-x/name`, or `name` without a namespace.
 #[must_use]
 pub fn qualified_name(namespace: &str, name: &str) -> String {
-    if namespace.is_empty() {
-        name.to_owned()
-    } else {
-        format!("{namespace}/{name}")
-    }
+    if namespace.is_empty() { name.to_owned() } else { format!("{namespace}/{name}") }
 }
 
 impl<'t> RecognizedObject<'t> {
@@ -134,11 +126,7 @@ impl<'t> RecognizedObject<'t> {
     /// The namespace. Always empty for a CloudProfile.
     #[must_use]
     pub fn namespace(&self) -> &'t str {
-        if self.kind.namespaced() {
-            *self.meta.namespace
-        } else {
-            ""
-        }
+        if self.kind.namespaced() { *self.meta.namespace } else { "" }
     }
 
     /// `garden-x/name`, or `name` without a namespace.
@@ -394,14 +382,7 @@ pub fn classify_document<'t>(tree: &'t Tree<'t>, text: &'t str) -> Vec<DocumentC
         // Any other sequence counts as one skipped document.
         contents.clear();
     }
-    classify_node(
-        tree,
-        text,
-        root,
-        FieldPath::ROOT,
-        EnclosingList::None,
-        &mut contents,
-    );
+    classify_node(tree, text, root, FieldPath::ROOT, EnclosingList::None, &mut contents);
     contents
 }
 

@@ -21,11 +21,7 @@ impl Decimal {
         digits.truncate(kept);
         digits.drain(..digits.len() - digits.trim_start_matches('0').len());
         let zero = digits.is_empty();
-        Decimal {
-            negative: negative && !zero,
-            digits,
-            exponent: if zero { 0 } else { exponent },
-        }
+        Decimal { negative: negative && !zero, digits, exponent: if zero { 0 } else { exponent } }
     }
 
     pub(crate) fn is_zero(&self) -> bool {
@@ -37,40 +33,27 @@ impl Decimal {
         if self.is_zero() || self.exponent >= exponent {
             return self;
         }
-        let dropped = usize::try_from(exponent - self.exponent)
-            .unwrap_or(usize::MAX)
-            .min(self.digits.len());
+        let dropped =
+            usize::try_from(exponent - self.exponent).unwrap_or(usize::MAX).min(self.digits.len());
         // The last digit is never a zero, so something is lost whenever anything is dropped.
-        let mut digits: Vec<u8> = self
-            .digits
-            .bytes()
-            .take(self.digits.len() - dropped)
-            .collect();
-        let nines = digits
-            .iter()
-            .rev()
-            .take_while(|digit| **digit == b'9')
-            .count();
+        let mut digits: Vec<u8> = self.digits.bytes().take(self.digits.len() - dropped).collect();
+        let nines = digits.iter().rev().take_while(|digit| **digit == b'9').count();
         let stop = digits.len() - nines;
         digits[stop..].fill(b'0');
         match digits[..stop].last_mut() {
             Some(digit) => *digit += 1,
             None => digits.insert(0, b'1'),
         }
-        Decimal::new(
-            self.negative,
-            digits.into_iter().map(char::from).collect(),
-            exponent,
-        )
+        Decimal::new(self.negative, digits.into_iter().map(char::from).collect(), exponent)
     }
 
     pub(crate) fn cmp_magnitude(&self, other: &Decimal) -> Ordering {
         // Without zeros at either end, equally long numbers compare as their digits do.
         let length = |decimal: &Decimal| decimal.digits.len() as i64 + decimal.exponent;
         match (self.is_zero(), other.is_zero()) {
-            (false, false) => length(self)
-                .cmp(&length(other))
-                .then_with(|| self.digits.cmp(&other.digits)),
+            (false, false) => {
+                length(self).cmp(&length(other)).then_with(|| self.digits.cmp(&other.digits))
+            }
             (left, right) => right.cmp(&left),
         }
     }
@@ -88,21 +71,15 @@ impl Decimal {
                         value /= 1024;
                         exponent += 10;
                     }
-                    (
-                        value.to_string(),
-                        unit_text(QuantityFormat::Binary, exponent),
-                    )
+                    (value.to_string(), unit_text(QuantityFormat::Binary, exponent))
                 }
                 // Binary units would round, so decimal ones are used.
                 None => self.canonical(QuantityFormat::Decimal),
             },
             QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 let zeros = self.exponent.rem_euclid(3);
-                let digits = format!(
-                    "{}{}",
-                    self.digits,
-                    &"00"[..usize::try_from(zeros).unwrap_or(0)]
-                );
+                let digits =
+                    format!("{}{}", self.digits, &"00"[..usize::try_from(zeros).unwrap_or(0)]);
                 (digits, unit_text(format, self.exponent - zeros))
             }
         }

@@ -95,10 +95,7 @@ impl QuantityError {
         let QuantityError::UnknownSuffix { suffix, .. } = self else {
             return None;
         };
-        let bare = suffix
-            .trim()
-            .strip_suffix(['B', 'b'])
-            .unwrap_or(suffix.trim());
+        let bare = suffix.trim().strip_suffix(['B', 'b']).unwrap_or(suffix.trim());
         // Suggest only plausible units: `N` does not mean nano, and `M` is not a mistyped `m`.
         ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "M", "G", "T", "P"]
             .into_iter()
@@ -136,21 +133,14 @@ impl Quantity {
         let as_written = text == "0" || (small && suffix.keeps_text(&parts));
         let value = suffix.value_of(&parts);
         // The server caps and rounds only what its arithmetic on small numbers cannot hold.
-        let value = if small {
-            value
-        } else {
-            suffix.round_and_cap(value)
-        };
+        let value = if small { value } else { suffix.round_and_cap(value) };
         let sign = if value.negative { "-" } else { "" };
         let in_memory = if text == "0" {
             text.to_owned()
         } else if small {
             suffix.format_small_fields(&parts, as_written.then_some(text))
         } else {
-            format!(
-                "{:?} {sign}{}e{}",
-                suffix.format, value.digits, value.exponent
-            )
+            format!("{:?} {sign}{}e{}", suffix.format, value.digits, value.exponent)
         };
         let (digits, unit) = value.canonical(suffix.format);
         let canonical = if as_written {
@@ -202,11 +192,7 @@ impl Quantity {
     /// The value in units of `10^exponent`.
     fn units(&self, exponent: i64) -> Option<i128> {
         let rounded = self.0.value.clone().rounded_to(exponent);
-        let digits: i128 = if rounded.is_zero() {
-            0
-        } else {
-            rounded.digits.parse().ok()?
-        };
+        let digits: i128 = if rounded.is_zero() { 0 } else { rounded.digits.parse().ok()? };
         let zeros = u32::try_from(rounded.exponent.checked_sub(exponent)?).ok()?;
         let scaled = digits.checked_mul(10_i128.checked_pow(zeros)?)?;
         Some(if rounded.negative { -scaled } else { scaled })
@@ -266,11 +252,7 @@ impl<'a> QuantityParts<'a> {
         let significant = integer.trim_start_matches('0');
         QuantityParts {
             negative: text.starts_with('-'),
-            integer: if significant.is_empty() {
-                "0"
-            } else {
-                significant
-            },
+            integer: if significant.is_empty() { "0" } else { significant },
             fraction,
             suffix,
             has_digits: !integer.is_empty() || !fraction.is_empty(),
@@ -298,41 +280,23 @@ const DECIMAL_UNITS: [(&str, i32); 10] = [
     ("E", 18),
 ];
 /// Binary units by their power of two.
-const BINARY_UNITS: [(&str, i32); 6] = [
-    ("Ki", 10),
-    ("Mi", 20),
-    ("Gi", 30),
-    ("Ti", 40),
-    ("Pi", 50),
-    ("Ei", 60),
-];
+const BINARY_UNITS: [(&str, i32); 6] =
+    [("Ki", 10), ("Mi", 20), ("Gi", 30), ("Ti", 40), ("Pi", 50), ("Ei", 60)];
 
 impl QuantitySuffix {
     fn parse(text: &str) -> Option<QuantitySuffix> {
         let unit = |units: &[(&str, i32)]| {
-            units
-                .iter()
-                .find(|(unit, _)| *unit == text)
-                .map(|(_, exponent)| *exponent)
+            units.iter().find(|(unit, _)| *unit == text).map(|(_, exponent)| *exponent)
         };
         if let Some(exponent) = unit(&DECIMAL_UNITS) {
-            return Some(QuantitySuffix {
-                format: QuantityFormat::Decimal,
-                exponent,
-            });
+            return Some(QuantitySuffix { format: QuantityFormat::Decimal, exponent });
         }
         if let Some(exponent) = unit(&BINARY_UNITS) {
-            return Some(QuantitySuffix {
-                format: QuantityFormat::Binary,
-                exponent,
-            });
+            return Some(QuantitySuffix { format: QuantityFormat::Binary, exponent });
         }
         let exponent: i64 = text.strip_prefix(['e', 'E'])?.parse().ok()?;
         // The server keeps 32 bits of the 64 it reads.
-        Some(QuantitySuffix {
-            format: QuantityFormat::Exponent,
-            exponent: exponent as i32,
-        })
+        Some(QuantitySuffix { format: QuantityFormat::Exponent, exponent: exponent as i32 })
     }
 
     /// Whether a small quantity keeps its text, leading zeros and plus sign included. The server's
@@ -363,16 +327,8 @@ impl QuantitySuffix {
             QuantityFormat::Decimal | QuantityFormat::Exponent => (digits, self.scale(parts)),
         };
         let digits = digits.trim_start_matches('0');
-        let sign = if parts.negative && !digits.is_empty() {
-            "-"
-        } else {
-            ""
-        };
-        format!(
-            "{:?} {sign}{digits}e{scale} {}",
-            self.format,
-            text.unwrap_or_default()
-        )
+        let sign = if parts.negative && !digits.is_empty() { "-" } else { "" };
+        format!("{:?} {sign}{digits}e{scale} {}", self.format, text.unwrap_or_default())
     }
 
     /// Whether the server's arithmetic on 64-bit numbers holds the quantity. The estimate is the
@@ -394,11 +350,9 @@ impl QuantitySuffix {
         let digits = [parts.integer, parts.fraction].concat();
         let exponent = -(parts.fraction.len() as i64);
         match self.format {
-            QuantityFormat::Binary => Decimal::new(
-                parts.negative,
-                multiply_digits(&digits, 1 << self.exponent),
-                exponent,
-            ),
+            QuantityFormat::Binary => {
+                Decimal::new(parts.negative, multiply_digits(&digits, 1 << self.exponent), exponent)
+            }
             QuantityFormat::Decimal | QuantityFormat::Exponent => {
                 Decimal::new(parts.negative, digits, exponent + i64::from(self.exponent))
             }

@@ -64,9 +64,7 @@ fn prints_as_the_server_does() {
     ];
     for (text, canonical) in table {
         assert_eq!(
-            Quantity::parse(text)
-                .map(|quantity| quantity.to_string())
-                .as_deref(),
+            Quantity::parse(text).map(|quantity| quantity.to_string()).as_deref(),
             Ok(canonical),
             "{text:?}"
         );
@@ -131,9 +129,7 @@ fn compares_exactly() {
     for (i, left) in ascending.iter().enumerate() {
         for (j, right) in ascending.iter().enumerate() {
             assert_eq!(
-                Quantity::parse(left)
-                    .unwrap()
-                    .cmp(&Quantity::parse(right).unwrap()),
+                Quantity::parse(left).unwrap().cmp(&Quantity::parse(right).unwrap()),
                 i.cmp(&j),
                 "{left} {right}"
             );
@@ -145,31 +141,15 @@ fn compares_exactly() {
 
 #[test]
 fn a_field_has_its_blanks_trimmed() {
-    for text in [
-        " 8Gi ",
-        "8Gi\u{a0}",
-        "\u{2003}8Gi",
-        "\u{3000}8Gi\u{85}",
-        "\u{202f} 8Gi",
-    ] {
+    for text in [" 8Gi ", "8Gi\u{a0}", "\u{2003}8Gi", "\u{3000}8Gi\u{85}", "\u{202f} 8Gi"] {
         assert_eq!(
-            Quantity::decode(text)
-                .map(|quantity| quantity.to_string())
-                .as_deref(),
+            Quantity::decode(text).map(|quantity| quantity.to_string()).as_deref(),
             Ok("8Gi"),
             "{text:?}"
         );
         assert!(Quantity::parse(text).is_err(), "{text:?}");
     }
-    for text in [
-        "8Gi\t",
-        "8Gi\n",
-        "\r8Gi",
-        "8Gi\u{2028}",
-        "8 Gi",
-        " ",
-        "\u{200b}8Gi",
-    ] {
+    for text in ["8Gi\t", "8Gi\n", "\r8Gi", "8Gi\u{2028}", "8 Gi", " ", "\u{200b}8Gi"] {
         assert!(Quantity::decode(text).is_err(), "{text:?}");
     }
 }
@@ -179,13 +159,9 @@ fn memory_tells_equal_values_apart() {
     let same = |left, right| {
         Quantity::parse(left).unwrap().in_memory() == Quantity::parse(right).unwrap().in_memory()
     };
-    for (left, right) in [
-        ("8Gi", "8192Mi"),
-        ("0.5", "00.5"),
-        ("0Gi", "0Mi"),
-        ("8Gi", "+8Gi"),
-        ("8Ei", "9Ei"),
-    ] {
+    for (left, right) in
+        [("8Gi", "8192Mi"), ("0.5", "00.5"), ("0Gi", "0Mi"), ("8Gi", "+8Gi"), ("8Ei", "9Ei")]
+    {
         assert!(same(left, right), "{left} {right}");
     }
     for (left, right) in [
@@ -214,10 +190,6 @@ fn counts_whole_units() {
         ("1e400", None),
     ];
     for (text, expected) in table {
-        assert_eq!(
-            Quantity::parse(text).unwrap().whole_units(),
-            expected,
-            "{text}"
-        );
+        assert_eq!(Quantity::parse(text).unwrap().whole_units(), expected, "{text}");
     }
 }

@@ -65,9 +65,7 @@ impl Type {
     /// The field of that name.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&'static Field> {
-        self.fields
-            .iter()
-            .find(|field| strings_equal(field.name, name))
+        self.fields.iter().find(|field| strings_equal(field.name, name))
     }
 
     /// The field of that name that the type has in a preview only.
@@ -87,11 +85,7 @@ impl Type {
             while let Shape::List(inner) = shape {
                 shape = inner;
             }
-            if let Shape::Object(inner) = shape {
-                Some(*inner)
-            } else {
-                None
-            }
+            if let Shape::Object(inner) = shape { Some(*inner) } else { None }
         })
     }
 }
@@ -99,8 +93,5 @@ impl Type {
 /// The type of a kind of `core.gardener.cloud/v1beta1`.
 #[must_use]
 pub fn root(kind: &str) -> Option<&'static Type> {
-    ROOTS
-        .iter()
-        .find(|(name, _)| *name == kind)
-        .map(|(_, root)| *root)
+    ROOTS.iter().find(|(name, _)| *name == kind).map(|(_, root)| *root)
 }

@@ -38,13 +38,8 @@ pub struct Shoot<'t> {
 }
 
 /// The values of `spec.purpose`. The first is the default.
-pub(crate) const SHOOT_PURPOSES: &[&str] = &[
-    "evaluation",
-    "testing",
-    "development",
-    "production",
-    "infrastructure",
-];
+pub(crate) const SHOOT_PURPOSES: &[&str] =
+    &["evaluation", "testing", "development", "production", "infrastructure"];
 
 /// Boxes a rarely used section to keep Shoots small.
 fn box_section<T>(part: Option<T>) -> Option<Box<T>> {
@@ -120,11 +115,7 @@ impl<'t> ProfileReference<'t> {
     /// The reference given by `cloudProfileName`.
     fn named(Spanned { value, span }: Spanned<Option<&'t str>>) -> Option<Self> {
         let name = value.filter(|name| !name.is_empty())?;
-        Some(Self {
-            at: span,
-            kind: Spanned::new("", span),
-            name: Spanned::new(name, span),
-        })
+        Some(Self { at: span, kind: Spanned::new("", span), name: Spanned::new(name, span) })
     }
 
     /// The referenced kind, or `None` if it is not a profile kind.
@@ -157,23 +148,13 @@ impl<'t> Shoot<'t> {
             cloud_profile_name: spec.field("cloudProfileName").optional_string(),
             region: spec.field("region").string(),
             kubernetes_version: kubernetes.field("version").string(),
-            kubelet: box_section(
-                kubernetes
-                    .field("kubelet")
-                    .object(KubeletReservations::read),
-            ),
+            kubelet: box_section(kubernetes.field("kubelet").object(KubeletReservations::read)),
             access_restrictions: spec
                 .field("accessRestrictions")
                 .list(|node| node.field("name").string()),
-            control_plane_zones: spec
-                .field("controlPlane")
-                .field("zones")
-                .list(Cursor::string),
+            control_plane_zones: spec.field("controlPlane").field("zones").list(Cursor::string),
             networking_config: box_section(ProviderConfig::read(spec.field("networking"))),
-            auto_update: spec
-                .field("maintenance")
-                .field("autoUpdate")
-                .object(auto_update),
+            auto_update: spec.field("maintenance").field("autoUpdate").object(auto_update),
             provider: ShootProvider::read(provider),
             workers: provider.field("workers").list(Worker::read),
         }
@@ -189,12 +170,8 @@ impl<'t> Shoot<'t> {
     #[must_use]
     pub fn versions_of(object: Cursor<'t>) -> Vec<&'t str> {
         let spec = object.field("spec");
-        let image = |pool: Cursor<'t>| {
-            pool.field("machine")
-                .field("image")
-                .field("version")
-                .string()
-        };
+        let image =
+            |pool: Cursor<'t>| pool.field("machine").field("image").field("version").string();
         let mut versions = vec![*spec.field("kubernetes").field("version").string()];
         let images = spec.field("provider").field("workers").list(image);
         versions.extend(images.iter().map(|version| version.value));
@@ -204,8 +181,7 @@ impl<'t> Shoot<'t> {
     /// The profile that the Shoot refers to: `cloudProfile`, else `cloudProfileName`.
     #[must_use]
     pub fn profile(&self) -> Option<ProfileReference<'t>> {
-        self.cloud_profile
-            .or_else(|| ProfileReference::named(self.cloud_profile_name))
+        self.cloud_profile.or_else(|| ProfileReference::named(self.cloud_profile_name))
     }
 }
 

@@ -157,9 +157,7 @@ impl UpdateStrategy {
     /// The strategy that a word names.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL
-            .into_iter()
-            .find(|strategy| strategy.as_str() == word)
+        Self::ALL.into_iter().find(|strategy| strategy.as_str() == word)
     }
 }
 
@@ -180,9 +178,7 @@ impl<'t> Worker<'t> {
             image_config: box_section(ProviderConfig::read(machine.field("image"))),
             architecture: machine.field("architecture").optional_string(),
             secure_boot: machine.field("secureBoot").boolean(),
-            gpu: machine
-                .field("gpu")
-                .object(|gpu| gpu.field("type").string()),
+            gpu: machine.field("gpu").object(|gpu| gpu.field("type").string()),
             volume: worker.field("volume").object(Volume::read),
             data_volumes: rare.field("dataVolumes").list(Volume::read),
             kubelet_data_volume: rare.field("kubeletDataVolumeName").optional_string(),
@@ -196,12 +192,10 @@ impl<'t> Worker<'t> {
             ca_bundle: rare.field("caBundle").optional_string(),
             priority: rare.field("priority").integer(),
             cluster_autoscaler: box_section(
-                rare.field("clusterAutoscaler")
-                    .object(ClusterAutoscaler::read),
+                rare.field("clusterAutoscaler").object(ClusterAutoscaler::read),
             ),
             machine_controller_manager: box_section(
-                rare.field("machineControllerManager")
-                    .object(MachineControllerManager::read),
+                rare.field("machineControllerManager").object(MachineControllerManager::read),
             ),
             system_components: rare.field("systemComponents").object(|node| {
                 let allow = node.field("allow").boolean();
@@ -214,17 +208,13 @@ impl<'t> Worker<'t> {
     /// `updateStrategy`, where it is a known one; unset is rolling.
     #[must_use]
     pub fn strategy(&self) -> Option<UpdateStrategy> {
-        self.update_strategy
-            .map_or(Some(UpdateStrategy::AutoRolling), UpdateStrategy::parse)
+        self.update_strategy.map_or(Some(UpdateStrategy::AutoRolling), UpdateStrategy::parse)
     }
 
     /// Whether nodes are updated in place.
     #[must_use]
     pub fn is_in_place(&self) -> bool {
-        matches!(
-            self.strategy(),
-            Some(UpdateStrategy::AutoInPlace | UpdateStrategy::ManualInPlace)
-        )
+        matches!(self.strategy(), Some(UpdateStrategy::AutoInPlace | UpdateStrategy::ManualInPlace))
     }
 
     /// The pool's own Kubernetes version.
@@ -257,9 +247,7 @@ impl<'t> WorkerKubernetes<'t> {
         Self {
             at: kubernetes.at(),
             version: kubernetes.field("version").optional_string(),
-            kubelet: kubernetes
-                .field("kubelet")
-                .object(KubeletReservations::read),
+            kubelet: kubernetes.field("kubelet").object(KubeletReservations::read),
         }
     }
 }
@@ -294,12 +282,7 @@ impl<'t> WorkerCri<'t> {
 impl<'t> Taint<'t> {
     fn read(taint: Cursor<'t>) -> Self {
         let text = |name: &str| taint.field(name).string();
-        Self {
-            at: taint.at(),
-            key: text("key"),
-            value: text("value"),
-            effect: text("effect"),
-        }
+        Self { at: taint.at(), key: text("key"), value: text("value"), effect: text("effect") }
     }
 }
 

@@ -34,11 +34,9 @@ impl Time {
     pub fn parse(text: &str) -> Result<Time, TimeError> {
         match parse_timestamp(text) {
             Ok(time) => Ok(time),
-            Err((fault, range)) => Err(TimeError {
-                fault,
-                range,
-                suggestion: suggest_timestamp(text),
-            }),
+            Err((fault, range)) => {
+                Err(TimeError { fault, range, suggestion: suggest_timestamp(text) })
+            }
         }
     }
 
@@ -49,17 +47,12 @@ impl Time {
     /// As [`Time::parse`].
     pub fn parse_now(text: &str) -> Result<Time, TimeError> {
         let time = Time::parse(text)?;
-        Ok(Time::from_unix(
-            time.seconds + i64::from(time.nanoseconds > 0),
-        ))
+        Ok(Time::from_unix(time.seconds + i64::from(time.nanoseconds > 0)))
     }
 
     /// The time at a number of seconds after 1970-01-01T00:00:00Z.
     pub const fn from_unix(seconds: i64) -> Time {
-        Time {
-            seconds,
-            nanoseconds: 0,
-        }
+        Time { seconds, nanoseconds: 0 }
     }
 
     /// Days since 1970-01-01, in UTC.
@@ -70,11 +63,7 @@ impl Time {
     /// The UTC date, such as `2024-06-06`.
     pub fn date(self) -> String {
         let (year, month, day) = days_to_date(self.day());
-        format!(
-            "{}{:04}-{month:02}-{day:02}",
-            if year < 0 { "-" } else { "" },
-            year.abs()
-        )
+        format!("{}{:04}-{month:02}-{day:02}", if year < 0 { "-" } else { "" }, year.abs())
     }
 
     /// Seconds since 1970-01-01T00:00:00Z, without the fraction.
@@ -239,42 +228,33 @@ impl fmt::Display for TimeFault {
                 write!(f, "the {unit} is missing")
             }
             TimeFault::Digits { unit, found } => match found.parse::<u32>() {
-                Ok(value) if found.len() == 1 => write!(
-                    f,
-                    "the {unit} needs two digits: `{value:02}`, not `{found}`"
-                ),
+                Ok(value) if found.len() == 1 => {
+                    write!(f, "the {unit} needs two digits: `{value:02}`, not `{found}`")
+                }
                 _ => write!(f, "the {unit} needs two digits, not `{found}`"),
             },
-            TimeFault::OutOfRange {
-                unit: TimeUnit::Second,
-                value: 60,
-            } => f.write_str("the second is 60; leap seconds are not accepted"),
-            TimeFault::OutOfRange {
-                unit: TimeUnit::Hour,
-                value: 24,
-            } => f.write_str("the hour is 24; midnight is `00` of the next day"),
-            TimeFault::OutOfRange {
-                unit: TimeUnit::Month,
-                value,
-            } => write!(f, "there is no month {value:02}"),
+            TimeFault::OutOfRange { unit: TimeUnit::Second, value: 60 } => {
+                f.write_str("the second is 60; leap seconds are not accepted")
+            }
+            TimeFault::OutOfRange { unit: TimeUnit::Hour, value: 24 } => {
+                f.write_str("the hour is 24; midnight is `00` of the next day")
+            }
+            TimeFault::OutOfRange { unit: TimeUnit::Month, value } => {
+                write!(f, "there is no month {value:02}")
+            }
             TimeFault::OutOfRange { unit, value } => {
                 write!(f, "the {unit} is {value}, above {}", unit.largest())
             }
             TimeFault::NoSuchDay { year, month, day } => {
                 let days = days_in_month(*year, *month);
-                write!(
-                    f,
-                    "there is no day {day:02} in {year:04}-{month:02}, which has {days} days"
-                )
+                write!(f, "there is no day {day:02} in {year:04}-{month:02}, which has {days} days")
             }
-            TimeFault::Separator {
-                expected,
-                found: Some(found),
-            } => write!(f, "`{expected}` is expected, not `{found}`"),
-            TimeFault::Separator {
-                expected,
-                found: None,
-            } => write!(f, "the time ends where `{expected}` is expected"),
+            TimeFault::Separator { expected, found: Some(found) } => {
+                write!(f, "`{expected}` is expected, not `{found}`")
+            }
+            TimeFault::Separator { expected, found: None } => {
+                write!(f, "the time ends where `{expected}` is expected")
+            }
             TimeFault::DateOnly => {
                 f.write_str("the time of day is missing, such as `T00:00:00Z` after the date")
             }
@@ -284,10 +264,9 @@ impl fmt::Display for TimeFault {
             TimeFault::SpaceInsteadOfT => {
                 f.write_str("date and time of day are separated by `T`, not by a blank")
             }
-            TimeFault::NoT { found } => write!(
-                f,
-                "date and time of day are separated by `T`, not `{found}`"
-            ),
+            TimeFault::NoT { found } => {
+                write!(f, "date and time of day are separated by `T`, not `{found}`")
+            }
             TimeFault::NoSeconds => f.write_str("the seconds are missing, such as `:00`"),
             TimeFault::NoZone => {
                 f.write_str("the time zone is missing: `Z` or an offset such as `+02:00`")
@@ -296,10 +275,9 @@ impl fmt::Display for TimeFault {
             TimeFault::OffsetWithoutColon => {
                 f.write_str("the offset needs a colon between hours and minutes, as in `+02:00`")
             }
-            TimeFault::BadZone { found } => write!(
-                f,
-                "`{found}` is not a time zone; write `Z` or an offset such as `+02:00`"
-            ),
+            TimeFault::BadZone { found } => {
+                write!(f, "`{found}` is not a time zone; write `Z` or an offset such as `+02:00`")
+            }
             TimeFault::Trailing { found } => write!(f, "the time is followed by `{found}`"),
         }
     }

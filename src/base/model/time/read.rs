@@ -40,9 +40,7 @@ pub(super) fn parse_timestamp(text: &str) -> Result<Time, TimeSyntaxError> {
         let fault = if found.trim().is_empty() {
             TimeFault::SurroundingSpace
         } else {
-            TimeFault::Trailing {
-                found: found.to_owned(),
-            }
+            TimeFault::Trailing { found: found.to_owned() }
         };
         return Err((fault, reader.at..text.len()));
     }
@@ -68,10 +66,7 @@ impl TimeParser<'_> {
     }
 
     fn digits(&self) -> usize {
-        self.text.as_bytes()[self.at..]
-            .iter()
-            .take_while(|byte| byte.is_ascii_digit())
-            .count()
+        self.text.as_bytes()[self.at..].iter().take_while(|byte| byte.is_ascii_digit()).count()
     }
 
     fn year(&mut self) -> Result<i64, TimeSyntaxError> {
@@ -81,9 +76,7 @@ impl TimeParser<'_> {
         if digits != 4 {
             let found = self.word(digits);
             return Err((
-                TimeFault::Year {
-                    found: found.to_owned(),
-                },
+                TimeFault::Year { found: found.to_owned() },
                 self.at..self.at + found.len(),
             ));
         }
@@ -97,10 +90,7 @@ impl TimeParser<'_> {
         if digits != 2 {
             let found = self.word(digits);
             return Err((
-                TimeFault::Digits {
-                    unit,
-                    found: found.to_owned(),
-                },
+                TimeFault::Digits { unit, found: found.to_owned() },
                 self.at..self.at + found.len(),
             ));
         }
@@ -167,10 +157,7 @@ impl TimeParser<'_> {
             Some(' ') => TimeFault::SpaceInsteadOfT,
             Some(found) => TimeFault::NoT { found },
         };
-        Err((
-            fault,
-            self.at..self.at + self.peek_char().map_or(0, char::len_utf8),
-        ))
+        Err((fault, self.at..self.at + self.peek_char().map_or(0, char::len_utf8)))
     }
 
     /// Reads a fraction, in nanoseconds; Go drops what is smaller. A mark without digits is left
@@ -187,10 +174,7 @@ impl TimeParser<'_> {
             return 0;
         }
         self.at += digits;
-        let places = self.text[mark + 1..self.at]
-            .bytes()
-            .chain(std::iter::repeat(b'0'))
-            .take(9);
+        let places = self.text[mark + 1..self.at].bytes().chain(std::iter::repeat(b'0')).take(9);
         places.fold(0, |value, digit| value * 10 + u32::from(digit - b'0'))
     }
 
@@ -198,14 +182,7 @@ impl TimeParser<'_> {
     fn zone(&mut self) -> Result<i64, TimeSyntaxError> {
         let rest = &self.text[self.at..];
         let range = self.at..self.text.len();
-        let bad_zone = |range| {
-            (
-                TimeFault::BadZone {
-                    found: rest.to_owned(),
-                },
-                range,
-            )
-        };
+        let bad_zone = |range| (TimeFault::BadZone { found: rest.to_owned() }, range);
         let sign = match self.peek() {
             Some(b'Z') => {
                 self.at += 1;
@@ -245,9 +222,7 @@ pub(super) fn suggest_timestamp(text: &str) -> Option<String> {
         return None;
     }
     let rest = rest.trim();
-    let clock_end = rest
-        .find(|c: char| !c.is_ascii_digit() && c != ':')
-        .unwrap_or(rest.len());
+    let clock_end = rest.find(|c: char| !c.is_ascii_digit() && c != ':').unwrap_or(rest.len());
     let (clock, rest) = rest.split_at(clock_end);
     let mut clock = clock.split(':');
     let (hour, minute, second) = (clock.next()?, clock.next()?, clock.next().unwrap_or("00"));
@@ -255,11 +230,7 @@ pub(super) fn suggest_timestamp(text: &str) -> Option<String> {
         return None;
     }
     let fraction_end = match rest.strip_prefix(['.', ',']) {
-        Some(digits) => {
-            1 + digits
-                .find(|c: char| !c.is_ascii_digit())
-                .unwrap_or(digits.len())
-        }
+        Some(digits) => 1 + digits.find(|c: char| !c.is_ascii_digit()).unwrap_or(digits.len()),
         None => 0,
     };
     let (fraction, zone) = rest.split_at(fraction_end);

@@ -24,10 +24,7 @@ fn reads_what_go_reads() {
         );
     }
     assert_eq!(Time::parse("1970-01-01T00:00:00Z").unwrap().unix(), 0);
-    assert_eq!(
-        Time::parse("2023-08-08T23:59:59Z").unwrap().unix(),
-        1_691_539_199
-    );
+    assert_eq!(Time::parse("2023-08-08T23:59:59Z").unwrap().unix(), 1_691_539_199);
 }
 
 #[test]
@@ -35,11 +32,7 @@ fn turns_every_day_into_a_date_and_back() {
     for day in (-800_000..3_000_000).step_by(13) {
         let (year, month, day_in_month) = days_to_date(day);
         assert_eq!(
-            date_to_days(
-                year,
-                u32::try_from(month).unwrap(),
-                u32::try_from(day_in_month).unwrap()
-            ),
+            date_to_days(year, u32::try_from(month).unwrap(), u32::try_from(day_in_month).unwrap()),
             day
         );
     }
@@ -74,18 +67,8 @@ fn says_what_is_wrong_and_what_was_meant() {
             "date and time of day are separated by `T`, not by a blank",
             "2024-06-06T01:02:03Z",
         ),
-        (
-            "2024-06-06",
-            "",
-            "the time of day is missing, such as `T00:00:00Z` after the date",
-            "",
-        ),
-        (
-            "2024-06-06T01:02Z",
-            "",
-            "the seconds are missing, such as `:00`",
-            "2024-06-06T01:02:00Z",
-        ),
+        ("2024-06-06", "", "the time of day is missing, such as `T00:00:00Z` after the date", ""),
+        ("2024-06-06T01:02Z", "", "the seconds are missing, such as `:00`", "2024-06-06T01:02:00Z"),
         (
             "2024-06-06T01:02:03",
             "",
@@ -116,78 +99,18 @@ fn says_what_is_wrong_and_what_was_meant() {
             "` UTC` is not a time zone; write `Z` or an offset such as `+02:00`",
             "2024-06-06T01:02:03Z",
         ),
-        (
-            "2023-02-29T00:00:00Z",
-            "29",
-            "there is no day 29 in 2023-02, which has 28 days",
-            "",
-        ),
-        (
-            "2023-02-29",
-            "29",
-            "there is no day 29 in 2023-02, which has 28 days",
-            "",
-        ),
-        (
-            "2024-06-31 24:00",
-            "31",
-            "there is no day 31 in 2024-06, which has 30 days",
-            "",
-        ),
-        (
-            "2024-04-00T00:00:00Z",
-            "00",
-            "there is no day 00 in 2024-04, which has 30 days",
-            "",
-        ),
-        (
-            "2024-06-06T24:00:00Z",
-            "24",
-            "the hour is 24; midnight is `00` of the next day",
-            "",
-        ),
-        (
-            "2024-06-06T23:60:00Z",
-            "60",
-            "the minute is 60, above 59",
-            "",
-        ),
-        (
-            "2024-06-06T23:59:60Z",
-            "60",
-            "the second is 60; leap seconds are not accepted",
-            "",
-        ),
-        (
-            "2024-06-06T01:02:03+25:00",
-            "25",
-            "the offset's hour is 25, above 24",
-            "",
-        ),
-        (
-            "24-06-06T01:02:03Z",
-            "24",
-            "the year needs four digits, not `24`",
-            "",
-        ),
-        (
-            "10000-01-01T00:00:00Z",
-            "10000",
-            "the year needs four digits, not `10000`",
-            "",
-        ),
-        (
-            "next year",
-            "next",
-            "it does not begin with a year of four digits",
-            "",
-        ),
-        (
-            "2024/06/06T01:02:03Z",
-            "/",
-            "`-` is expected, not `/`",
-            "2024-06-06T01:02:03Z",
-        ),
+        ("2023-02-29T00:00:00Z", "29", "there is no day 29 in 2023-02, which has 28 days", ""),
+        ("2023-02-29", "29", "there is no day 29 in 2023-02, which has 28 days", ""),
+        ("2024-06-31 24:00", "31", "there is no day 31 in 2024-06, which has 30 days", ""),
+        ("2024-04-00T00:00:00Z", "00", "there is no day 00 in 2024-04, which has 30 days", ""),
+        ("2024-06-06T24:00:00Z", "24", "the hour is 24; midnight is `00` of the next day", ""),
+        ("2024-06-06T23:60:00Z", "60", "the minute is 60, above 59", ""),
+        ("2024-06-06T23:59:60Z", "60", "the second is 60; leap seconds are not accepted", ""),
+        ("2024-06-06T01:02:03+25:00", "25", "the offset's hour is 25, above 24", ""),
+        ("24-06-06T01:02:03Z", "24", "the year needs four digits, not `24`", ""),
+        ("10000-01-01T00:00:00Z", "10000", "the year needs four digits, not `10000`", ""),
+        ("next year", "next", "it does not begin with a year of four digits", ""),
+        ("2024/06/06T01:02:03Z", "/", "`-` is expected, not `/`", "2024-06-06T01:02:03Z"),
         ("2024-06", "", "the time ends where `-` is expected", ""),
         ("2024-06-06T", "", "the hour is missing", ""),
         (
@@ -202,12 +125,7 @@ fn says_what_is_wrong_and_what_was_meant() {
             "no white space may surround the time",
             "2024-06-06T01:02:03Z",
         ),
-        (
-            "2024-06-06T01:02:03ZZ",
-            "Z",
-            "the time is followed by `Z`",
-            "",
-        ),
+        ("2024-06-06T01:02:03ZZ", "Z", "the time is followed by `Z`", ""),
         (
             "2024-06-06T01:02:03.Z",
             ".Z",
@@ -245,18 +163,9 @@ fn a_fraction_counts_and_is_not_printed() {
         "2024-06-06T01:02:04Z",
     ];
     assert!(ascending.map(time).is_sorted_by(|one, other| one < other));
-    assert_eq!(
-        time("2024-06-06T01:02:03.50Z"),
-        time("2024-06-06T01:02:03,5Z")
-    );
-    assert_eq!(
-        time("2024-06-06T01:02:03.0000000009Z"),
-        time("2024-06-06T01:02:03Z")
-    );
-    assert_eq!(
-        time("2024-06-06T01:02:03.5Z").to_string(),
-        "2024-06-06T01:02:03Z"
-    );
+    assert_eq!(time("2024-06-06T01:02:03.50Z"), time("2024-06-06T01:02:03,5Z"));
+    assert_eq!(time("2024-06-06T01:02:03.0000000009Z"), time("2024-06-06T01:02:03Z"));
+    assert_eq!(time("2024-06-06T01:02:03.5Z").to_string(), "2024-06-06T01:02:03Z");
 }
 
 #[test]

@@ -25,9 +25,8 @@ impl<'s> TreeBuilder<'s> {
                 // without what follows.
                 if self.tree.is_empty() && failure.readable {
                     let mut shorter = TreeBuilder::new(self.text, self.chunk);
-                    let clean = shorter
-                        .run(Span::new(self.chunk.start as usize, offset), repairs)
-                        .is_ok();
+                    let clean =
+                        shorter.run(Span::new(self.chunk.start as usize, offset), repairs).is_ok();
                     if clean && shorter.done && !shorter.has_block_root() {
                         offset = shorter.last_end;
                         self = shorter;
@@ -52,17 +51,12 @@ impl<'s> TreeBuilder<'s> {
             return;
         };
         let Node { kind, span } = self.tree.node(last);
-        let NodeKind::Scalar {
-            style: Style::Plain,
-            ..
-        } = kind
-        else {
+        let NodeKind::Scalar { style: Style::Plain, .. } = kind else {
             return;
         };
         let raw = &text[span.range()];
-        let reaches_error = text
-            .get(span.end as usize..offset)
-            .is_some_and(|between| between.trim().is_empty());
+        let reaches_error =
+            text.get(span.end as usize..offset).is_some_and(|between| between.trim().is_empty());
         if let Some((first, _)) = raw.split_once(['\n', '\r']).filter(|_| reaches_error) {
             let (start, length) = (span.start as usize, first.trim_end().len());
             self.tree.cut_last(Span::new(start, start + length));
@@ -89,13 +83,8 @@ impl<'s> TreeBuilder<'s> {
         let Some(root) = self.tree.root else {
             return true;
         };
-        !matches!(
-            self.tree.node(root).kind,
-            NodeKind::Scalar { .. } | NodeKind::Alias(_)
-        ) && !matches!(
-            self.bytes().get(self.tree.span(root).start as usize),
-            Some(b'[' | b'{')
-        )
+        !matches!(self.tree.node(root).kind, NodeKind::Scalar { .. } | NodeKind::Alias(_))
+            && !matches!(self.bytes().get(self.tree.span(root).start as usize), Some(b'[' | b'{'))
     }
 
     /// Reports content after the end of the document, which kubectl drops. After an unmarked end
@@ -136,8 +125,7 @@ impl<'s> TreeBuilder<'s> {
         }
         if let Some(dropped) = portable::empty_collection_as_key(&self.tree) {
             // go-yaml forgets that an empty collection may be a key: the document ends after it.
-            self.problems
-                .retain(|problem| !matches!(problem.kind, ProblemKind::Key(_)));
+            self.problems.retain(|problem| !matches!(problem.kind, ProblemKind::Key(_)));
             let rest = self.tree.span(dropped).end as usize;
             self.tree.root = Some(dropped);
             let length = self.text[rest..self.chunk.end as usize].trim_end().len();

@@ -94,11 +94,7 @@ impl<'s> TreeBuilder<'s> {
             pending: Vec::new(),
             anchors: Vec::new(),
             last_end: chunk.start as usize
-                + if text[chunk.range()].starts_with('\u{feff}') {
-                    3
-                } else {
-                    0
-                },
+                + if text[chunk.range()].starts_with('\u{feff}') { 3 } else { 0 },
             merging: Vec::new(),
             aliases: false,
             done: false,
@@ -123,31 +119,13 @@ impl<'s> TreeBuilder<'s> {
             let event_span = original_span(&span, repaired);
             match event {
                 Event::Scalar(value, style, anchor, tag) => {
-                    self.scalar(
-                        value,
-                        style,
-                        anchor,
-                        tag.as_deref().zip(tag_span()),
-                        event_span,
-                    );
+                    self.scalar(value, style, anchor, tag.as_deref().zip(tag_span()), event_span);
                 }
                 Event::SequenceStart(style, anchor, tag) => {
-                    self.open(
-                        true,
-                        style,
-                        anchor,
-                        tag.as_deref().zip(tag_span()),
-                        event_span,
-                    )?;
+                    self.open(true, style, anchor, tag.as_deref().zip(tag_span()), event_span)?;
                 }
                 Event::MappingStart(style, anchor, tag) => {
-                    self.open(
-                        false,
-                        style,
-                        anchor,
-                        tag.as_deref().zip(tag_span()),
-                        event_span,
-                    )?;
+                    self.open(false, style, anchor, tag.as_deref().zip(tag_span()), event_span)?;
                 }
                 Event::SequenceEnd | Event::MappingEnd => self.close(Some(event_span)),
                 Event::Alias(anchor) => {
@@ -155,10 +133,8 @@ impl<'s> TreeBuilder<'s> {
                     self.alias(target, event_span);
                 }
                 Event::UnresolvedAlias(name) => {
-                    self.new_repairs.extend(repair::repair_alias_key(
-                        self.bytes(),
-                        event_span.start as usize,
-                    ));
+                    self.new_repairs
+                        .extend(repair::repair_alias_key(self.bytes(), event_span.start as usize));
                     self.problem(ProblemKind::UnknownAnchor(name.into_owned()), event_span);
                     self.alias(None, event_span);
                 }
@@ -172,9 +148,7 @@ impl<'s> TreeBuilder<'s> {
 
     fn failure(&self, error: &ScanError, repaired: &RepairedInput<'_>) -> ParseFailure {
         let end = self.chunk.end as usize;
-        let offset = repaired
-            .original(error.marker().byte_offset().unwrap_or(0))
-            .min(end);
+        let offset = repaired.original(error.marker().byte_offset().unwrap_or(0)).min(end);
         let new_repairs =
             repair::repair_parse_error(self.text, error.kind(), offset, end, self.is_in_flow());
         let (kind, readable) = match error.kind() {
@@ -184,19 +158,11 @@ impl<'s> TreeBuilder<'s> {
         };
         let span = if matches!(kind, ProblemKind::Directive) {
             let line = &self.text[offset..];
-            Span::new(
-                offset,
-                offset + line.find(['\n', '\r']).unwrap_or(line.len()),
-            )
+            Span::new(offset, offset + line.find(['\n', '\r']).unwrap_or(line.len()))
         } else {
             Span::at(offset)
         };
-        ParseFailure {
-            problem: SyntaxProblem::new(kind, span),
-            offset,
-            readable,
-            new_repairs,
-        }
+        ParseFailure { problem: SyntaxProblem::new(kind, span), offset, readable, new_repairs }
     }
 
     fn problem(&mut self, kind: ProblemKind, span: Span) {
@@ -240,26 +206,18 @@ impl<'s> TreeBuilder<'s> {
             self.anchors[anchor] = Some(id);
         }
         if let Some((tag, span)) = tag {
-            self.problems
-                .extend(portable::check_tag(self.bytes(), span));
-            self.tree.side_tables_mut().tags.insert(
-                id,
-                Tag {
-                    name: format!("{}{}", tag.handle(), tag.suffix()),
-                    span,
-                },
-            );
+            self.problems.extend(portable::check_tag(self.bytes(), span));
+            self.tree
+                .side_tables_mut()
+                .tags
+                .insert(id, Tag { name: format!("{}{}", tag.handle(), tag.suffix()), span });
         }
     }
 
     fn anchor(&mut self, name: String, span: Span) {
-        if !name
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
-        {
+        if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-')) {
             if !self.is_in_flow() {
-                self.new_repairs
-                    .extend(repair::repair_anchor(self.bytes(), span.start as usize));
+                self.new_repairs.extend(repair::repair_anchor(self.bytes(), span.start as usize));
             }
             self.problem(
                 ProblemKind::Unportable(
@@ -271,10 +229,7 @@ impl<'s> TreeBuilder<'s> {
         self.last_end = self.last_end.max(span.end as usize);
         // The event follows its node's.
         if let Some(last) = self.tree.ids().next_back() {
-            self.tree
-                .side_tables_mut()
-                .anchors
-                .insert(last, Anchor { name, span });
+            self.tree.side_tables_mut().anchors.insert(last, Anchor { name, span });
         }
     }
 
@@ -291,16 +246,9 @@ impl<'s> TreeBuilder<'s> {
         let (start, end) = (event_span.start as usize, event_span.end as usize);
         let missing = style == ScalarStyle::Plain && start == end;
         let (text, span, style) = if missing {
-            let offset = if anchor != 0 || tag.is_some() {
-                start
-            } else {
-                self.empty_value_offset(start)
-            };
-            (
-                Cow::Borrowed(""),
-                Span::at(offset.max(self.last_end)),
-                Style::Plain,
-            )
+            let offset =
+                if anchor != 0 || tag.is_some() { start } else { self.empty_value_offset(start) };
+            (Cow::Borrowed(""), Span::at(offset.max(self.last_end)), Style::Plain)
         } else {
             let (span, style) = match style {
                 ScalarStyle::Plain => (event_span, Style::Plain),
@@ -326,17 +274,12 @@ impl<'s> TreeBuilder<'s> {
             &mut self.problems,
         );
         if matches!(style, Style::Literal | Style::Folded) {
-            self.problems.extend(portable::leading_tab_in_block(
-                self.text,
-                span.start as usize,
-            ));
+            self.problems.extend(portable::leading_tab_in_block(self.text, span.start as usize));
         }
         let plain = style == Style::Plain;
         if plain && flow && !missing {
-            self.new_repairs.extend(repair::repair_flow_scalar(
-                &self.bytes()[..self.chunk.end as usize],
-                span,
-            ));
+            self.new_repairs
+                .extend(repair::repair_flow_scalar(&self.bytes()[..self.chunk.end as usize], span));
         }
         let id = self.push_scalar(text, style, span);
         self.last_end = self.last_end.max(span.end as usize);
@@ -420,9 +363,8 @@ impl<'s> TreeBuilder<'s> {
         let colon = tokens::after_colon(bytes, key.end as usize, self.chunk.end as usize);
         let broken = memchr::memchr2(b'\n', b'\r', &bytes[key.start as usize..colon]).is_some();
         if broken && colon > key.end as usize {
-            let before = bytes[..key.start as usize]
-                .iter()
-                .rposition(|byte| !byte.is_ascii_whitespace());
+            let before =
+                bytes[..key.start as usize].iter().rposition(|byte| !byte.is_ascii_whitespace());
             if before.is_none_or(|index| bytes[index] != b'?') {
                 self.problem(
                     ProblemKind::Unportable("a key that is not on the same line as its colon"),
@@ -470,10 +412,7 @@ impl<'s> TreeBuilder<'s> {
         }
         let flow = style == StructureStyle::Flow;
         let mut start = event_span.start as usize;
-        let under_key = self
-            .frames
-            .last()
-            .is_some_and(|frame| !frame.sequence && !frame.flow);
+        let under_key = self.frames.last().is_some_and(|frame| !frame.sequence && !frame.flow);
         if sequence && !flow && under_key {
             // The parser puts an unindented list where its first item is.
             start = tokens::first_dash(self.bytes(), self.last_end, start).unwrap_or(start);
@@ -484,12 +423,7 @@ impl<'s> TreeBuilder<'s> {
         if flow {
             self.last_end = self.last_end.max(event_span.end as usize);
         }
-        self.frames.push(OpenCollection {
-            id,
-            first: self.pending.len(),
-            sequence,
-            flow,
-        });
+        self.frames.push(OpenCollection { id, first: self.pending.len(), sequence, flow });
         self.properties(id, anchor, tag);
         Ok(())
     }
@@ -531,8 +465,7 @@ impl<'s> TreeBuilder<'s> {
 
 /// Converts an event's span to offsets in the original file.
 fn original_span(span: &EventSpan, repaired: &RepairedInput<'_>) -> Span {
-    span.byte_range()
-        .map_or(Span::at(repaired.original(0)), |range| {
-            Span::new(repaired.original(range.start), repaired.original(range.end))
-        })
+    span.byte_range().map_or(Span::at(repaired.original(0)), |range| {
+        Span::new(repaired.original(range.start), repaired.original(range.end))
+    })
 }

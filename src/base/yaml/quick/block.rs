@@ -73,9 +73,10 @@ impl<'s> FastParser<'s> {
     /// Like [`Self::skip_spaces`], but counts the first 16 spaces at once.
     #[inline]
     pub(super) fn skip_indentation(&self, line: usize) -> usize {
-        let spaces = self.rest(line).first_chunk().map_or(0, |block| {
-            (u128::from_le_bytes(*block) ^ SPACES).trailing_zeros() / 8
-        });
+        let spaces = self
+            .rest(line)
+            .first_chunk()
+            .map_or(0, |block| (u128::from_le_bytes(*block) ^ SPACES).trailing_zeros() / 8);
         self.skip_spaces(line + spaces as usize)
     }
 
@@ -104,11 +105,7 @@ impl<'s> FastParser<'s> {
     pub(super) fn is_end(&self, offset: usize) -> bool {
         match self.bytes.get(offset) {
             None | Some(b'\n') => true,
-            Some(b'#') => is_blank(
-                offset
-                    .checked_sub(1)
-                    .and_then(|offset| self.bytes.get(offset)),
-            ),
+            Some(b'#') => is_blank(offset.checked_sub(1).and_then(|offset| self.bytes.get(offset))),
             Some(_) => false,
         }
     }
@@ -120,11 +117,8 @@ impl<'s> FastParser<'s> {
         if !self.is_end(offset) {
             return Err("text after a value");
         }
-        let end = if self.bytes.get(offset) == Some(&b'\n') {
-            offset
-        } else {
-            self.line_end(offset)
-        };
+        let end =
+            if self.bytes.get(offset) == Some(&b'\n') { offset } else { self.line_end(offset) };
         self.offset = (end + 1).min(self.bytes.len());
         Ok(())
     }
@@ -265,10 +259,7 @@ impl<'s> FastParser<'s> {
         if self.anchor.is_some() {
             return Err("two anchors");
         }
-        self.anchor = Some(Anchor {
-            name: name.to_owned(),
-            span: Span::new(offset, end),
-        });
+        self.anchor = Some(Anchor { name: name.to_owned(), span: Span::new(offset, end) });
         Ok(self.skip_spaces(end))
     }
 

@@ -7,9 +7,7 @@ pub(super) fn check_characters(bytes: &[u8]) -> Result<(), FallbackReason> {
     // A branch-free loop over a block can be vectorised.
     let blocks = bytes.chunks(64);
     for (index, block) in blocks.enumerate() {
-        let usual = block
-            .iter()
-            .fold(true, |usual, byte| usual & is_usual(*byte));
+        let usual = block.iter().fold(true, |usual, byte| usual & is_usual(*byte));
         if !usual {
             check_individually(bytes.get(index * 64..).unwrap_or_default(), block.len())?;
         }

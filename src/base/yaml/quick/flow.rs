@@ -72,9 +72,7 @@ impl<'s> FastParser<'s> {
                 None => return Err("open brackets"),
                 Some(b'#')
                     if !is_blank(
-                        offset
-                            .checked_sub(1)
-                            .and_then(|offset| self.bytes.get(offset)),
+                        offset.checked_sub(1).and_then(|offset| self.bytes.get(offset)),
                     ) =>
                 {
                     return Err("a comment without a blank");

@@ -118,12 +118,7 @@ impl<'s> FastParser<'s> {
         }
         let id = self.tree.push_collection(sequence, Span::at(start));
         self.push(id);
-        self.frames.push(PendingCollection {
-            id,
-            first: self.pending.len(),
-            column,
-            sequence,
-        });
+        self.frames.push(PendingCollection { id, first: self.pending.len(), column, sequence });
         Ok(())
     }
 

@@ -23,11 +23,7 @@ impl<'s> FastParser<'s> {
     /// Parses a scalar in block context.
     #[inline(always)]
     pub(super) fn scalar(&self, offset: usize) -> Result<ScannedScalar<'s>, FallbackReason> {
-        if !self
-            .bytes
-            .get(offset)
-            .is_some_and(u8::is_ascii_alphanumeric)
-        {
+        if !self.bytes.get(offset).is_some_and(u8::is_ascii_alphanumeric) {
             if let Some(scalar) = self.quoted(offset)? {
                 return Ok(scalar);
             }
@@ -256,11 +252,7 @@ impl<'s> FastParser<'s> {
             Some(_) => text.extend(std::iter::repeat_n('\n', blank_lines + 1)),
             None => text.push('\n'),
         }
-        let style = if folded {
-            Style::Folded
-        } else {
-            Style::Literal
-        };
+        let style = if folded { Style::Folded } else { Style::Literal };
         self.push_scalar(Cow::Owned(text), style, start, end);
         Ok(())
     }

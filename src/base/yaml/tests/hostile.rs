@@ -14,9 +14,7 @@ fn kinds(text: &str) -> Vec<ProblemKind> {
 
 #[test]
 fn nesting() {
-    let blocks: String = (0..1000)
-        .map(|depth| format!("{}a:\n", " ".repeat(depth)))
-        .collect();
+    let blocks: String = (0..1000).map(|depth| format!("{}a:\n", " ".repeat(depth))).collect();
     for text in [
         blocks,
         "[".repeat(100_000),
@@ -45,25 +43,15 @@ fn aliases() {
     }
     assert_eq!(kinds(&laughs), [ProblemKind::AliasBudget]);
     assert_eq!(kinds(&merges), [ProblemKind::AliasBudget]);
-    assert!(matches!(
-        kinds(&chain)[..],
-        [ProblemKind::AliasBudget | ProblemKind::Depth]
-    ));
+    assert!(matches!(kinds(&chain)[..], [ProblemKind::AliasBudget | ProblemKind::Depth]));
     assert_eq!(kinds("a: &a [*a, {b: *a}]\n").len(), 2);
-    check(
-        &(0..10_000)
-            .map(|n| format!("a{n}: &a{n} x\n"))
-            .collect::<String>(),
-    );
+    check(&(0..10_000).map(|n| format!("a{n}: &a{n} x\n")).collect::<String>());
     check(&format!("a: &a x\nb:\n{}", "- *a\n".repeat(10_000)));
 }
 
 #[test]
 fn long_texts_end_in_time() {
-    assert_eq!(
-        kinds(&"%FOO bar\n".repeat(80_000)),
-        [ProblemKind::Directive]
-    );
+    assert_eq!(kinds(&"%FOO bar\n".repeat(80_000)), [ProblemKind::Directive]);
     let long = "x".repeat(1 << 20);
     for text in [
         format!("a: {long}"),
@@ -91,11 +79,7 @@ fn control_characters_and_tabs_end_in_time() {
     check(&format!("a: b\n{}", "  \t\n".repeat(10_000)));
     check(&"\u{feff}".repeat(1_000));
     check(&"a: \u{2028}b\n".repeat(1_000));
-    assert!(
-        kinds("a: \"\\")
-            .iter()
-            .any(|kind| matches!(kind, ProblemKind::Syntax(_)))
-    );
+    assert!(kinds("a: \"\\").iter().any(|kind| matches!(kind, ProblemKind::Syntax(_))));
     assert!(template(&"{{".repeat(20_000)).is_none() && template(&"{{a".repeat(20_000)).is_none());
 }
 

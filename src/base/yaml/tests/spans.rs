@@ -121,18 +121,13 @@ fn properties_and_missing_values_have_places() {
         .map(|span| span.start)
         .collect();
     assert_eq!(missing, [2, 12, 15, 24, 30, 34]);
-    let tagged = tree
-        .ids()
-        .find(|id| tree.tag(*id).is_some())
-        .expect("a tag");
+    let tagged = tree.ids().find(|id| tree.tag(*id).is_some()).expect("a tag");
     assert_eq!(
-        tree.tag(tagged)
-            .map(|tag| (tag.name.as_str(), &text[tag.span.range()])),
+        tree.tag(tagged).map(|tag| (tag.name.as_str(), &text[tag.span.range()])),
         Some(("!f", "!f"))
     );
     assert_eq!(
-        tree.anchor(tagged)
-            .map(|anchor| (anchor.name.as_str(), &text[anchor.span.range()])),
+        tree.anchor(tagged).map(|anchor| (anchor.name.as_str(), &text[anchor.span.range()])),
         Some(("e", "&e"))
     );
 }
@@ -148,14 +143,9 @@ pub(super) fn check(text: &str) {
         );
         end = document.span.start;
         for problem in &document.problems {
+            assert!(text.get(problem.span.range()).is_some(), "{text:?}: {problem:?}");
             assert!(
-                text.get(problem.span.range()).is_some(),
-                "{text:?}: {problem:?}"
-            );
-            assert!(
-                problem
-                    .related
-                    .is_none_or(|span| text.get(span.range()).is_some()),
+                problem.related.is_none_or(|span| text.get(span.range()).is_some()),
                 "{text:?}: {problem:?}"
             );
         }
@@ -177,9 +167,7 @@ pub(super) fn check(text: &str) {
 
 fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
     let span = tree.span(id);
-    let raw = text
-        .get(span.range())
-        .unwrap_or_else(|| panic!("{text:?}: {span:?} is no slice"));
+    let raw = text.get(span.range()).unwrap_or_else(|| panic!("{text:?}: {span:?} is no slice"));
     let children: Vec<NodeId> = match tree.node(id).kind {
         NodeKind::Scalar { text: value, style } => {
             let quoted =
@@ -199,10 +187,7 @@ fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
             return;
         }
         NodeKind::Sequence(items) => items.to_vec(),
-        NodeKind::Mapping(pairs) => pairs
-            .iter()
-            .flat_map(|(key, value)| [*key, *value])
-            .collect(),
+        NodeKind::Mapping(pairs) => pairs.iter().flat_map(|(key, value)| [*key, *value]).collect(),
     };
     let mut last = span.start;
     for child in children {
@@ -218,11 +203,7 @@ fn node(text: &str, tree: &Tree<'_>, id: NodeId) {
 /// Visits everything that a reader can reach, through aliases too.
 fn walk(tree: &Tree<'_>, id: NodeId) -> usize {
     let _ = tree.value(id);
-    1 + tree
-        .items(id)
-        .iter()
-        .map(|item| walk(tree, *item))
-        .sum::<usize>()
+    1 + tree.items(id).iter().map(|item| walk(tree, *item)).sum::<usize>()
         + tree
             .entries(id)
             .map(|entry| tree.key(entry.key).len().min(1) + walk(tree, entry.value))

@@ -7,9 +7,7 @@ fn sent(text: &str) -> Option<String> {
     let documents = read(text);
     let document = documents.first().expect("a document");
     let root = document.tree.root()?;
-    document
-        .readable()
-        .then(|| document.tree.to_json(root).to_string())
+    document.readable().then(|| document.tree.to_json(root).to_string())
 }
 
 fn value(scalar: &str) -> Option<String> {
@@ -94,10 +92,7 @@ fn tags_decide_the_type() {
         ("!!float 18446744073709551615", None),
         ("!!timestamp 2001-12-14", Some("\"2001-12-14\"")),
         ("!!timestamp 2001-2-30", None),
-        (
-            "!!timestamp 2001-12-14t21:59:43.10-05:00",
-            Some("\"2001-12-14t21:59:43.10-05:00\""),
-        ),
+        ("!!timestamp 2001-12-14t21:59:43.10-05:00", Some("\"2001-12-14t21:59:43.10-05:00\"")),
         ("!!timestamp 2001-12-14 21:59", None),
         ("!!binary aGVsbG8=", Some("\"hello\"")),
         ("!!binary aGVsbG8", None),
@@ -151,19 +146,13 @@ fn aliases_and_merges_are_applied_in_order() {
             "a: &x {k: 1, l: 2}\nc: {<<: *x, l: 3}\n",
             "{\"a\":{\"k\":1,\"l\":2},\"c\":{\"k\":1,\"l\":3}}",
         ),
-        (
-            "c: {<<: [{k: 1}, {k: 2, l: 4}]}\n",
-            "{\"c\":{\"k\":1,\"l\":4}}",
-        ),
+        ("c: {<<: [{k: 1}, {k: 2, l: 4}]}\n", "{\"c\":{\"k\":1,\"l\":4}}"),
         ("{b: 2, <<: {b: 1}}\n", "{\"b\":1}"),
         ("{<<: {b: 1}, b: 2}\n", "{\"b\":2}"),
         ("{\"<<\": 1}\n", "{\"<<\":1}"),
         ("{!!merge <<: {b: 1}}\n", "{\"b\":1}"),
         ("a: &x yes\n*x : b\n", "{\"a\":true,\"true\":\"b\"}"),
-        (
-            "a: &x {<<: {1: b}}\nc: {<<: *x}\n",
-            "{\"a\":{\"1\":\"b\"},\"c\":{\"1\":\"b\"}}",
-        ),
+        ("a: &x {<<: {1: b}}\nc: {<<: *x}\n", "{\"a\":{\"1\":\"b\"},\"c\":{\"1\":\"b\"}}"),
     ];
     for (text, expected) in table {
         assert_eq!(sent(text).as_deref(), Some(expected), "{text}");
@@ -176,39 +165,20 @@ fn json_keeps_its_numbers() {
     let documents = read(text);
     let shown: Vec<String> = documents
         .iter()
-        .map(|document| {
-            document
-                .tree
-                .to_json(document.tree.root().expect("a root"))
-                .to_string()
-        })
+        .map(|document| document.tree.to_json(document.tree.root().expect("a root")).to_string())
         .collect();
     assert_eq!(
         shown,
-        [
-            "{\"a\":1.0,\"b\":18446744073709551616,\"c\":\"😀\u{fffd}\",\"d\":-0,\"e\":1e+3}",
-            "[1]"
-        ]
+        ["{\"a\":1.0,\"b\":18446744073709551616,\"c\":\"😀\u{fffd}\",\"d\":-0,\"e\":1e+3}", "[1]"]
     );
-    assert!(
-        documents
-            .iter()
-            .all(|document| document.json && document.readable())
-    );
-    assert_eq!(
-        (documents[1].index, &text[documents[1].span.range()]),
-        (1, "[1]")
-    );
+    assert!(documents.iter().all(|document| document.json && document.readable()));
+    assert_eq!((documents[1].index, &text[documents[1].span.range()]), (1, "[1]"));
     let tree = &documents[0].tree;
     let root = tree.root().expect("a root");
     let value = |key: &str| tree.value(tree.get(root, key).expect(key).value);
     assert_eq!(
         (value("a"), value("d"), value("e")),
-        (
-            NodeValue::Float(1.0),
-            NodeValue::Int(0),
-            NodeValue::Float(1000.0)
-        )
+        (NodeValue::Float(1.0), NodeValue::Int(0), NodeValue::Float(1000.0))
     );
     assert_eq!(value("b"), NodeValue::Float(18_446_744_073_709_551_616.0));
 }
@@ -225,11 +195,7 @@ fn sizes_are_those_of_the_json() {
         let documents = read(text);
         let tree = &documents[0].tree;
         let root = tree.root().expect("a root");
-        assert_eq!(
-            tree.json_size(root),
-            tree.to_json(root).to_string().len() as u64,
-            "{text}"
-        );
+        assert_eq!(tree.json_size(root), tree.to_json(root).to_string().len() as u64, "{text}");
     }
     let documents = read("<&>: \"\\L\"\n");
     let tree = &documents[0].tree;

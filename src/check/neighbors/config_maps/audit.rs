@@ -4,18 +4,10 @@ use super::field::FieldType::{Any, Bool, List, Object, Text};
 use super::field::{ConfigField, ConfigProblem, FieldType, has_error};
 
 const LEVELS: [&str; 4] = ["None", "Metadata", "Request", "RequestResponse"];
-const STAGES: [&str; 4] = [
-    "RequestReceived",
-    "ResponseStarted",
-    "ResponseComplete",
-    "Panic",
-];
+const STAGES: [&str; 4] = ["RequestReceived", "ResponseStarted", "ResponseComplete", "Panic"];
 
-const RESOURCES: FieldType = Object(&[
-    ("group", Text),
-    ("resources", List(&Text)),
-    ("resourceNames", List(&Text)),
-]);
+const RESOURCES: FieldType =
+    Object(&[("group", Text), ("resources", List(&Text)), ("resourceNames", List(&Text))]);
 const RULE: FieldType = Object(&[
     ("level", Text),
     ("users", List(&Text)),
@@ -80,10 +72,7 @@ fn validate_rule(rule: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
         let group = entry.get("group");
         let is_allowed = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
         if group.text() != "*" && !group.text().bytes().all(is_allowed) {
-            group.reject(
-                "must be an API group without a version, such as `apps`",
-                out,
-            );
+            group.reject("must be an API group without a version, such as `apps`", out);
         }
         let (names, kinds) = (entry.get("resourceNames"), entry.get("resources"));
         if !names.items().is_empty() && kinds.items().is_empty() {

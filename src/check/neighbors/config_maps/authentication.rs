@@ -14,10 +14,7 @@ const ANONYMOUS: &str = "spec.kubernetes.kubeAPIServer.enableAnonymousAuthentica
 /// The fields of a Shoot that the configuration must agree with.
 pub(super) const SHOOT_FIELDS: [&str; 3] = [ISSUER, ACCEPTED_ISSUERS, ANONYMOUS];
 
-const VERSIONS: [&str; 2] = [
-    "apiserver.config.k8s.io/v1alpha1",
-    "apiserver.config.k8s.io/v1beta1",
-];
+const VERSIONS: [&str; 2] = ["apiserver.config.k8s.io/v1alpha1", "apiserver.config.k8s.io/v1beta1"];
 /// Kubernetes has this version, but the Gardener releases that cpcap knows do not decode it.
 const STABLE_VERSION: &str = "apiserver.config.k8s.io/v1";
 
@@ -27,17 +24,10 @@ const CLAIM_MAPPINGS: FieldType = Object(&[
     ("username", PREFIXED_CLAIM),
     ("groups", PREFIXED_CLAIM),
     ("uid", Object(&[("claim", Text), ("expression", Text)])),
-    (
-        "extra",
-        List(&Object(&[("key", Text), ("valueExpression", Text)])),
-    ),
+    ("extra", List(&Object(&[("key", Text), ("valueExpression", Text)]))),
 ]);
-const CLAIM_RULE: FieldType = Object(&[
-    ("claim", Text),
-    ("requiredValue", Text),
-    ("expression", Text),
-    ("message", Text),
-]);
+const CLAIM_RULE: FieldType =
+    Object(&[("claim", Text), ("requiredValue", Text), ("expression", Text), ("message", Text)]);
 const USER_RULE: FieldType = Object(&[("expression", Text), ("message", Text)]);
 const TOKEN_ISSUER: FieldType = Object(&[
     ("url", Text),
@@ -53,10 +43,8 @@ const AUTHENTICATOR: FieldType = Object(&[
     ("claimMappings", CLAIM_MAPPINGS),
     ("userValidationRules", List(&USER_RULE)),
 ]);
-const ANONYMOUS_ACCESS: FieldType = Object(&[
-    ("enabled", Bool),
-    ("conditions", List(&Object(&[("path", Text)]))),
-]);
+const ANONYMOUS_ACCESS: FieldType =
+    Object(&[("enabled", Bool), ("conditions", List(&Object(&[("path", Text)])))]);
 const CONFIGURATION: FieldType = Object(&[
     ("apiVersion", Text),
     ("kind", Text),
@@ -126,10 +114,7 @@ pub(super) fn validate_configuration(
         let issuer = authenticator.get("issuer");
         let url = issuer.get("url");
         if !is_issuer_url(url.text()) {
-            url.reject(
-                "must be an `https` URL without user, query or fragment",
-                out,
-            );
+            url.reject("must be an `https` URL without user, query or fragment", out);
         } else if shoots.issuers.contains(url.text()) {
             url.reject("must not be a service account issuer of the Shoot", out);
         } else if !urls.insert(url.text()) {

@@ -19,12 +19,7 @@ pub(super) struct ConfigProblem {
 
 impl ConfigProblem {
     pub(super) fn error(span: Span, message: String) -> Self {
-        Self {
-            span,
-            message,
-            help: None,
-            is_rejected: true,
-        }
+        Self { span, message, help: None, is_rejected: true }
     }
 }
 
@@ -50,12 +45,7 @@ pub(super) struct ConfigField<'a> {
 
 impl<'a> ConfigField<'a> {
     pub(super) fn root(value: Cursor<'a>, file: Cursor<'a>) -> Self {
-        Self {
-            value,
-            path: FieldPath::ROOT,
-            file,
-            is_hidden: false,
-        }
+        Self { value, path: FieldPath::ROOT, file, is_hidden: false }
     }
 
     fn child(&self, value: Cursor<'a>, path: FieldPath) -> Self {
@@ -64,12 +54,7 @@ impl<'a> ConfigField<'a> {
             NodeValue::String(text) => has_placeholder(self.file, text),
             _ => value.is_set() && written.is_some_and(|text| text.starts_with("{{")),
         };
-        Self {
-            value,
-            path,
-            file: self.file,
-            is_hidden: self.is_hidden || is_placeholder,
-        }
+        Self { value, path, file: self.file, is_hidden: self.is_hidden || is_placeholder }
     }
 
     pub(super) fn get(&self, name: &str) -> Self {
@@ -78,9 +63,7 @@ impl<'a> ConfigField<'a> {
 
     pub(super) fn items(&self) -> Vec<Self> {
         let items = self.value.list(|item| item).value.into_iter().enumerate();
-        items
-            .map(|(index, item)| self.child(item, self.path.clone().index(index)))
-            .collect()
+        items.map(|(index, item)| self.child(item, self.path.clone().index(index))).collect()
     }
 
     pub(super) fn text(&self) -> &'a str {
@@ -142,10 +125,7 @@ impl<'a> ConfigField<'a> {
             let meant = near(key.value, fields.iter().map(|(name, _)| *name));
             out.push(ConfigProblem {
                 span: key.span,
-                message: format!(
-                    "`{}` is an unknown field, so it cannot take effect",
-                    field.path
-                ),
+                message: format!("`{}` is an unknown field, so it cannot take effect", field.path),
                 help: meant.map(|meant| format!("did you mean `{meant}`?")),
                 is_rejected: false,
             });

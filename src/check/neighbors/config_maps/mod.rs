@@ -35,18 +35,13 @@ struct UsedConfigMap<'a> {
 pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     let indexes = [&neighbors.manifests, &neighbors.stored];
-    if indexes
-        .iter()
-        .all(|index| index.of_kind(CONFIG_MAP).is_empty())
-    {
+    if indexes.iter().all(|index| index.of_kind(CONFIG_MAP).is_empty()) {
         return;
     }
     for reference in [ShootReference::AuditPolicy, ShootReference::Authentication] {
         let uses = neighbors.shoots().filter_map(|shoot| {
             let object = neighbors.resolve(shoot, reference)?;
-            check
-                .is_editable(object)
-                .then_some((object.id(), (object, shoot)))
+            check.is_editable(object).then_some((object.id(), (object, shoot)))
         });
         for (_, uses) in group_by_key(uses) {
             let used = UsedConfigMap {
@@ -79,11 +74,7 @@ fn report_in_shoots(
         let Some(object) = object.filter(|object| !check.is_editable(*object)) else {
             continue;
         };
-        let used = UsedConfigMap {
-            object,
-            reference,
-            users: vec![shoot],
-        };
+        let used = UsedConfigMap { object, reference, users: vec![shoot] };
         let mut problems = used.find_problems(check).into_iter();
         if let Some(problem) = problems.find(|problem| problem.is_rejected) {
             let message = format!("in ConfigMap {}, {}", quoted(object.name), problem.message);
@@ -102,9 +93,7 @@ impl ConfigProblem {
         }
         match self.is_rejected {
             true => report,
-            false => report
-                .severity(Severity::Warning)
-                .origin(Origin::Documented),
+            false => report.severity(Severity::Warning).origin(Origin::Documented),
         }
     }
 }
@@ -168,10 +157,9 @@ impl<'a> UsedConfigMap<'a> {
         let (key, role, keys) = (self.key(), self.reference.role(), self.list_keys());
         let (data, first) = (self.object.get("data"), keys.first());
         let (span, found) = match first {
-            Some(_) if keys.contains(&key) => (
-                data.field(key).span(),
-                "which is empty or not a string".to_owned(),
-            ),
+            Some(_) if keys.contains(&key) => {
+                (data.field(key).span(), "which is empty or not a string".to_owned())
+            }
             Some(first) => (
                 data.field(first).at(),
                 format!("but the ConfigMap has only {}", quoted_list(keys.clone())),

@@ -23,20 +23,13 @@ pub(super) fn is_known(architecture: &str) -> bool {
 /// The architecture that was most likely meant.
 pub(in crate::check::rules) fn suggest_architecture(text: &str) -> Option<&'static str> {
     let lower = text.to_lowercase();
-    let alias = ALIASES
-        .iter()
-        .find(|(alias, _)| *alias == lower)
-        .map(|(_, name)| *name);
+    let alias = ALIASES.iter().find(|(alias, _)| *alias == lower).map(|(_, name)| *name);
     alias.or_else(|| messages::closest_match(text, ARCHITECTURES))
 }
 
 /// The values allowed in an image version's legacy `architectures` field.
 pub(super) fn list_allowed<'a>(vocabulary: &'a Vocabulary<'_>) -> impl Iterator<Item = &'a str> {
-    let known = vocabulary
-        .is_empty()
-        .then_some(ARCHITECTURES)
-        .into_iter()
-        .flatten();
+    let known = vocabulary.is_empty().then_some(ARCHITECTURES).into_iter().flatten();
     known.chain(vocabulary.architectures().iter().map(|value| value.value))
 }
 
@@ -45,7 +38,5 @@ pub(super) fn is_allowed(vocabulary: &Vocabulary<'_>, architecture: &str) -> boo
     if vocabulary.is_empty() {
         return is_known(architecture);
     }
-    vocabulary
-        .get(ARCHITECTURE)
-        .is_some_and(|definition| definition.has(architecture))
+    vocabulary.get(ARCHITECTURE).is_some_and(|definition| definition.has(architecture))
 }

@@ -29,18 +29,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if let ([single], true) = (view.vocabulary.architectures(), supported.is_empty()) {
             supported.insert(single.value);
         }
-        let Some(conflicting) = version
-            .architectures
-            .iter()
-            .find(|value| !supported.contains(value.value))
+        let Some(conflicting) =
+            version.architectures.iter().find(|value| !supported.contains(value.value))
         else {
             return;
         };
-        let listed: Vec<&str> = version
-            .architectures
-            .iter()
-            .map(|value| value.value)
-            .collect();
+        let listed: Vec<&str> = version.architectures.iter().map(|value| value.value).collect();
         let by_flavors: Vec<&str> = supported.iter().copied().collect();
         let message = format!(
             "`architectures` lists {}, but version {} of image {} has no flavor with that \

@@ -19,20 +19,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     walk::first_machine_types(view, |path, machine_type| {
         let field = machine_type.architecture;
-        let ([single], Some(legacy)) = (
-            declared_values(&machine_type.capabilities, ARCHITECTURE),
-            field.value,
-        ) else {
+        let ([single], Some(legacy)) =
+            (declared_values(&machine_type.capabilities, ARCHITECTURE), field.value)
+        else {
             return;
         };
         if legacy.is_empty() || legacy == single.value {
             return;
         }
         let edit = replace_name(view.item.text, field.span, legacy, single.value);
-        let title = format!(
-            "set `architecture` to `{}` as in the capabilities",
-            single.value
-        );
+        let title = format!("set `architecture` to `{}` as in the capabilities", single.value);
         let report = FindingBuilder::new(
             field.span,
             path.field("architecture"),

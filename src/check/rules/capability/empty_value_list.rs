@@ -62,10 +62,7 @@ fn check_capabilities<'a, 't: 'a>(
         let report = FindingBuilder::new(
             capability.values.span,
             path,
-            format!(
-                "the value list of {} is empty, so {consequence}",
-                messages::quoted(name)
-            ),
+            format!("the value list of {} is empty, so {consequence}", messages::quoted(name)),
         )
         .also(definition.values_at, "defined values")
         .help(format!(
@@ -74,10 +71,8 @@ fn check_capabilities<'a, 't: 'a>(
         // Do not remove the map's only entry.
         let (tree, text) = (&view.item.document.tree, view.item.text);
         let edit = remove_entry_at(tree, text, capability.name.span).filter(|_| several);
-        let title = format!(
-            "leave {} out, which supports all of its values",
-            messages::quoted(name)
-        );
+        let title =
+            format!("leave {} out, which supports all of its values", messages::quoted(name));
         reporter.report(report.maybe_unsafe_fix(title, edit));
     }
 }

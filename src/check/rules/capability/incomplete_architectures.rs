@@ -16,11 +16,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     walk::image_versions(view, |path, image, version| {
-        let listed: BTreeSet<&str> = version
-            .architectures
-            .iter()
-            .map(|value| value.value)
-            .collect();
+        let listed: BTreeSet<&str> =
+            version.architectures.iter().map(|value| value.value).collect();
         let supported: BTreeSet<&str> = architecture::list_for_flavors(version, view.vocabulary)
             .iter()
             .map(|value| value.value)
@@ -46,19 +43,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(first)
         );
         reporter.report(
-            FindingBuilder::new(
-                version.architectures.span,
-                path.field("architectures"),
-                message,
-            )
-            .also(
-                version.capability_flavors.span,
-                "the flavors are listed here",
-            )
-            .help(
-                "remove `architectures`, which the API server derives from the flavors, or add \
+            FindingBuilder::new(version.architectures.span, path.field("architectures"), message)
+                .also(version.capability_flavors.span, "the flavors are listed here")
+                .help(
+                    "remove `architectures`, which the API server derives from the flavors, or add \
                  the missing architectures",
-            ),
+                ),
         );
     });
 }

@@ -19,11 +19,7 @@ const SYNTAX_HELP: &str =
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (index, definition) in view.vocabulary.definitions().iter().enumerate() {
         check_name(definition, index, &paths::MACHINE_CAPABILITIES, reporter);
-        check_values(
-            definition,
-            &paths::MACHINE_CAPABILITIES.field(*definition.name),
-            reporter,
-        );
+        check_values(definition, &paths::MACHINE_CAPABILITIES.field(*definition.name), reporter);
     }
 }
 
@@ -79,10 +75,8 @@ fn check_values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Rep
                     .help("give the value a name, or remove the entry"),
             );
         } else if let Some(fault) = unprefixed_fault(value.value) {
-            let message = format!(
-                "value {} of capability {name} {fault}",
-                messages::quoted(value.value)
-            );
+            let message =
+                format!("value {} of capability {name} {fault}", messages::quoted(value.value));
             reporter.report(
                 FindingBuilder::new(value.span, path.index(k), message)
                     .error(ErrorType::Invalid)

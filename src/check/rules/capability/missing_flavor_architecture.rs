@@ -11,10 +11,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(definition) = view
-        .vocabulary
-        .get(ARCHITECTURE)
-        .filter(|definition| definition.values.len() > 1)
+    let Some(definition) =
+        view.vocabulary.get(ARCHITECTURE).filter(|definition| definition.values.len() > 1)
     else {
         return;
     };
@@ -25,10 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         // The key may be there with an empty list.
-        let key = flavor
-            .capabilities
-            .iter()
-            .find(|capability| *capability.name == ARCHITECTURE);
+        let key = flavor.capabilities.iter().find(|capability| *capability.name == ARCHITECTURE);
         reporter.report(
             FindingBuilder::new(
                 key.map_or(flavor.at, |key| key.values.span),
@@ -37,10 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  in spec.machineCapabilities. This flavor has no architecture",
             )
             .error(ErrorType::Required)
-            .also(
-                definition.values_at,
-                "several architectures are defined here",
-            )
+            .also(definition.values_at, "several architectures are defined here")
             .help(format!(
                 "add `architecture` with one of {} to this flavor",
                 messages::quoted_list(definition.values.iter().map(|value| value.value))

@@ -31,10 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .iter()
                 .map(|value| format!("{{architecture: [{}]}}", value.value))
                 .collect();
-            format!(
-                "replace `architectures` with `capabilityFlavors: [{}]`",
-                flavors.join(", ")
-            )
+            format!("replace `architectures` with `capabilityFlavors: [{}]`", flavors.join(", "))
         };
         if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
             help.push_str(
@@ -55,10 +52,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 ),
             )
             .error(ErrorType::Required)
-            .also(
-                definition.values_at,
-                "several architectures are defined here",
-            )
+            .also(definition.values_at, "several architectures are defined here")
             .help(help),
         );
     });

@@ -19,9 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     walk::machine_types(view.profile, |path, machine_type| {
         let field = machine_type.architecture;
-        let Some(legacy) = field
-            .value
-            .filter(|legacy| !legacy.is_empty() && *legacy != only.value)
+        let Some(legacy) = field.value.filter(|legacy| !legacy.is_empty() && *legacy != only.value)
         else {
             return;
         };

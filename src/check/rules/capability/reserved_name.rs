@@ -53,17 +53,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let edits = places
             .remove(*name)
             .filter(|_| is_available)
-            .map_or_else(Vec::new, |places| {
-                rename_capability(view, &places, *name, unprefixed)
-            });
+            .map_or_else(Vec::new, |places| rename_capability(view, &places, *name, unprefixed));
         if !edits.is_empty() {
             // The fix is safe: the API server never accepted the old name, so no other object can
             // use it.
             report = report.safe_fix(
-                format!(
-                    "rename `{}` to `{unprefixed}` everywhere in the profile",
-                    *name
-                ),
+                format!("rename `{}` to `{unprefixed}` everywhere in the profile", *name),
                 edits,
             );
         }
@@ -94,26 +89,16 @@ fn find_occurrences<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> 
     });
     // This part of `providerConfig` has the same structure for all providers.
     let below = |nodes: Vec<NodeId>, key: &str| {
-        nodes
-            .into_iter()
-            .filter_map(|node| Some(tree.get(node, key)?.value))
-            .collect::<Vec<_>>()
+        nodes.into_iter().filter_map(|node| Some(tree.get(node, key)?.value)).collect::<Vec<_>>()
     };
     let items = |nodes: Vec<NodeId>| {
-        nodes
-            .into_iter()
-            .flat_map(|node| tree.items(node))
-            .copied()
-            .collect::<Vec<_>>()
+        nodes.into_iter().flat_map(|node| tree.items(node)).copied().collect::<Vec<_>>()
     };
     let mut nodes = below(below(vec![view.item.object.node], "spec"), "providerConfig");
     for list in ["machineImages", "versions", "capabilityFlavors"] {
         nodes = items(below(nodes, list));
     }
-    for entry in below(nodes, "capabilities")
-        .into_iter()
-        .flat_map(|node| tree.entries(node))
-    {
+    for entry in below(nodes, "capabilities").into_iter().flat_map(|node| tree.entries(node)) {
         record(tree.key(entry.key), tree.span(entry.key));
     }
     places
@@ -121,9 +106,7 @@ fn find_occurrences<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> 
 
 /// The edits that rename a capability; none if one of the places cannot be edited.
 fn rename_capability(view: &ProfileView<'_>, places: &[Span], old: &str, new: &str) -> Vec<Edit> {
-    let edits: Option<Vec<Edit>> = places
-        .iter()
-        .map(|place| replace_name(view.item.text, *place, old, new))
-        .collect();
+    let edits: Option<Vec<Edit>> =
+        places.iter().map(|place| replace_name(view.item.text, *place, old, new)).collect();
     edits.map(edit::sort_edits).unwrap_or_default()
 }

@@ -14,26 +14,18 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(definition) = view
-        .vocabulary
-        .get(ARCHITECTURE)
-        .filter(|definition| definition.values.len() > 1)
+    let Some(definition) =
+        view.vocabulary.get(ARCHITECTURE).filter(|definition| definition.values.len() > 1)
     else {
         return;
     };
     walk::machine_types(view.profile, |path, machine_type| {
         let capabilities = &machine_type.capabilities;
         // An empty list matches nothing, and has its own finding.
-        if capabilities
-            .iter()
-            .any(|capability| *capability.name == ARCHITECTURE)
-        {
+        if capabilities.iter().any(|capability| *capability.name == ARCHITECTURE) {
             return;
         }
-        let legacy = machine_type
-            .architecture
-            .value
-            .filter(|legacy| !legacy.is_empty());
+        let legacy = machine_type.architecture.value.filter(|legacy| !legacy.is_empty());
         let consequence = match legacy {
             Some(_) => {
                 "The machine type matches images of every architecture despite the legacy field \
@@ -49,15 +41,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              {consequence}",
             messages::quoted(*machine_type.name)
         );
-        let span = if capabilities.is_empty() {
-            machine_type.at
-        } else {
-            capabilities.span
-        };
-        let report = FindingBuilder::new(span, path.field("capabilities"), message).also(
-            definition.values_at,
-            "several architectures are defined here",
-        );
+        let span = if capabilities.is_empty() { machine_type.at } else { capabilities.span };
+        let report = FindingBuilder::new(span, path.field("capabilities"), message)
+            .also(definition.values_at, "several architectures are defined here");
         let Some(legacy) = legacy else {
             let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
             return reporter.report(report.help(format!(
@@ -80,9 +66,7 @@ fn declare_architecture(
     legacy: &str,
 ) -> Option<Edit> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let node = machine_type
-        .node
-        .filter(|_| !machine_type.name.span.is_elsewhere())?;
+    let node = machine_type.node.filter(|_| !machine_type.name.span.is_elsewhere())?;
     let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
     let Some(capabilities) = tree.get(node, "capabilities") else {
         let value = serde_json::json!({ARCHITECTURE: value});

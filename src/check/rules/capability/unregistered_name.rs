@@ -40,15 +40,10 @@ fn check_capabilities(
             continue;
         }
         // Do not suggest a name that would create a duplicate key.
-        let is_listed = |near: &str| {
-            capabilities
-                .iter()
-                .any(|capability| *capability.name == near)
-        };
+        let is_listed = |near: &str| capabilities.iter().any(|capability| *capability.name == near);
         let near = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed);
-        let worker_capabilities: Vec<&str> = worker_names(view)
-            .filter(|_| name.starts_with(RESERVED_PREFIX))
-            .collect();
+        let worker_capabilities: Vec<&str> =
+            worker_names(view).filter(|_| name.starts_with(RESERVED_PREFIX)).collect();
         let mut help = format!(
             "{}the defined capabilities are {}",
             messages::did_you_mean(near),
@@ -77,10 +72,7 @@ fn check_capabilities(
         )
         .error(ErrorType::NotSupported)
         .value(*name)
-        .also(
-            view.profile.machine_capabilities.span,
-            "the capabilities are defined here",
-        )
+        .also(view.profile.machine_capabilities.span, "the capabilities are defined here")
         .help(help);
         if let Some(near) = near
             && let Some(edit) = replace_name(view.item.text, name.span, *name, near)

@@ -33,20 +33,13 @@ fn check_capabilities(
             check_worker_values(view, path, capability, reporter);
             continue;
         };
-        if capability
-            .values
-            .iter()
-            .all(|value| definition.has(value.value))
-        {
+        if capability.values.iter().all(|value| definition.has(value.value)) {
             continue;
         }
         let path = path.field(*capability.name);
         let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
-        for (n, value) in capability
-            .values
-            .iter()
-            .enumerate()
-            .filter(|(_, value)| !definition.has(value.value))
+        for (n, value) in
+            capability.values.iter().enumerate().filter(|(_, value)| !definition.has(value.value))
         {
             reporter.report(report(view, definition, &listed, value, &path.index(n)));
         }
@@ -103,10 +96,8 @@ fn report(
     let name = messages::quoted(*definition.name);
     let known = || definition.values.iter().map(|value| value.value);
     let near = messages::closest_unused_match(value.value, known(), |near| listed.contains(near));
-    let message = format!(
-        "Unsupported value: {}: capability {name} does not define this value",
-        value.value
-    );
+    let message =
+        format!("Unsupported value: {}: capability {name} does not define this value", value.value);
     let help = if definition.values.is_empty() {
         format!("the definition of {name} lists no value")
     } else {

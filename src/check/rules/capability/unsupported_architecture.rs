@@ -16,16 +16,11 @@ rule!(
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let values = view.vocabulary.architectures();
     let is_defined = |name: &str| values.iter().any(|value| value.value == name);
-    for value in values
-        .iter()
-        .filter(|value| !architecture::is_known(value.value))
-    {
+    for value in values.iter().filter(|value| !architecture::is_known(value.value)) {
         let near = architecture::suggest_architecture(value.value).filter(|near| !is_defined(near));
         let path = paths::MACHINE_CAPABILITIES.field(ARCHITECTURE);
-        let message = format!(
-            "Gardener does not support architecture {}",
-            messages::quoted(value.value)
-        );
+        let message =
+            format!("Gardener does not support architecture {}", messages::quoted(value.value));
         let report = FindingBuilder::new(value.span, path, message)
             .error(ErrorType::Invalid)
             .value(value.value)

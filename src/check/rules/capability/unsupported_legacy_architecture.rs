@@ -54,10 +54,7 @@ fn check_image_version(
                 "architecture {name} cannot be checked: `spec.machineCapabilities` defines no \
                  architectures"
             );
-            (
-                message,
-                "define the capability `architecture` first".to_owned(),
-            )
+            (message, "define the capability `architecture` first".to_owned())
         } else {
             let message = format!(
                 "`spec.machineCapabilities` does not define architecture {name}, so no machine \
@@ -71,12 +68,7 @@ fn check_image_version(
                 ),
             )
         };
-        let is_listed = |near: &str| {
-            version
-                .architectures
-                .iter()
-                .any(|value| value.value == near)
-        };
+        let is_listed = |near: &str| version.architectures.iter().any(|value| value.value == near);
         let near = architecture::suggest_architecture(value.value)
             .filter(|near| architecture::is_allowed(view.vocabulary, near) && !is_listed(near));
         let mut report = FindingBuilder::new(value.span, path.index(n), message)
@@ -84,10 +76,7 @@ fn check_image_version(
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
         if !legacy {
-            report = report.also(
-                view.profile.machine_capabilities.span,
-                "capability definitions",
-            );
+            report = report.also(view.profile.machine_capabilities.span, "capability definitions");
         }
         reporter.report(edit::add_value_fix(report, view.item.text, *value, near));
     }
@@ -100,9 +89,8 @@ fn check_machine_type(
     reporter: &mut Reporter<'_>,
 ) {
     let field = machine_type.architecture;
-    let Some(value) = field
-        .value
-        .filter(|value| !value.is_empty() && !ARCHITECTURES.contains(value))
+    let Some(value) =
+        field.value.filter(|value| !value.is_empty() && !ARCHITECTURES.contains(value))
     else {
         return;
     };
@@ -115,10 +103,7 @@ fn check_machine_type(
     let report = FindingBuilder::new(field.span, path.field("architecture"), message)
         .error(ErrorType::NotSupported)
         .value(value)
-        .help(format!(
-            "{}the architectures are `amd64` and `arm64`",
-            messages::did_you_mean(near)
-        ));
+        .help(format!("{}the architectures are `amd64` and `arm64`", messages::did_you_mean(near)));
     let old = Spanned::new(value, field.span);
     reporter.report(edit::add_value_fix(report, view.item.text, old, near));
 }

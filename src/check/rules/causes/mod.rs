@@ -27,9 +27,8 @@ pub fn link_causes<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    let object_files: HashMap<SubjectId, FileId> = items
-        .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item.file)))
-        .collect();
+    let object_files: HashMap<SubjectId, FileId> =
+        items.filter_map(|item| Some((SubjectId::new(item.known_subject()?), item.file))).collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<SubjectId, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -42,9 +41,7 @@ pub fn link_causes<'f, 's: 'f>(
         let origin = object_files.get(object).copied();
         let errors = positions.iter().filter_map(|index| findings.get(*index));
         let mut object_errors = ObjectErrors::new(
-            errors
-                .map(|error| LocatedError::new(error, origin, &files))
-                .collect(),
+            errors.map(|error| LocatedError::new(error, origin, &files)).collect(),
         );
         let causes: Vec<Option<FindingCause>> = (0..positions.len())
             .map(|index| object_errors.find_cause(index).map(to_cause))
@@ -78,10 +75,7 @@ fn link_inherited(findings: &mut [Finding]) {
         let mut alike = candidates()
             .filter(|other| spec_relative(&other.field) == spec_relative(&finding.field));
         let cause = alike.next().or_else(|| candidates().next())?;
-        Some(FindingCause {
-            subject: Some(Arc::clone(&cause.subject)),
-            ..to_cause(cause)
-        })
+        Some(FindingCause { subject: Some(Arc::clone(&cause.subject)), ..to_cause(cause) })
     };
     let causes: Vec<(usize, FindingCause)> = findings
         .iter()
@@ -137,11 +131,7 @@ impl<'f> LocatedError<'f> {
         };
         Self {
             finding,
-            locations: [finding.place]
-                .into_iter()
-                .chain(related)
-                .filter_map(path)
-                .collect(),
+            locations: [finding.place].into_iter().chain(related).filter_map(path).collect(),
         }
     }
 
@@ -150,10 +140,7 @@ impl<'f> LocatedError<'f> {
     }
 
     fn value(&self) -> Option<&'f str> {
-        self.finding
-            .value
-            .as_deref()
-            .filter(|value| !value.is_empty())
+        self.finding.value.as_deref().filter(|value| !value.is_empty())
     }
 
     /// The fields that the error depends on.
@@ -164,10 +151,7 @@ impl<'f> LocatedError<'f> {
 
     /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
     fn elements(&self, list: &str, related: bool) -> Vec<SharedLocation> {
-        let by_bytes = self
-            .locations
-            .iter()
-            .take(if related { usize::MAX } else { 1 });
+        let by_bytes = self.locations.iter().take(if related { usize::MAX } else { 1 });
         let by_bytes = by_bytes.filter_map(|(text, path)| {
             let path = match text {
                 SourceDocument::Own => spec_relative(path),
@@ -245,10 +229,7 @@ impl<'f> ObjectErrors<'f> {
                 _ => {}
             }
         }
-        object_errors
-            .by_rule
-            .values_mut()
-            .for_each(|errors| errors.sort());
+        object_errors.by_rule.values_mut().for_each(|errors| errors.sort());
         object_errors.errors = all;
         object_errors
     }
@@ -259,8 +240,7 @@ impl<'f> ObjectErrors<'f> {
             return Some(cause);
         }
         let (_, rows) = CAUSES.iter().find(|(rule, _)| rule.name == finding.rule)?;
-        rows.iter()
-            .find_map(|(rule, place)| self.find_nearest(index, rule.name, *place))
+        rows.iter().find_map(|(rule, place)| self.find_nearest(index, rule.name, *place))
     }
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
@@ -303,10 +283,7 @@ impl<'f> ObjectErrors<'f> {
             };
             let candidate = if relation.is_alike() {
                 let is_similar = |(_, cause): &&(Place, usize)| {
-                    let values = all
-                        .get(*cause)
-                        .and_then(LocatedError::value)
-                        .zip(located.value());
+                    let values = all.get(*cause).and_then(LocatedError::value).zip(located.value());
                     self.remaining_comparisons = self.remaining_comparisons.saturating_sub(1);
                     self.remaining_comparisons > 0
                         && values.is_some_and(|(a, b)| match relation {
@@ -314,10 +291,7 @@ impl<'f> ObjectErrors<'f> {
                             _ => near(a, [b]).is_some(),
                         })
                 };
-                errors
-                    .iter()
-                    .filter(is_similar)
-                    .min_by_key(|error| measure_distance(error.0, here))
+                errors.iter().filter(is_similar).min_by_key(|error| measure_distance(error.0, here))
             } else {
                 let after = errors.partition_point(|error| error.0 < here);
                 let around = errors.iter().skip(after.saturating_sub(1)).take(2);
@@ -398,19 +372,14 @@ impl CauseRelation {
                 let location = bytes.map(|(text, path)| SharedLocation::Bytes(text, path));
                 location.into_iter().collect()
             }
-            Self::Place(list) => find_element_path(field, list)
-                .map(SharedLocation::At)
-                .into_iter()
-                .collect(),
+            Self::Place(list) => {
+                find_element_path(field, list).map(SharedLocation::At).into_iter().collect()
+            }
             Self::Entry(list) | Self::Same(list) | Self::Like(list) => cause.elements(list, false),
             Self::Nameless(list) => {
                 let names = ["name", "version", "versions"];
                 let is_name = last().is_some_and(|last| names.contains(&last));
-                if is_name && is_missing {
-                    cause.elements(list, false)
-                } else {
-                    Vec::new()
-                }
+                if is_name && is_missing { cause.elements(list, false) } else { Vec::new() }
             }
             Self::Value | Self::Alike | Self::OneTypo | Self::Unnamed | Self::Ending(_) => {
                 any(true)
@@ -434,13 +403,8 @@ impl CauseRelation {
                 .collect(),
             Self::Beside => list_prefixes(field).map(SharedLocation::At).collect(),
             Self::Definition => {
-                let names = field
-                    .iter()
-                    .filter_map(PathStep::name)
-                    .chain(located.value());
-                names
-                    .map(|name| SharedLocation::Name(name.to_owned()))
-                    .collect()
+                let names = field.iter().filter_map(PathStep::name).chain(located.value());
+                names.map(|name| SharedLocation::Name(name.to_owned())).collect()
             }
             Self::Labelled => located
                 .locations
@@ -487,10 +451,7 @@ impl CauseRelation {
             }
             _ => None,
         };
-        locations
-            .into_iter()
-            .map(|location| (location, value))
-            .collect()
+        locations.into_iter().map(|location| (location, value)).collect()
     }
 }
 
@@ -509,10 +470,7 @@ mod tests {
             .flat_map(|(rule, causes)| causes.iter().map(move |(cause, _)| (rule.name, cause.name)))
             .collect();
         for &(rule, cause) in &pairs {
-            assert!(
-                !pairs.contains(&(cause, rule)),
-                "{rule} and {cause} cause each other"
-            );
+            assert!(!pairs.contains(&(cause, rule)), "{rule} and {cause} cause each other");
         }
     }
 }

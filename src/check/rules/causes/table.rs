@@ -64,10 +64,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &capability::conflicting_architectures::RULE,
         &[
-            (
-                &capability::missing_flavor_architecture::RULE,
-                Entry("versions"),
-            ),
+            (&capability::missing_flavor_architecture::RULE, Entry("versions")),
             (&capability::unsupported_legacy_architecture::RULE, Near),
         ],
     ),
@@ -77,29 +74,20 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     ),
     (
         &capability::missing_architecture::RULE,
-        &[(
-            &capability::malformed_definition::RULE,
-            At("spec.machineCapabilities"),
-        )],
+        &[(&capability::malformed_definition::RULE, At("spec.machineCapabilities"))],
     ),
     (
         &capability::missing_flavors::RULE,
         &[
             (&cloudprofile::missing_name::RULE, Entry("machineImages")),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Entry("versions"),
-            ),
+            (&cloudprofile::malformed_image_version::RULE, Entry("versions")),
         ],
     ),
     (
         &capability::unregistered_name::RULE,
         &[
             (&capability::missing_architecture::RULE, Definition),
-            (
-                &capability::malformed_definition::RULE,
-                At("spec.machineCapabilities"),
-            ),
+            (&capability::malformed_definition::RULE, At("spec.machineCapabilities")),
         ],
     ),
     (
@@ -119,16 +107,10 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
                 &capability::unsupported_architecture::RULE,
                 At("spec.machineCapabilities.architecture"),
             ),
-            (
-                &capability::malformed_definition::RULE,
-                At("spec.machineCapabilities.architecture"),
-            ),
+            (&capability::malformed_definition::RULE, At("spec.machineCapabilities.architecture")),
         ],
     ),
-    (
-        &change::immutable_metadata::RULE,
-        &[(&shoot::missing_value::RULE, Labelled)],
-    ),
+    (&change::immutable_metadata::RULE, &[(&shoot::missing_value::RULE, Labelled)]),
     (
         &change::machine_type_in_use::RULE,
         &[(&cloudprofile::missing_name::RULE, Place("machineTypes"))],
@@ -142,10 +124,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&cloudprofile::missing_name::RULE, Near),
         ],
     ),
-    (
-        &cloudprofile::missing_name::RULE,
-        &[(&schema::renamed_field::RULE, Beside)],
-    ),
+    (&cloudprofile::missing_name::RULE, &[(&schema::renamed_field::RULE, Beside)]),
     (
         &cloudprofile::undetermined_latest_version::RULE,
         &[
@@ -156,52 +135,28 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &cloudprofile::unknown_bastion_image::RULE,
         &[
-            (
-                &cloudprofile::missing_machine_images::RULE,
-                At("spec.machineImages"),
-            ),
-            (
-                &cloudprofile::missing_image_versions::RULE,
-                Entry("machineImages"),
-            ),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Like("machineImages"),
-            ),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Nameless("machineImages"),
-            ),
+            (&cloudprofile::missing_machine_images::RULE, At("spec.machineImages")),
+            (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Like("machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Nameless("machineImages")),
             (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
         &cloudprofile::unknown_bastion_machine_type::RULE,
         &[
-            (
-                &cloudprofile::missing_machine_types::RULE,
-                At("spec.machineTypes"),
-            ),
+            (&cloudprofile::missing_machine_types::RULE, At("spec.machineTypes")),
             (&cloudprofile::missing_name::RULE, In("machineTypes")),
         ],
     ),
     (
         &cloudprofile::unusable_bastion_image::RULE,
         &[
-            (
-                &cloudprofile::missing_image_versions::RULE,
-                Entry("machineImages"),
-            ),
-            (
-                &lifecycle::unknown_classification::RULE,
-                Entry("machineImages"),
-            ),
+            (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
+            (&lifecycle::unknown_classification::RULE, Entry("machineImages")),
         ],
     ),
-    (
-        &lifecycle::disordered_stages::RULE,
-        &[(&lifecycle::unknown_classification::RULE, Near)],
-    ),
+    (&lifecycle::disordered_stages::RULE, &[(&lifecycle::unknown_classification::RULE, Near)]),
     (
         &namespaced::changed_parent::RULE,
         &[
@@ -224,22 +179,13 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &provider::ambiguous_artifacts::RULE,
         &[
-            (
-                &capability::missing_architecture::RULE,
-                In("machineCapabilities"),
-            ),
-            (
-                &capability::malformed_definition::RULE,
-                In("machineCapabilities"),
-            ),
+            (&capability::missing_architecture::RULE, In("machineCapabilities")),
+            (&capability::malformed_definition::RULE, In("machineCapabilities")),
         ],
     ),
     (
         &provider::excess_flavor::RULE,
-        &[(
-            &capability::unsupported_legacy_architecture::RULE,
-            Entry("versions"),
-        )],
+        &[(&capability::unsupported_legacy_architecture::RULE, Entry("versions"))],
     ),
     (
         &provider::flavors_without_vocabulary::RULE,
@@ -266,10 +212,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &provider::missing_region::RULE,
         &[
             (&provider::incomplete_entry::RULE, Near),
-            (
-                &capability::unsupported_legacy_architecture::RULE,
-                Entry("versions"),
-            ),
+            (&capability::unsupported_legacy_architecture::RULE, Entry("versions")),
         ],
     ),
     (
@@ -281,10 +224,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&cloudprofile::malformed_image_version::RULE, Alike),
             (&provider::incomplete_entry::RULE, Beside),
             (&provider::unmapped_version::RULE, Unnamed),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Lacks("version"),
-            ),
+            (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
             (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
@@ -295,42 +235,21 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&provider::unmapped_version::RULE, Alike),
             (&provider::unmapped_version::RULE, Entry("machineImages")),
             (&cloudprofile::malformed_image_version::RULE, Alike),
-            (
-                &cloudprofile::missing_image_versions::RULE,
-                Entry("machineImages"),
-            ),
-            (
-                &cloudprofile::missing_machine_images::RULE,
-                At("spec.machineImages"),
-            ),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Lacks("version"),
-            ),
+            (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
+            (&cloudprofile::missing_machine_images::RULE, At("spec.machineImages")),
+            (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
             (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
         &provider::unmapped_flavor::RULE,
         &[
-            (
-                &capability::flavors_without_vocabulary::RULE,
-                Entry("versions"),
-            ),
+            (&capability::flavors_without_vocabulary::RULE, Entry("versions")),
             (&capability::capabilities_without_vocabulary::RULE, Needs),
-            (
-                &capability::missing_flavor_architecture::RULE,
-                Entry("capabilityFlavors"),
-            ),
+            (&capability::missing_flavor_architecture::RULE, Entry("capabilityFlavors")),
             (&capability::missing_flavors::RULE, Entry("versions")),
-            (
-                &capability::unregistered_value::RULE,
-                Entry("capabilityFlavors"),
-            ),
-            (
-                &capability::unregistered_name::RULE,
-                Entry("capabilityFlavors"),
-            ),
+            (&capability::unregistered_value::RULE, Entry("capabilityFlavors")),
+            (&capability::unregistered_name::RULE, Entry("capabilityFlavors")),
             (&provider::incomplete_entry::RULE, Entry("versions")),
             (&provider::unknown_architecture::RULE, Entry("versions")),
         ],
@@ -346,17 +265,11 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &provider::unmapped_version::RULE,
         &[
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Entry("versions"),
-            ),
+            (&cloudprofile::malformed_image_version::RULE, Entry("versions")),
             (&cloudprofile::missing_name::RULE, Entry("machineImages")),
             (&provider::incomplete_entry::RULE, Nameless("machineImages")),
             (&cloudprofile::malformed_image_version::RULE, Value),
-            (
-                &cloudprofile::malformed_image_version::RULE,
-                Lacks("version"),
-            ),
+            (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
             (&provider::incomplete_entry::RULE, Lacks("machineImages")),
             (&provider::incomplete_entry::RULE, Lacks("name")),
         ],
@@ -365,10 +278,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &provider::unregistered_capability::RULE,
         &[
             (&capability::malformed_definition::RULE, Definition),
-            (
-                &capability::malformed_definition::RULE,
-                At("spec.machineCapabilities"),
-            ),
+            (&capability::malformed_definition::RULE, At("spec.machineCapabilities")),
             (&capability::unregistered_name::RULE, Value),
             (&capability::unregistered_value::RULE, Value),
         ],
@@ -391,43 +301,25 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &shoot::kubernetes_skew::RULE,
         &[
-            (
-                &shoot::unknown_kubernetes_version::RULE,
-                At("spec.kubernetes.version"),
-            ),
+            (&shoot::unknown_kubernetes_version::RULE, At("spec.kubernetes.version")),
             (&shoot::unknown_kubernetes_version::RULE, Near),
         ],
     ),
-    (
-        &shoot::lowered_image_version::RULE,
-        &[(&shoot::unknown_image_version::RULE, Near)],
-    ),
+    (&shoot::lowered_image_version::RULE, &[(&shoot::unknown_image_version::RULE, Near)]),
     (
         &shoot::missing_profile::RULE,
-        &[(
-            &shoot::retired_profile_name::RULE,
-            At("spec.cloudProfileName"),
-        )],
+        &[(&shoot::retired_profile_name::RULE, At("spec.cloudProfileName"))],
     ),
     (
         &shoot::missing_value::RULE,
         &[
             (&shoot::immutable_field::RULE, Ending("secretBindingName")),
             (&shoot::missing_profile::RULE, Ending("machine.image")),
-            (
-                &shoot::missing_profile::RULE,
-                Ending("machine.image.version"),
-            ),
+            (&shoot::missing_profile::RULE, Ending("machine.image.version")),
         ],
     ),
-    (
-        &shoot::no_room_for_system_components::RULE,
-        &[(&shoot::bad_node_count::RULE, Near)],
-    ),
-    (
-        &shoot::unknown_image_version::RULE,
-        &[(&shoot::missing_value::RULE, Beside)],
-    ),
+    (&shoot::no_room_for_system_components::RULE, &[(&shoot::bad_node_count::RULE, Near)]),
+    (&shoot::unknown_image_version::RULE, &[(&shoot::missing_value::RULE, Beside)]),
     (
         &shoot::unknown_zone::RULE,
         &[
@@ -437,10 +329,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     ),
     (
         &shoot::unsupported_cri::RULE,
-        &[
-            (&shoot::unsupported_value::RULE, Near),
-            (&shoot::missing_value::RULE, Labelled),
-        ],
+        &[(&shoot::unsupported_value::RULE, Near), (&shoot::missing_value::RULE, Labelled)],
     ),
     (
         &shoot::malformed_kubernetes_version::RULE,
@@ -460,9 +349,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     ),
     (
         &shoot::unknown_feature::RULE,
-        &[(
-            &shoot::malformed_kubernetes_version::RULE,
-            At("admissionPlugins"),
-        )],
+        &[(&shoot::malformed_kubernetes_version::RULE, At("admissionPlugins"))],
     ),
 ];

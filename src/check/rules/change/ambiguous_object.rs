@@ -24,10 +24,7 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
             messages::describe_object(first),
         );
         let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
-            .also_in(
-                beside.name_at(),
-                "this definition matches the stored object",
-            )
+            .also_in(beside.name_at(), "this definition matches the stored object")
             .help("keep one of them");
         reporter.report(report);
         return;
@@ -48,11 +45,8 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         },
     );
     let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
-    for (item, text) in others
-        .iter()
-        .map(|item| (item, "also defined here"))
-        .chain(stored)
-        .take(SHOWN)
+    for (item, text) in
+        others.iter().map(|item| (item, "also defined here")).chain(stored).take(SHOWN)
     {
         report = report.also_in(item.name_at(), text);
     }

@@ -15,10 +15,8 @@ rule!(
 /// Lists the objects of each step, as in `(1) …; (2) …`.
 pub(super) fn describe_steps(steps: &[Vec<&DecodedObject<'_>>]) -> String {
     let describe = |(step, number): (&Vec<&DecodedObject<'_>>, usize)| {
-        let objects: Vec<String> = step
-            .iter()
-            .map(|item| messages::describe_object(item))
-            .collect();
+        let objects: Vec<String> =
+            step.iter().map(|item| messages::describe_object(item)).collect();
         format!("({number}) {}", messages::join_truncated(&objects, 3, 4))
     };
     let steps: Vec<String> = steps.iter().zip(1..).map(describe).collect();
@@ -44,11 +42,7 @@ pub(crate) fn report(
         "",
         format!("apply in this order: {}", describe_steps(steps)),
     )
-    .severity(if needs_second_pass {
-        Severity::Warning
-    } else {
-        Severity::Note
-    })
+    .severity(if needs_second_pass { Severity::Warning } else { Severity::Note })
     .help(help);
     RULE.reporter_of(dependent, out).report(report);
 }
@@ -86,8 +80,7 @@ pub(crate) fn report_deadlock(
             FindingBuilder::new(item.name_at().span, "", message)
         }
     };
-    RULE.reporter_of(item, out)
-        .report(as_rejection(report).help(help));
+    RULE.reporter_of(item, out).report(as_rejection(report).help(help));
 }
 
 /// Reports an object whose unit never starts, because it is or waits for `unit`.

@@ -21,11 +21,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let Some((index, entry)) = images.find(|(_, entry)| *entry.name == *image) else {
             continue;
         };
-        let verb = if users.len() == 1 {
-            "defines"
-        } else {
-            "define"
-        };
+        let verb = if users.len() == 1 { "defines" } else { "define" };
         let report = FindingBuilder::new(
             entry.name.span,
             paths::MACHINE_IMAGES.index(index).field("name"),
@@ -37,11 +33,9 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
         .value(image);
-        reporter.report(
-            users::label_references(report, &users, "already defined here").help(
-                "first remove the image from the NamespacedCloudProfile, or use a different name \
+        reporter.report(users::label_references(report, &users, "already defined here").help(
+            "first remove the image from the NamespacedCloudProfile, or use a different name \
                  here",
-            ),
-        );
+        ));
     }
 }

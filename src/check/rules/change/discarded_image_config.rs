@@ -14,11 +14,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.release().has(Behavior::ImageConfigUpdate) {
         return;
     }
-    let pools = view
-        .written
-        .workers
-        .iter()
-        .zip(view.judged.shoot.workers.iter());
+    let pools = view.written.workers.iter().zip(view.judged.shoot.workers.iter());
     for (index, (written, stored)) in pools.enumerate() {
         if let Some(config) = written.image_config.as_deref()
             && stored

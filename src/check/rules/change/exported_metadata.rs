@@ -35,9 +35,8 @@ pub(crate) fn report(
         RULE.reporter_of(manifest, out).report(report);
     };
     let version = *metadata.field("resourceVersion").string();
-    let stored = export.map_or("", |export| {
-        *field_at(export.cursor(), "metadata.resourceVersion").string()
-    });
+    let stored =
+        export.map_or("", |export| *field_at(export.cursor(), "metadata.resourceVersion").string());
     if !version.is_empty() {
         let is_stale = !stored.is_empty() && stored != version;
         let message = if is_stale {

@@ -59,8 +59,7 @@ pub(crate) fn report_owned_fields(
                 .into_iter()
                 .any(|section| path.after(section).is_some());
         if !is_version && !manifest.unread.hides(path) {
-            RULE.reporter_of(manifest, out)
-                .report(describe(manifest.object.kind, &conflict));
+            RULE.reporter_of(manifest, out).report(describe(manifest.object.kind, &conflict));
         }
     }
 }
@@ -75,9 +74,7 @@ fn is_required(kind: ObjectKind, path: &FieldPath) -> bool {
 
 fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
     let (wanted, manager) = (conflict.wanted, quoted(conflict.manager));
-    let values = wanted
-        .optional_string()
-        .zip(*conflict.stored.optional_string());
+    let values = wanted.optional_string().zip(*conflict.stored.optional_string());
     let (span, reason) = match values {
         Some((new, old)) => (
             wanted.span(),
@@ -87,10 +84,7 @@ fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
                 quoted(old)
             ),
         ),
-        None => (
-            wanted.at(),
-            format!("the field manager {manager} has set a different value"),
-        ),
+        None => (wanted.at(), format!("the field manager {manager} has set a different value")),
     };
     let message = format!("server-side apply fails with a conflict: {reason}");
     let advice = match is_required(kind, &conflict.path) {
@@ -99,7 +93,5 @@ fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
     };
     FindingBuilder::new(span, &conflict.path, message)
         .value(&conflict.path)
-        .help(format!(
-            "{advice}. To overwrite it, apply with `--force-conflicts`"
-        ))
+        .help(format!("{advice}. To overwrite it, apply with `--force-conflicts`"))
 }

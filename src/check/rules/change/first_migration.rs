@@ -24,10 +24,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         "{} a flavor for each of {owner} `architectures`",
         format_recipients(versions, "image version")
     );
-    let types_get = format!(
-        "{} `architecture` as a capability",
-        format_recipients(types, "machine type")
-    );
+    let types_get =
+        format!("{} `architecture` as a capability", format_recipients(types, "machine type"));
     let create_fails = "Creating the profile from this file would fail because flavors are \
         missing";
     let conversion = match (versions, types) {
@@ -45,11 +43,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
                  server converts the profile: {conversion}"
             ),
         )
-        .also_in_object(
-            old.item,
-            old.profile.at,
-            "the stored profile has no `machineCapabilities`",
-        )
+        .also_in_object(old.item, old.profile.at, "the stored profile has no `machineCapabilities`")
         .help(
             "add the flavors and capabilities to the manifest, so that it matches the converted \
              profile and also works in a new Gardener installation",
@@ -58,9 +52,5 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 }
 
 fn format_recipients(number: usize, noun: &str) -> String {
-    format!(
-        "{} {}",
-        messages::pluralize(number, noun),
-        if number == 1 { "gets" } else { "get" }
-    )
+    format!("{} {}", messages::pluralize(number, noun), if number == 1 { "gets" } else { "get" })
 }

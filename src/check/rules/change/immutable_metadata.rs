@@ -78,15 +78,9 @@ fn check_deletion(
         .filter(|_| !old.is_deleted())
         .map(|time| time.to_string());
     let (new_period, old_period) = (grace_period(view.item), grace_period(stored));
-    let period = new_period
-        .filter(|_| old_period.is_none())
-        .map(|seconds| seconds.to_string());
+    let period = new_period.filter(|_| old_period.is_none()).map(|seconds| seconds.to_string());
     let deletion_fields = [
-        (
-            "deletionTimestamp",
-            time,
-            new.more().deletion_timestamp.span,
-        ),
+        ("deletionTimestamp", time, new.more().deletion_timestamp.span),
         ("deletionGracePeriodSeconds", period, new_period.span),
     ];
     for (name, value, span) in deletion_fields {

@@ -29,10 +29,7 @@ pub(crate) fn report(
     );
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(resolved)
-        .help(format!(
-            "to stay on the current version, set {} in the manifest",
-            quoted(stored)
-        ));
+        .help(format!("to stay on the current version, set {} in the manifest", quoted(stored)));
     RULE.reporter_of(shoot, out).report(report);
 }
 

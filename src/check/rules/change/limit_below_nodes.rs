@@ -51,13 +51,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             )
         };
         let span = view.profile.max_nodes_total.span;
-        let report = FindingBuilder::new(span, "spec.limits.maxNodesTotal", message)
-            .value(limit)
-            .help(help);
-        reporter.report(users::label_references(
-            report,
-            &users,
-            "these pools exceed the limit",
-        ));
+        let report =
+            FindingBuilder::new(span, "spec.limits.maxNodesTotal", message).value(limit).help(help);
+        reporter.report(users::label_references(report, &users, "these pools exceed the limit"));
     }
 }

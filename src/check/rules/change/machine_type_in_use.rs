@@ -33,11 +33,9 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             ),
         )
         .also_in_object(view.stored, first.at, "defined here before the change");
-        reporter.report(
-            users::label_references(report, &users, "still used here").help(
-                "first switch these worker pools to a different machine type; until then, set \
+        reporter.report(users::label_references(report, &users, "still used here").help(
+            "first switch these worker pools to a different machine type; until then, set \
                  `usable: false` so that new pools cannot use the type",
-            ),
-        );
+        ));
     }
 }

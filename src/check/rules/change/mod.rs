@@ -66,10 +66,7 @@ pub static RULES: &[&Rule] = &[
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     // `diff` reports these in its own way: removed machine types per worker pool, and unpaired
     // objects in the verdict.
-    (
-        RuleRole::Update,
-        &[&ambiguous_object::RULE, &machine_type_in_use::RULE],
-    ),
+    (RuleRole::Update, &[&ambiguous_object::RULE, &machine_type_in_use::RULE]),
     (
         RuleRole::Change,
         &[

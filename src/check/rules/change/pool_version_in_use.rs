@@ -22,11 +22,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             "Kubernetes version {} is removed but {} by {}. The API server accepts the removal, \
              because it does not check worker pool versions",
             messages::quoted(version),
-            if is_certain {
-                "still used"
-            } else {
-                "may still be used"
-            },
+            if is_certain { "still used" } else { "may still be used" },
             users::format_users(&pools)
         );
         let span = view.profile.kubernetes_versions.span;

@@ -33,8 +33,7 @@ pub(crate) fn report_removal(
         );
         FindingBuilder::new(at, field.path, message).error(ErrorType::Invalid)
     };
-    RULE.reporter_of(shoot, out)
-        .report(report.help("keep the field in the manifest"));
+    RULE.reporter_of(shoot, out).report(report.help("keep the field in the manifest"));
 }
 
 /// Reports a first value for a field that the API server has filled with another one.

@@ -26,11 +26,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let user_list = users::format_users(&users);
-        let verb = if users::has_several_objects(&users) {
-            "use"
-        } else {
-            "uses"
-        };
+        let verb = if users::has_several_objects(&users) { "use" } else { "uses" };
         let report = FindingBuilder::new(
             span,
             field,
@@ -43,10 +39,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             && name == ARCHITECTURE
             && !view.stored.release().has(behavior)
         {
-            help += &format!(
-                "; removing an architecture in use {}",
-                behavior.requirement()
-            );
+            help += &format!("; removing an architecture in use {}", behavior.requirement());
         }
         reporter.report(users::label_references(report, &users, "still used here").help(help));
     }
@@ -88,11 +81,7 @@ fn describe_removal(
                     removed.extend(values.iter().copied());
                 }
             }
-            let noun = if removed.len() == 1 {
-                "the value"
-            } else {
-                "the set of values"
-            };
+            let noun = if removed.len() == 1 { "the value" } else { "the set of values" };
             let entry = format!(
                 "{noun} {} of the capability {}",
                 messages::quoted_list(removed),

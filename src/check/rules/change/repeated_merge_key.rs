@@ -26,9 +26,7 @@ pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut V
     {
         return;
     }
-    let errors = findings
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error);
+    let errors = findings.iter().filter(|finding| finding.severity == Severity::Error);
     let reported: HashSet<_> = errors.map(|finding| finding.place.span).collect();
     for repeated in repeated_keys(item.cursor()) {
         if is_rejected {
@@ -36,8 +34,7 @@ pub(crate) fn report(item: &DecodedObject<'_>, mode: ApplyMode, findings: &mut V
             RULE.reporter_of(item, findings)
                 .report(report.severity(Severity::Error).origin(Origin::Decode));
         } else if !reported.contains(&repeated.key.span) {
-            RULE.reporter_of(item, findings)
-                .report(report_repeated_key(&repeated, MERGED));
+            RULE.reporter_of(item, findings).report(report_repeated_key(&repeated, MERGED));
         }
     }
 }
@@ -52,17 +49,13 @@ pub(crate) fn merge_duplicates(item: &DecodedObject<'_>, findings: &mut Vec<Find
         return;
     }
     let repeated = repeated_keys(item.cursor());
-    let keys: HashSet<u32> = repeated
-        .iter()
-        .map(|repeated| repeated.key.span.end)
-        .collect();
+    let keys: HashSet<u32> = repeated.iter().map(|repeated| repeated.key.span.end).collect();
     findings.retain(|finding| {
         finding.rule != RULE.name
             && !(is_duplicate(finding) && keys.contains(&finding.place.span.end))
     });
     for repeated in &repeated {
-        RULE.reporter_of(item, findings)
-            .report(report_repeated_key(repeated, MERGED));
+        RULE.reporter_of(item, findings).report(report_repeated_key(repeated, MERGED));
     }
 }
 

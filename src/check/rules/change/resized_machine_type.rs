@@ -53,11 +53,9 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
         machine_type.users
     );
     let path = FieldPath::from("spec.machineTypes").index(machine_type.index);
-    Some(
-        FindingBuilder::new(span, path, message)
-            .value(*new.name)
-            .help("keep the new values if they match the provider's catalog; otherwise, add a machine type"),
-    )
+    Some(FindingBuilder::new(span, path, message).value(*new.name).help(
+        "keep the new values if they match the provider's catalog; otherwise, add a machine type",
+    ))
 }
 
 /// Whether the memory per CPU now agrees with the rest of the family, and did not before.
@@ -72,21 +70,15 @@ fn restores_family_ratio(machine_type: &UsedMachineType<'_>) -> bool {
             && find_family(provider, other) == Some(family)
             && (provider != "gcp" || other.split('-').nth(1) == name.split('-').nth(1))
     };
-    let siblings = machine_type
-        .previous
-        .iter()
-        .filter(|other| is_sibling(*other.name));
+    let siblings = machine_type.previous.iter().filter(|other| is_sibling(*other.name));
     let ratios: Vec<_> = siblings.filter_map(memory_per_cpu).collect();
-    let (Some(old), Some(new)) = (
-        memory_per_cpu(machine_type.old),
-        memory_per_cpu(machine_type.new),
-    ) else {
+    let (Some(old), Some(new)) =
+        (memory_per_cpu(machine_type.old), memory_per_cpu(machine_type.new))
+    else {
         return false;
     };
     !ratios.is_empty()
-        && ratios
-            .iter()
-            .all(|ratio| is_resized(old, *ratio) && !is_resized(new, *ratio))
+        && ratios.iter().all(|ratio| is_resized(old, *ratio) && !is_resized(new, *ratio))
 }
 
 fn memory_per_cpu(machine_type: &MachineType<'_>) -> Option<i128> {

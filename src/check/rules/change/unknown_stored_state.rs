@@ -47,17 +47,12 @@ pub(crate) fn downgrade_expired_overrides<'a>(
         return;
     }
     let key = |dropped: &DroppedVersion<'_, 'a>| {
-        (
-            dropped.image.map(|(_, name)| name),
-            *dropped.version.version,
-        )
+        (dropped.image.map(|(_, name)| name), *dropped.version.version)
     };
     let [dropped_before, dropped_after] = [before, after]
         .map(|child| DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, now));
-    let doubtful: HashSet<_> = dropped_before
-        .versions_of(&before.spec)
-        .map(|dropped| key(&dropped))
-        .collect();
+    let doubtful: HashSet<_> =
+        dropped_before.versions_of(&before.spec).map(|dropped| key(&dropped)).collect();
     let dates: HashSet<_> = dropped_after
         .versions_of(&after.spec)
         .filter(|dropped| doubtful.contains(&key(dropped)))

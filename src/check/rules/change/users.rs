@@ -20,14 +20,12 @@ pub(super) fn group_by_entry<'g, 'a>(
     let mut groups: BTreeMap<ConflictingChange<'a>, Vec<&UsageConflict<'a>>> = BTreeMap::new();
     for conflict in conflicts {
         let key = match &conflict.what {
-            ConflictingChange::Capability { name, .. } => ConflictingChange::Capability {
-                name,
-                values: Vec::new(),
-            },
-            ConflictingChange::Limit { limit, .. } => ConflictingChange::Limit {
-                limit: *limit,
-                nodes: 0,
-            },
+            ConflictingChange::Capability { name, .. } => {
+                ConflictingChange::Capability { name, values: Vec::new() }
+            }
+            ConflictingChange::Limit { limit, .. } => {
+                ConflictingChange::Limit { limit: *limit, nodes: 0 }
+            }
             other => other.clone(),
         };
         groups.entry(key).or_default().push(conflict);
@@ -40,20 +38,15 @@ pub(super) fn group_by_entry<'g, 'a>(
 
 /// Whether the references come from more than one object.
 pub(super) fn has_several_objects(users: &[&UsageConflict<'_>]) -> bool {
-    users
-        .windows(2)
-        .any(|pair| !pair[0].user.is_same_object(pair[1].user))
+    users.windows(2).any(|pair| !pair[0].user.is_same_object(pair[1].user))
 }
 
 /// `Shoot garden-x/a (pools blue, green) and NamespacedCloudProfile garden-x/b`
 pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
-    let objects: Vec<&[&UsageConflict<'_>]> = users
-        .chunk_by(|a, b| a.user.is_same_object(b.user))
-        .collect();
+    let objects: Vec<&[&UsageConflict<'_>]> =
+        users.chunk_by(|a, b| a.user.is_same_object(b.user)).collect();
     let ambiguous_names = messages::names_in_several_files(
-        users
-            .iter()
-            .map(|user| (messages::describe_object(user.user), user.user.file)),
+        users.iter().map(|user| (messages::describe_object(user.user), user.user.file)),
     );
     let format_object = |object: &&[&UsageConflict<'_>]| {
         let pools: Vec<&str> = object.iter().filter_map(|user| user.pool).collect();
@@ -63,27 +56,16 @@ pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
         }
         let noun = if pools.len() == 1 { "pool" } else { "pools" };
         let pools = messages::truncate_list(pools, SHOWN, "").join(", ");
-        if pools.is_empty() {
-            name
-        } else {
-            format!("{name} ({noun} {pools})")
-        }
+        if pools.is_empty() { name } else { format!("{name} ({noun} {pools})") }
     };
-    messages::join_with_and(&messages::truncate_list(
-        objects.iter().map(format_object),
-        SHOWN,
-        "",
-    ))
+    messages::join_with_and(&messages::truncate_list(objects.iter().map(format_object), SHOWN, ""))
 }
 
 fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
     let (meta_a, meta_b) = (&a.object.meta, &b.object.meta);
     let kinds = a.object.kind.as_str().cmp(b.object.kind.as_str());
     let names = kinds.then_with(|| {
-        natural_all(
-            [*meta_a.namespace, *meta_a.name],
-            [*meta_b.namespace, *meta_b.name],
-        )
+        natural_all([*meta_a.namespace, *meta_a.name], [*meta_b.namespace, *meta_b.name])
     });
     names.then_with(|| (a.file, a.document.index).cmp(&(b.file, b.document.index)))
 }

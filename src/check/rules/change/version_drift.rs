@@ -28,11 +28,7 @@ pub(crate) fn report_actual(
     let version = quoted(*stored.version);
     // The finding may move to a source line that several Shoots share.
     let is_rendered = shoot.source.rendered_from().is_some();
-    let name = if is_rendered {
-        describe_object(shoot)
-    } else {
-        "Shoot".to_owned()
-    };
+    let name = if is_rendered { describe_object(shoot) } else { "Shoot".to_owned() };
     let message = format!(
         "the live {name} runs version {version} of {field}, but the manifest sets {}",
         quoted(*field.version)
@@ -186,9 +182,8 @@ pub(crate) fn report_likely(
     } else {
         "update the manifest, or make sure that a stored Shoot has its name and namespace"
     };
-    let report = FindingBuilder::new(field.version.span, field.path(), message)
-        .value(target)
-        .help(help);
+    let report =
+        FindingBuilder::new(field.version.span, field.path(), message).value(target).help(help);
     RULE.reporter_of(shoot, out).report(report);
 }
 

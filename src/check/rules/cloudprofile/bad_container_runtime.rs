@@ -40,10 +40,7 @@ fn check_runtimes(
         let message = if runtime.is_empty() {
             "a container runtime has no type".to_owned()
         } else {
-            format!(
-                "the container runtime type `{}` {fault}",
-                runtime.escape_debug()
-            )
+            format!("the container runtime type `{}` {fault}", runtime.escape_debug())
         };
         reporter.report(
             FindingBuilder::new(runtime.span, path.index(index).field("type"), message)
@@ -56,18 +53,11 @@ fn check_runtimes(
         );
     }
     for repeated in duplicates::find_duplicates(cri.container_runtimes.iter().copied()) {
-        let message = format!(
-            "container runtime `{}` is listed twice for `{}`",
-            *repeated.name, *cri.name
-        );
+        let message =
+            format!("container runtime `{}` is listed twice for `{}`", *repeated.name, *cri.name);
         let entry = path.index(repeated.index);
         let path = entry.field("type");
         let report = repeated.report(path, message).help("remove one of the two");
-        reporter.report(edit::add_duplicate_removal(
-            report,
-            item,
-            path,
-            repeated.name.span,
-        ));
+        reporter.report(edit::add_duplicate_removal(report, item, path, repeated.name.span));
     }
 }

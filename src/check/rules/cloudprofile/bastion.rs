@@ -52,16 +52,12 @@ pub(super) fn report_unknown_name(
         Some(intended) => format!("did you mean `{intended}`?"),
         None => format!("use a {noun} listed in this CloudProfile, or add this one"),
     };
-    let report = FindingBuilder::new(
-        name.span,
-        paths::BASTION.field(field).field("name"),
-        message,
-    )
-    .error(ErrorType::Invalid)
-    .value(*name)
-    .also(names.span, format!("the {noun}s are listed here"))
-    .help(help)
-    .needs(paths::SPEC.field(&list));
+    let report = FindingBuilder::new(name.span, paths::BASTION.field(field).field("name"), message)
+        .error(ErrorType::Invalid)
+        .value(*name)
+        .also(names.span, format!("the {noun}s are listed here"))
+        .help(help)
+        .needs(paths::SPEC.field(&list));
     let intended = messages::unique_closest_match(*name, names.iter().copied());
     edit::add_name_fix(report, view.item.text, name, intended)
 }
@@ -71,10 +67,7 @@ pub(in crate::check::rules) fn find_image<'a, 't>(
     profile: &'a CloudProfile<'t>,
     name: &str,
 ) -> Option<&'a MachineImage<'t>> {
-    profile
-        .machine_images
-        .iter()
-        .find(|image| *image.name == name)
+    profile.machine_images.iter().find(|image| *image.name == name)
 }
 
 /// Looks up an image version by exact string.
@@ -82,10 +75,7 @@ pub(in crate::check::rules) fn find_version<'a, 't>(
     image: &'a MachineImage<'t>,
     text: &str,
 ) -> Option<&'a MachineImageVersion<'t>> {
-    image
-        .versions
-        .iter()
-        .find(|version| *version.version() == text)
+    image.versions.iter().find(|version| *version.version() == text)
 }
 
 /// The requirements of a profile's bastion on an image version.
@@ -112,19 +102,12 @@ impl<'a, 't> BastionRequirements<'a, 't> {
         let machine_type =
             find_machine_type(view.profile).map(|index| &view.profile.machine_types[index]);
         let architecture = machine_type.map(|machine_type| {
-            match view
-                .vocabulary
-                .defaulted(&machine_type.capabilities, ARCHITECTURE)
-            {
+            match view.vocabulary.defaulted(&machine_type.capabilities, ARCHITECTURE) {
                 Some([single]) => single.value,
                 _ => machine_type.architecture.value.unwrap_or_default(),
             }
         });
-        Self {
-            view,
-            machine_type,
-            architecture,
-        }
+        Self { view, machine_type, architecture }
     }
 
     /// The machine type that determines the architecture, if any.
@@ -137,9 +120,8 @@ impl<'a, 't> BastionRequirements<'a, 't> {
         &self,
         version: &MachineImageVersion<'t>,
     ) -> Option<BastionImageProblem<'t>> {
-        if let Some(architecture) = self
-            .architecture
-            .filter(|architecture| !self.is_built_for(version, architecture))
+        if let Some(architecture) =
+            self.architecture.filter(|architecture| !self.is_built_for(version, architecture))
         {
             return Some(BastionImageProblem::Architecture(architecture));
         }
@@ -152,10 +134,7 @@ impl<'a, 't> BastionRequirements<'a, 't> {
 
     fn is_built_for(&self, version: &MachineImageVersion<'t>, architecture: &str) -> bool {
         if self.view.vocabulary.is_empty() {
-            return version
-                .architectures
-                .iter()
-                .any(|value| value.value == architecture);
+            return version.architectures.iter().any(|value| value.value == architecture);
         }
         let flavors = version.capability_flavors.iter();
         flavors

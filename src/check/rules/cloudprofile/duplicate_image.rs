@@ -22,10 +22,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let message = if repeated.name.is_empty() {
             "two machine images without a name count as the same image".to_owned()
         } else {
-            format!(
-                "machine image `{}` is listed twice, but names must be unique",
-                *repeated.name
-            )
+            format!("machine image `{}` is listed twice, but names must be unique", *repeated.name)
         };
         reporter.report(repeated.report(list.index(repeated.index), message).help(
             "move all versions into one entry and remove the other, or rename one of the images",

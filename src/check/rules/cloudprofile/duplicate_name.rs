@@ -74,12 +74,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let has_unavailable_types = |zone: &&Zone<'_>| {
             !zone.unavailable_machine_types.is_empty() || !zone.unavailable_volume_types.is_empty()
         };
-        let limited: HashSet<&str> = region
-            .zones
-            .iter()
-            .filter(has_unavailable_types)
-            .map(|zone| *zone.name)
-            .collect();
+        let limited: HashSet<&str> =
+            region.zones.iter().filter(has_unavailable_types).map(|zone| *zone.name).collect();
         for repeated in duplicates::find_duplicates(region.zones.iter().map(|zone| zone.name))
             .iter()
             .filter(is_named)
@@ -111,10 +107,7 @@ fn report(
     let message = if name.is_empty() {
         format!("two {noun}s have no name, so they count as duplicates")
     } else {
-        format!(
-            "{noun} `{}` is listed twice, but names must be unique",
-            *name
-        )
+        format!("{noun} `{}` is listed twice, but names must be unique", *name)
     };
     let report = repeated.report(path.field("name"), message);
     edit::add_duplicate_removal(report, view.item, path, name.span)

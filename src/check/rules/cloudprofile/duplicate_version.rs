@@ -29,11 +29,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn check_kubernetes_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let kubernetes = spec.field("kubernetes");
     let list = kubernetes.field("versions");
-    let versions = view
-        .profile
-        .kubernetes_versions
-        .iter()
-        .map(|version| version.version);
+    let versions = view.profile.kubernetes_versions.iter().map(|version| version.version);
     // Malformed versions are not also reported as duplicates.
     for repeated in duplicates::find_duplicates(versions)
         .into_iter()
@@ -56,24 +52,15 @@ fn check_image_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut 
     let list = spec.field("machineImages");
     let mut seen: BTreeMap<String, (&str, Spanned<&str>)> = BTreeMap::new();
     let is_validated = |i: &usize| view.part.has_all_lists() || view.part.validates_image(*i);
-    for (i, image) in view
-        .profile
-        .machine_images
-        .iter()
-        .enumerate()
-        .filter(|(i, _)| is_validated(i))
+    for (i, image) in
+        view.profile.machine_images.iter().enumerate().filter(|(i, _)| is_validated(i))
     {
         if !view.part.has_all_lists() {
             seen.clear();
         }
         let path = list.index(i);
         let versions = path.field("versions");
-        for (j, version) in image
-            .versions
-            .iter()
-            .map(MachineImageVersion::version)
-            .enumerate()
-        {
+        for (j, version) in image.versions.iter().map(MachineImageVersion::version).enumerate() {
             match seen.entry(format!("{}-{}", *image.name, *version)) {
                 Entry::Vacant(entry) => _ = entry.insert((*image.name, version)),
                 Entry::Occupied(entry) => {

@@ -36,11 +36,9 @@ pub(in crate::check::rules) fn find_duplicates<'t>(
     for (index, name) in names.enumerate() {
         match first.entry(name.value) {
             Entry::Vacant(entry) => _ = entry.insert(name),
-            Entry::Occupied(entry) => repeated.push(DuplicateName {
-                index,
-                name,
-                first: *entry.get(),
-            }),
+            Entry::Occupied(entry) => {
+                repeated.push(DuplicateName { index, name, first: *entry.get() })
+            }
         }
     }
     repeated

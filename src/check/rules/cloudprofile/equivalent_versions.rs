@@ -34,9 +34,8 @@ fn check_versions<'t>(
         let Some(value) = Version::parse(version.value) else {
             continue;
         };
-        let (first, spellings) = seen
-            .entry(value)
-            .or_insert_with(|| (version, BTreeSet::from([version.value])));
+        let (first, spellings) =
+            seen.entry(value).or_insert_with(|| (version, BTreeSet::from([version.value])));
         if spellings.insert(version.value) {
             let owner = match owner {
                 VersionOwner::Kubernetes => "Kubernetes".to_owned(),

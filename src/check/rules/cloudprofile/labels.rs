@@ -34,11 +34,7 @@ pub(super) fn validate_value(
     reporter: &mut Reporter<'_>,
 ) {
     for fault in label_value_faults(*value) {
-        let message = format!(
-            "the value `{}` of label `{}` {fault}",
-            value.escape_debug(),
-            *key
-        );
+        let message = format!("the value `{}` of label `{}` {fault}", value.escape_debug(), *key);
         reporter.report(
             FindingBuilder::new(value.span, path, message)
                 .error(ErrorType::Invalid)

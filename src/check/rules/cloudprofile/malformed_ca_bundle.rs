@@ -12,10 +12,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    if matches!(
-        view.part,
-        ValidatedPart::Additions(_) | ValidatedPart::Merged
-    ) {
+    if matches!(view.part, ValidatedPart::Additions(_) | ValidatedPart::Merged) {
         return;
     }
     let Some(bundle) = view.profile.ca_bundle.value else {

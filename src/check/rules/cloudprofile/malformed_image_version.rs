@@ -47,18 +47,14 @@ fn report_missing_version(
     let help = "set `version` to a version number such as `1.2.3`, or remove the entry";
     let message = format!("an entry of machine image `{image}` has no version");
     reporter.report(
-        FindingBuilder::new(version.span, path, message)
-            .error(ErrorType::Required)
-            .help(help),
+        FindingBuilder::new(version.span, path, message).error(ErrorType::Required).help(help),
     );
     let message = format!(
         "an empty string is not a version number, so the API server cannot determine the latest \
          version of machine image `{image}`"
     );
     reporter.report(
-        FindingBuilder::new(version.span, path, message)
-            .error(ErrorType::Invalid)
-            .help(help),
+        FindingBuilder::new(version.span, path, message).error(ErrorType::Invalid).help(help),
     );
 }
 
@@ -72,20 +68,15 @@ fn suggest_correction(version: &str) -> String {
     let numbers: Vec<&str> = core.strip_prefix('v').unwrap_or(core).split('.').collect();
     let numeric = |part: &&str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     if version.len() > MAX_VERSION_BYTES {
-        format!(
-            "shorten it to {MAX_VERSION_BYTES} bytes (currently {})",
-            version.len()
-        )
+        format!("shorten it to {MAX_VERSION_BYTES} bytes (currently {})", version.len())
     } else if version.trim() != version {
         format!("remove the white space around it: `{}`", version.trim())
     } else if version.contains(['/', ':', '@']) {
         format!("a provider or registry reference {PROVIDER}")
-    } else if !numbers.first().is_some_and(|first| {
-        first
-            .bytes()
-            .next()
-            .is_some_and(|byte| byte.is_ascii_digit())
-    }) {
+    } else if !numbers
+        .first()
+        .is_some_and(|first| first.bytes().next().is_some_and(|byte| byte.is_ascii_digit()))
+    {
         format!("a name such as `{}` {PROVIDER}", version.escape_debug())
     } else if version.contains('_') {
         format!(
@@ -98,15 +89,10 @@ fn suggest_correction(version: &str) -> String {
              same version in `providerConfig`",
             numbers.len()
         )
-    } else if numbers
-        .iter()
-        .any(|number| numeric(number) && number.parse::<u64>().is_err())
-    {
+    } else if numbers.iter().any(|number| numeric(number) && number.parse::<u64>().is_err()) {
         "each number must fit 64 bits: at most 18446744073709551615".to_owned()
     } else if suffix.is_some_and(|suffix| {
-        suffix
-            .split('.')
-            .any(|part| part.len() > 1 && part.starts_with('0') && numeric(&part))
+        suffix.split('.').any(|part| part.len() > 1 && part.starts_with('0') && numeric(&part))
     }) {
         "numeric pre-release identifiers must not start with `0`: remove the zero, or put a \
          letter before it"

@@ -13,10 +13,8 @@ rule!(
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, image, version| {
-        let Some(minimum) = version
-            .in_place_updates
-            .as_ref()
-            .map(|updates| updates.min_version_for_update)
+        let Some(minimum) =
+            version.in_place_updates.as_ref().map(|updates| updates.min_version_for_update)
         else {
             return;
         };

@@ -60,19 +60,17 @@ fn locate_error(text: &str, constraint: Spanned<&str>, error: &ConstraintError) 
         | ConstraintError::TooManyAlternatives { .. } => 0,
     };
     let located =
-        content_span(text, constraint)
-            .zip(error.offset())
-            .and_then(|(contents, offset)| {
-                let start = contents.range().start + offset;
-                if length > 0 {
-                    return Some(Span::new(start, (start + length).min(contents.range().end)));
-                }
-                // Something is missing, so point at the preceding character.
-                let before = text.get(contents.range().start..start)?.trim_end();
-                let last = before.chars().next_back()?;
-                let end = contents.range().start + before.len();
-                Some(Span::new(end - last.len_utf8(), end))
-            });
+        content_span(text, constraint).zip(error.offset()).and_then(|(contents, offset)| {
+            let start = contents.range().start + offset;
+            if length > 0 {
+                return Some(Span::new(start, (start + length).min(contents.range().end)));
+            }
+            // Something is missing, so point at the preceding character.
+            let before = text.get(contents.range().start..start)?.trim_end();
+            let last = before.chars().next_back()?;
+            let end = contents.range().start + before.len();
+            Some(Span::new(end - last.len_utf8(), end))
+        });
     located.unwrap_or(constraint.span)
 }
 

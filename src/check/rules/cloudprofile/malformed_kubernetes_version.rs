@@ -42,13 +42,9 @@ fn report(view: &ProfileView<'_>, version: Spanned<&str>, path: &Path<'_>) -> Fi
         "`{}` is not a valid Kubernetes version: it must be three numbers separated by dots",
         version.escape_debug()
     );
-    let report = FindingBuilder::new(version.span, path, message)
-        .error(ErrorType::Invalid)
-        .value(*version);
-    if let Some(bare) = version
-        .strip_prefix('v')
-        .filter(|bare| is_kubernetes_version(bare))
-    {
+    let report =
+        FindingBuilder::new(version.span, path, message).error(ErrorType::Invalid).value(*version);
+    if let Some(bare) = version.strip_prefix('v').filter(|bare| is_kubernetes_version(bare)) {
         let report = report.help(format!("write `{bare}`, without the `v`"));
         let edit = replace_scalar(view.item.text, version, bare);
         return report.maybe_safe_fix("remove the leading `v`", edit);

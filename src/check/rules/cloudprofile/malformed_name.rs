@@ -18,11 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         if let Some(fault) = unprefixed_fault(*name) {
-            let message = format!(
-                "the {} `{}` {fault}",
-                kind.description(),
-                name.escape_debug()
-            );
+            let message = format!("the {} `{}` {fault}", kind.description(), name.escape_debug());
             reporter.report(
                 FindingBuilder::new(name.span, path, message)
                     .error(ErrorType::Invalid)

@@ -37,12 +37,7 @@ fn check_expression(
     path: &Path<'_>,
     reporter: &mut Reporter<'_>,
 ) {
-    let LabelRequirement {
-        key,
-        operator,
-        values,
-        ..
-    } = requirement;
+    let LabelRequirement { key, operator, values, .. } = requirement;
     let cut_off = |missing: bool| missing && view.item.document.incomplete;
     let takes_values = match **operator {
         "In" | "NotIn" => Some(true),
@@ -102,10 +97,7 @@ fn report_unknown_operator(
     let message = if operator.is_empty() {
         "the expression has no operator".to_owned()
     } else {
-        format!(
-            "`{}` is not a label selector operator",
-            operator.escape_debug()
-        )
+        format!("`{}` is not a label selector operator", operator.escape_debug())
     };
     let report = FindingBuilder::new(operator.span, path.field("operator"), message)
         .error(ErrorType::Invalid)

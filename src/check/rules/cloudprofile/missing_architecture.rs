@@ -19,10 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     walk::machine_types(view, |path, machine_type| {
         let architecture = machine_type.architecture;
-        if architecture
-            .value
-            .is_some_and(|architecture| !architecture.is_empty())
-        {
+        if architecture.value.is_some_and(|architecture| !architecture.is_empty()) {
             return;
         }
         let message = format!(

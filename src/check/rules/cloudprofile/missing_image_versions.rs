@@ -17,11 +17,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         // Images are never dropped, so the indices match the manifest.
-        let dropped = view
-            .written
-            .machine_images
-            .get(index)
-            .map_or(0, |image| image.versions.len());
+        let dropped =
+            view.written.machine_images.get(index).map_or(0, |image| image.versions.len());
         let (message, help) = if dropped > 0 {
             (
                 format!(
@@ -42,13 +39,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
         };
         reporter.report(
-            FindingBuilder::new(
-                image.versions.span,
-                list.index(index).field("versions"),
-                message,
-            )
-            .error(ErrorType::Required)
-            .help(help),
+            FindingBuilder::new(image.versions.span, list.index(index).field("versions"), message)
+                .error(ErrorType::Required)
+                .help(help),
         );
     }
 }

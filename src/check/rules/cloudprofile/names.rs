@@ -41,11 +41,7 @@ impl RequiredName {
 
     /// The field that holds it.
     pub(super) fn field(self) -> &'static str {
-        if self == Self::VolumeClass {
-            "class"
-        } else {
-            "name"
-        }
+        if self == Self::VolumeClass { "class" } else { "name" }
     }
 
     /// Whether it must be an unprefixed qualified name.
@@ -80,11 +76,7 @@ pub(super) fn visit_names<'a>(
     {
         let spec = view.spec();
         let list = spec.field("volumeTypes");
-        visit_entry(
-            RequiredName::VolumeType,
-            repeated.name,
-            &list.index(validated),
-        );
+        visit_entry(RequiredName::VolumeType, repeated.name, &list.index(validated));
     }
     if !matches!(view.part, ValidatedPart::CloudProfile) {
         return;

@@ -11,10 +11,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    if matches!(
-        view.part,
-        ValidatedPart::Additions(_) | ValidatedPart::Merged
-    ) {
+    if matches!(view.part, ValidatedPart::Additions(_) | ValidatedPart::Merged) {
         return;
     }
     let limit = view.profile.max_nodes_total;

@@ -74,11 +74,8 @@ fn describe_version(version: &str) -> String {
 }
 
 fn report(version: Spanned<&str>, path: &Path<'_>, message: String) -> FindingBuilder {
-    FindingBuilder::new(version.span, path, message)
-        .error(ErrorType::Invalid)
-        .value(*version)
-        .help(
-            "correct the invalid version. The API server checks the latest version only if it \
+    FindingBuilder::new(version.span, path, message).error(ErrorType::Invalid).value(*version).help(
+        "correct the invalid version. The API server checks the latest version only if it \
              can parse the whole list",
-        )
+    )
 }

@@ -24,9 +24,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             bastion::report_unknown_name(view, "machine image", "machineImage", name, &names);
         return reporter.report(report);
     };
-    let Some(wanted) = version
-        .value
-        .filter(|wanted| bastion::find_version(image, wanted).is_none())
+    let Some(wanted) =
+        version.value.filter(|wanted| bastion::find_version(image, wanted).is_none())
     else {
         return;
     };

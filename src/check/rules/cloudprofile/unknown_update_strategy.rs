@@ -16,10 +16,8 @@ const STRATEGIES: [&str; 3] = ["patch", "minor", "major"];
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::machine_images(view, |path, image| {
-        let Some(strategy) = image
-            .update_strategy
-            .value
-            .filter(|strategy| !STRATEGIES.contains(strategy))
+        let Some(strategy) =
+            image.update_strategy.value.filter(|strategy| !STRATEGIES.contains(strategy))
         else {
             return;
         };
@@ -28,13 +26,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             strategy.escape_debug(),
             *image.name
         );
-        let report = FindingBuilder::new(
-            image.update_strategy.span,
-            path.field("updateStrategy"),
-            message,
-        )
-        .error(ErrorType::NotSupported)
-        .value(strategy);
+        let report =
+            FindingBuilder::new(image.update_strategy.span, path.field("updateStrategy"), message)
+                .error(ErrorType::NotSupported)
+                .value(strategy);
         // The default applies only to CloudProfiles.
         let choice = match view.part {
             ValidatedPart::CloudProfile => {

@@ -22,17 +22,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = path.field("cri");
         let spans: Vec<Span> = version.cri.iter().map(|cri| cri.span).collect();
         let has_containerd = version.cri.iter().any(|cri| *cri.name == CONTAINERD);
-        for (k, cri) in version
-            .cri
-            .iter()
-            .enumerate()
-            .filter(|(_, cri)| *cri.name != CONTAINERD)
-        {
-            let removal = if has_containerd {
-                remove_list_item(view.item.text, &spans, k)
-            } else {
-                None
-            };
+        for (k, cri) in version.cri.iter().enumerate().filter(|(_, cri)| *cri.name != CONTAINERD) {
+            let removal =
+                if has_containerd { remove_list_item(view.item.text, &spans, k) } else { None };
             reporter.report(report(
                 view,
                 cri.name,
@@ -65,9 +57,8 @@ fn report(
             )
         }
     };
-    let report = FindingBuilder::new(name.span, path, message)
-        .error(ErrorType::NotSupported)
-        .value(*name);
+    let report =
+        FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
     if near(*name, [CONTAINERD]).is_some() {
         let report = report.help("did you mean `containerd`?");
         return edit::correct_keyword(report, view.item.text, name, CONTAINERD);

@@ -60,10 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             ));
         }
     }
-    let message = format!(
-        "no version of machine image `{}` can be used for the bastion",
-        *name
-    );
+    let message = format!("no version of machine image `{}` can be used for the bastion", *name);
     let report = FindingBuilder::new(name.span, path.field("name"), message)
         .error(ErrorType::Invalid)
         .value(*name);
@@ -102,10 +99,7 @@ fn explain_problem(
 ) -> String {
     match (fault, requirements.machine_type()) {
         (BastionImageProblem::Architecture(""), Some(machine_type)) => {
-            format!(
-                "the architecture of machine type `{}` is unknown",
-                *machine_type.name
-            )
+            format!("the architecture of machine type `{}` is unknown", *machine_type.name)
         }
         (BastionImageProblem::Architecture(architecture), Some(machine_type)) => {
             format!(
@@ -117,10 +111,9 @@ fn explain_problem(
             format!("it does not support `{architecture}`")
         }
         (BastionImageProblem::Unclassified, _) => "it has no explicit `classification`".to_owned(),
-        (BastionImageProblem::Classified(current), _) => format!(
-            "it is classified as {current} as of {}",
-            view.settings.now.date()
-        ),
+        (BastionImageProblem::Classified(current), _) => {
+            format!("it is classified as {current} as of {}", view.settings.now.date())
+        }
     }
 }
 

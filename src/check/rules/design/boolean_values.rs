@@ -13,9 +13,7 @@ rule!(
 );
 
 /// Boolean-like values.
-const BOOLEANS: [&str; 8] = [
-    "true", "false", "yes", "no", "enabled", "disabled", "on", "off",
-];
+const BOOLEANS: [&str; 8] = ["true", "false", "yes", "no", "enabled", "disabled", "on", "off"];
 /// Name prefixes that suggest a flag.
 const FLAG_PREFIXES: [&str; 4] = ["supports", "has", "is", "no"];
 /// Value prefixes that express a negation.
@@ -32,10 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder> {
     let name = messages::quoted(*definition.name);
     let is_boolean = !definition.values.is_empty()
-        && definition
-            .values
-            .iter()
-            .all(|value| is_boolean_value(value.value));
+        && definition.values.iter().all(|value| is_boolean_value(value.value));
     let consequence = "An image or machine type that works either way must list both \
         values, and a third option cannot be added";
     let (span, field, message) = if is_boolean {
@@ -45,11 +40,7 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
             "values",
             format!("capability {name} is a yes/no flag with the values {values}. {consequence}"),
         )
-    } else if let Some(value) = definition
-        .values
-        .iter()
-        .find(|value| is_negated(value.value))
-    {
+    } else if let Some(value) = definition.values.iter().find(|value| is_negated(value.value)) {
         (
             value.span,
             "values",
@@ -59,9 +50,8 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
             ),
         )
     } else {
-        let prefix = FLAG_PREFIXES
-            .into_iter()
-            .find(|prefix| has_word_prefix(*definition.name, prefix))?;
+        let prefix =
+            FLAG_PREFIXES.into_iter().find(|prefix| has_word_prefix(*definition.name, prefix))?;
         (
             definition.name.span,
             "name",
@@ -78,9 +68,7 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
 }
 
 fn is_boolean_value(value: &str) -> bool {
-    BOOLEANS
-        .iter()
-        .any(|boolean| value.eq_ignore_ascii_case(boolean))
+    BOOLEANS.iter().any(|boolean| value.eq_ignore_ascii_case(boolean))
 }
 
 /// `no-nvme` and `withoutTPM`, but neither `normal` nor `nonce`.

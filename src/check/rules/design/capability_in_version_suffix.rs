@@ -32,10 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .definitions()
         .iter()
         .flat_map(|definition| {
-            definition
-                .values
-                .iter()
-                .map(|value| value.value.to_ascii_lowercase())
+            definition.values.iter().map(|value| value.value.to_ascii_lowercase())
         })
         .filter(|value| value.len() > 1 && value.bytes().any(|b| b.is_ascii_alphabetic()))
         .collect();
@@ -64,9 +61,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 /// Returns the parts of a pre-release that denote hardware features.
 fn find_traits(pre: &str, values: &BTreeSet<String>) -> Vec<String> {
     let parts = capability::traits::words(pre);
-    parts
-        .filter(|part| capability::traits::is_trait(part, values))
-        .collect()
+    parts.filter(|part| capability::traits::is_trait(part, values)).collect()
 }
 
 fn report(
@@ -82,10 +77,7 @@ fn report(
          variants",
         messages::quoted(image),
         if group.versions.len() == 1 { "" } else { "s" },
-        messages::quoted_short_list(
-            group.versions.iter().map(|version| *version.version()),
-            NAMED
-        ),
+        messages::quoted_short_list(group.versions.iter().map(|version| *version.version()), NAMED),
     );
     let help = if view.vocabulary.is_empty() {
         format!(

@@ -41,9 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 span: capability.name.span,
                 path: path.field(*capability.name).into(),
             };
-            let usage = capabilities
-                .entry(*capability.name)
-                .or_insert_with(first_use);
+            let usage = capabilities.entry(*capability.name).or_insert_with(first_use);
             usage.flavors += 1;
             usage.bytes += measure::capability_size(capability);
         }
@@ -53,10 +51,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let size = view.item.size();
-    let Some((name, usage)) = capabilities
-        .into_iter()
-        .max_by_key(|(_, usage)| usage.bytes)
-    else {
+    let Some((name, usage)) = capabilities.into_iter().max_by_key(|(_, usage)| usage.bytes) else {
         return;
     };
     if bytes * SHARE < size {

@@ -108,11 +108,7 @@ pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<Im
     let (cpu, memory) = (machine_type.cpu.as_ref()?, machine_type.memory.as_ref()?);
     let (nanos, bytes) = (cpu.nano_units()?, memory.whole_units()?);
     let size = |field, quantity: &Spanned<Option<Quantity>>, description| {
-        Some(ImplausibleSize {
-            field,
-            span: quantity.span,
-            description,
-        })
+        Some(ImplausibleSize { field, span: quantity.span, description })
     };
     if nanos < 0 || bytes < 0 || !cpu.has_digits() || !memory.has_digits() {
         return None;
@@ -137,13 +133,10 @@ pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<Im
 fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
     let provider = *view.profile.provider_type;
     let members = || {
-        view.profile
-            .machine_types
-            .iter()
-            .filter_map(|machine_type| {
-                let family = find_family(provider, *machine_type.name)?;
-                Some((family, find_architecture(view, machine_type)?, machine_type))
-            })
+        view.profile.machine_types.iter().filter_map(|machine_type| {
+            let family = find_family(provider, *machine_type.name)?;
+            Some((family, find_architecture(view, machine_type)?, machine_type))
+        })
     };
     // Only a family with a member of another architecture can be mixed, and those are few.
     let mut families: HashMap<_, Vec<(&str, usize, &MachineType<'_>)>> = members()
@@ -192,9 +185,7 @@ pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str,
         "azure" => {
             let (series, rest) = name.split_at(name.find(is_digit)?);
             let features = rest.trim_start_matches(is_digit);
-            return series
-                .starts_with("Standard_")
-                .then_some((series, features));
+            return series.starts_with("Standard_").then_some((series, features));
         }
         _ => return None,
     };

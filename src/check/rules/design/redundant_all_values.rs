@@ -41,11 +41,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let new = || RedundantLists {
-                path: path
-                    .field("capabilityFlavors")
-                    .index(k)
-                    .field(*first.name)
-                    .into(),
+                path: path.field("capabilityFlavors").index(k).field(*first.name).into(),
                 span: first.name.span,
                 capabilities: BTreeSet::new(),
                 lists: 0,
@@ -79,19 +75,15 @@ fn find_redundant<'a, 't>(
     flavor: &'a Flavor<'t>,
 ) -> Vec<&'a Capability<'t>> {
     let has_all_values = |capability: &&Capability<'t>| {
-        let Some(definition) = vocabulary
-            .get(*capability.name)
-            .filter(|definition| *definition.name != ARCHITECTURE)
+        let Some(definition) =
+            vocabulary.get(*capability.name).filter(|definition| *definition.name != ARCHITECTURE)
         else {
             return false;
         };
         let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
         // `design/single-value-capability` reports definitions with one value.
         definition.values.len() > 1
-            && definition
-                .values
-                .iter()
-                .all(|value| listed.contains(value.value))
+            && definition.values.iter().all(|value| listed.contains(value.value))
     };
     flavor.capabilities.iter().filter(has_all_values).collect()
 }
@@ -115,10 +107,8 @@ fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -
             "omit the capability here and in `providerConfig`. The flavor will then also support \
              any value that you add to the definition later",
         );
-    if let Some(definition) = redundancy
-        .capabilities
-        .first()
-        .and_then(|name| view.vocabulary.get(name))
+    if let Some(definition) =
+        redundancy.capabilities.first().and_then(|name| view.vocabulary.get(name))
     {
         report = report.also(definition.name.span, "the capability is defined here");
     }

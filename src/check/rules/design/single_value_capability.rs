@@ -28,12 +28,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(first.value)
         );
         reporter.report(
-            FindingBuilder::new(first.span, path.field("values"), message)
-                .value(first.value)
-                .help(
-                    "define the other values that your machine types and flavors need, or remove \
+            FindingBuilder::new(first.span, path.field("values"), message).value(first.value).help(
+                "define the other values that your machine types and flavors need, or remove \
                      the capability until you need it",
-                ),
+            ),
         );
     }
 }

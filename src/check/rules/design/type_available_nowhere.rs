@@ -21,11 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if profile.regions.is_empty() || profile.regions.iter().any(|region| region.zones.is_empty()) {
         return;
     }
-    let zones: Vec<&Zone<'_>> = profile
-        .regions
-        .iter()
-        .flat_map(|region| region.zones.iter())
-        .collect();
+    let zones: Vec<&Zone<'_>> =
+        profile.regions.iter().flat_map(|region| region.zones.iter()).collect();
     let remedy = match view.part {
         ValidatedPart::Merged => "ask the parent's owner to make it available in a zone",
         _ => "make it available in a zone",
@@ -66,12 +63,7 @@ fn report_if_unavailable<'z, 't: 'z>(
     reporter.report(
         FindingBuilder::new(name.span, path.field("name"), message)
             .value(name.value)
-            .also(
-                first.span,
-                "one of the zones that mark the type as unavailable",
-            )
-            .help(format!(
-                "remove the {noun}, set `usable: false`, or {remedy}"
-            )),
+            .also(first.span, "one of the zones that mark the type as unavailable")
+            .help(format!("remove the {noun}, set `usable: false`, or {remedy}")),
     );
 }

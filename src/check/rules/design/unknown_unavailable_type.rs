@@ -30,12 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     &zone.unavailable_machine_types,
                     &machines,
                 ),
-                (
-                    "volume type",
-                    "unavailableVolumeTypes",
-                    &zone.unavailable_volume_types,
-                    &volumes,
-                ),
+                ("volume type", "unavailableVolumeTypes", &zone.unavailable_volume_types, &volumes),
             ];
             for (noun, field, list, known) in lists {
                 let path = path.field(field);
@@ -77,10 +72,8 @@ fn report<'a>(
         messages::quoted(name.value)
     );
     let near = messages::closest_match(name.value, known);
-    FindingBuilder::new(name.span, path, message)
-        .value(name.value)
-        .help(format!(
-            "{}use a {noun} listed in the profile, or remove the entry",
-            messages::did_you_mean(near)
-        ))
+    FindingBuilder::new(name.span, path, message).value(name.value).help(format!(
+        "{}use a {noun} listed in the profile, or remove the entry",
+        messages::did_you_mean(near)
+    ))
 }

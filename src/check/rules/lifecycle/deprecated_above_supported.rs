@@ -25,18 +25,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut list_index = None;
     walk::version_lists(view.profile, |list, owner, versions| {
         // The list of Kubernetes versions comes first, then that of each image.
-        for withdrawn in withdrawn
-            .iter()
-            .filter(|withdrawn| withdrawn.image == list_index)
-        {
+        for withdrawn in withdrawn.iter().filter(|withdrawn| withdrawn.image == list_index) {
             let Some(to) = versions.get(withdrawn.to) else {
                 continue;
             };
-            let from: Vec<&ExpirableVersion<'_>> = withdrawn
-                .from
-                .iter()
-                .filter_map(|from| versions.get(*from).copied())
-                .collect();
+            let from: Vec<&ExpirableVersion<'_>> =
+                withdrawn.from.iter().filter_map(|from| versions.get(*from).copied()).collect();
             reporter.report(report(
                 matcher,
                 withdrawn,
@@ -58,11 +52,7 @@ fn report(
     (to, from): (&ExpirableVersion<'_>, &[&ExpirableVersion<'_>]),
     path: &Path<'_>,
 ) -> FindingBuilder {
-    let subject = if withdrawn.image.is_some() {
-        "worker pools"
-    } else {
-        "clusters"
-    };
+    let subject = if withdrawn.image.is_some() { "worker pools" } else { "clusters" };
     let names = messages::quoted_short_list(from.iter().map(|version| *version.version), NAMED);
     let pools = match describe_affected_pools(matcher, &withdrawn.only) {
         phrase if phrase.is_empty() => "these pools".to_owned(),
@@ -76,37 +66,30 @@ fn report(
             ),
             "patch version",
         ),
-        DeprecatedTargetReason::Incompatible => (
-            format!("because no newer supported version is compatible with {pools}"),
-            "version",
-        ),
+        DeprecatedTargetReason::Incompatible => {
+            (format!("because no newer supported version is compatible with {pools}"), "version")
+        }
         DeprecatedTargetReason::NoSupported(scope) => {
             let missing = match scope {
                 UpdateScope::Minor => "patch version",
                 UpdateScope::Major => "version with the same major version",
                 UpdateScope::Everything => "version",
             };
-            (
-                format!("because there is no newer supported {missing}"),
-                missing,
-            )
+            (format!("because there is no newer supported {missing}"), missing)
         }
     };
     let message = format!(
         "maintenance updates {subject} from {names} (supported) to the deprecated {}, {reason}",
         owner.version(*to.version)
     );
-    let mut report = FindingBuilder::new(to.version.span, path, message)
-        .value(*to.version)
-        .help(format!(
+    let mut report =
+        FindingBuilder::new(to.version.span, path, message).value(*to.version).help(format!(
             "add a newer supported {addition}. If no Shoot runs the deprecated version, you can \
              also expire it"
         ));
     for version in from.iter().take(NAMED) {
-        report = report.also(
-            version.version.span,
-            format!("{subject} are updated from this version"),
-        );
+        report =
+            report.also(version.version.span, format!("{subject} are updated from this version"));
     }
     report
 }
@@ -115,14 +98,9 @@ fn report(
 fn describe_affected_pools(matcher: &Matcher<'_, '_>, filter: &AffectedPoolFilter<'_>) -> String {
     let mut phrases = Vec::new();
     if !filter.machines.is_empty() {
-        let names = filter
-            .machines
-            .iter()
-            .map(|index| *matcher.machines()[*index].machine_type.name);
-        phrases.push(format!(
-            "with machine type {}",
-            messages::quoted_short_list(names, NAMED)
-        ));
+        let names =
+            filter.machines.iter().map(|index| *matcher.machines()[*index].machine_type.name);
+        phrases.push(format!("with machine type {}", messages::quoted_short_list(names, NAMED)));
     }
     if !filter.kubernetes.is_empty() {
         phrases.push(format!(

@@ -31,11 +31,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             // Timestamps are printed in whole seconds, so the two would look equal.
-            let fraction = if start.unix() == before.unix() {
-                "a fraction of a second "
-            } else {
-                ""
-            };
+            let fraction =
+                if start.unix() == before.unix() { "a fraction of a second " } else { "" };
             let mut report = FindingBuilder::new(
                 stage.start_time.span,
                 lifecycle.index(k),

@@ -74,21 +74,17 @@ fn check_emptied_list(
     if dropped.len() < count {
         return;
     }
-    let names = messages::quoted_short_list(
-        dropped.iter().map(|dropped| *dropped.version.version),
-        NAMED,
-    );
+    let names =
+        messages::quoted_short_list(dropped.iter().map(|dropped| *dropped.version.version), NAMED);
     let now = view.settings.now.date();
     let message = format!(
         "no version of {owner} is active as of {now}. On create, the API server drops {names} and \
          then rejects the profile because no version is left"
     );
     reporter.report(
-        FindingBuilder::new(span, version_list(image), message)
-            .severity(Severity::Error)
-            .help(
-                "add an active version. If the CloudProfile already exists, pass it with \
+        FindingBuilder::new(span, version_list(image), message).severity(Severity::Error).help(
+            "add an active version. If the CloudProfile already exists, pass it with \
                  `--old`, because updates do not drop versions",
-            ),
+        ),
     );
 }

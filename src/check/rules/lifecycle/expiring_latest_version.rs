@@ -28,10 +28,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let Some((_, latest)) = latest else { return };
     let spec = view.spec();
-    let (kubernetes, help) = (
-        spec.field("kubernetes"),
-        "remove the expiration until the profile lists a newer version",
-    );
+    let (kubernetes, help) =
+        (spec.field("kubernetes"), "remove the expiration until the profile lists a newer version");
     let list = kubernetes.field("versions");
     let path = list.field("");
     let name = messages::quoted(*latest.version);
@@ -41,14 +39,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              would have no upgrade path"
         );
         reporter.report(
-            FindingBuilder::new(
-                latest.expiration_date.span,
-                path.field("expirationDate"),
-                message,
-            )
-            .error(ErrorType::Invalid)
-            .also(latest.version.span, "the highest version")
-            .help(help),
+            FindingBuilder::new(latest.expiration_date.span, path.field("expirationDate"), message)
+                .error(ErrorType::Invalid)
+                .also(latest.version.span, "the highest version")
+                .help(help),
         );
     }
     if let Some(last) = latest

@@ -43,14 +43,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .also(version.lifecycle.span, "`lifecycle` is set here")
-            .help(
-                if version.lifecycle.span.is_elsewhere() && !span.is_elsewhere() {
-                    "remove this override: the version's expiration is set by its `lifecycle`, \
+            .help(if version.lifecycle.span.is_elsewhere() && !span.is_elsewhere() {
+                "remove this override: the version's expiration is set by its `lifecycle`, \
                      which only the parent can change"
-                } else {
-                    "either remove `lifecycle`, or remove `classification` and `expirationDate`"
-                },
-            ),
+            } else {
+                "either remove `lifecycle`, or remove `classification` and `expirationDate`"
+            }),
         );
     });
 }

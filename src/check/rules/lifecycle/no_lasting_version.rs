@@ -20,12 +20,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let ends: Option<Vec<_>> = image
             .versions
             .iter()
-            .map(|version| {
-                Some((
-                    find_final_expiration(&version.expirable)?,
-                    &version.expirable,
-                ))
-            })
+            .map(|version| Some((find_final_expiration(&version.expirable)?, &version.expirable)))
             .collect();
         let Some((end, last)) = ends.and_then(|ends| ends.into_iter().max_by_key(|(end, _)| *end))
         else {
@@ -42,11 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         // Expiration dates are often set years ahead, so a distant one is only a note.
         let is_far = end.unix() > now.unix().saturating_add(SOON);
-        let severity = if is_far {
-            Severity::Note
-        } else {
-            Severity::Warning
-        };
+        let severity = if is_far { Severity::Note } else { Severity::Warning };
         let then = if end < now { "" } else { " after that" };
         reporter.report(
             FindingBuilder::new(

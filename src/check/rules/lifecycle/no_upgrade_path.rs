@@ -32,10 +32,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let is_expired = |version: &ExpirableVersion<'_>, time| {
         version.classification_at(time) == Classification::Expired
     };
-    let image_versions = matcher
-        .versions()
-        .iter()
-        .map(|entry| &entry.version.expirable);
+    let image_versions = matcher.versions().iter().map(|entry| &entry.version.expirable);
     if !profile
         .kubernetes_versions
         .iter()
@@ -44,11 +41,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     {
         return;
     }
-    let latest = profile
-        .kubernetes_versions
-        .iter()
-        .filter_map(|entry| Version::parse(*entry.version))
-        .max();
+    let latest =
+        profile.kubernetes_versions.iter().filter_map(|entry| Version::parse(*entry.version)).max();
     // `lifecycle/no-lasting-version` covers images whose versions all expire.
     let has_lasting_version: Vec<bool> = profile
         .machine_images
@@ -61,9 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut reported = HashSet::new();
     let maintenance = Maintenance::new(matcher);
     for dead_end in maintenance.dead_ends(now, until) {
-        let Some(date) = dead_end
-            .date
-            .filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
+        let Some(date) = dead_end.date.filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
         else {
             continue;
         };
@@ -81,20 +73,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     String::new(),
                 )
             }
-            StuckOn::Image {
-                version,
-                machines,
-                kubernetes,
-                in_place,
-            } => {
+            StuckOn::Image { version, machines, kubernetes, in_place } => {
                 let entry = &matcher.versions()[version];
                 if in_place || !reported.insert(version) || !has_lasting_version[entry.image_index]
                 {
                     continue;
                 }
-                let names = machines
-                    .iter()
-                    .map(|index| *matcher.machines()[*index].machine_type.name);
+                let names =
+                    machines.iter().map(|index| *matcher.machines()[*index].machine_type.name);
                 let mut scope = format!(" on {}", messages::quoted_short_list(names, 3));
                 if !kubernetes.is_empty() {
                     scope += &format!(
@@ -102,12 +88,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         messages::join_truncated(&kubernetes, 3, 3)
                     );
                 }
-                (
-                    *entry.image.name,
-                    &entry.version.expirable,
-                    names::version_path(entry),
-                    scope,
-                )
+                (*entry.image.name, &entry.version.expirable, names::version_path(entry), scope)
             }
         };
         let excluded = maintenance.explain_dead_end(&dead_end, now);

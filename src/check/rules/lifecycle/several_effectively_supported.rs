@@ -51,11 +51,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             if minor.len() > 1 && !minor.values().any(|(index, _)| rejected.contains(index)) {
                 let report = report(list, owner, number, &minor);
                 // If nothing in the list is classified, the omission is probably deliberate.
-                reporter.report(if classified {
-                    report
-                } else {
-                    report.severity(Severity::Note)
-                });
+                reporter.report(if classified { report } else { report.severity(Severity::Note) });
             }
         }
     });
@@ -87,9 +83,8 @@ fn report(
          server's limit of one supported version per minor"
     };
     let mut newest_first = versions.values().rev();
-    let (index, newest) = newest_first
-        .next()
-        .map_or((0, None), |(index, version)| (*index, Some(version)));
+    let (index, newest) =
+        newest_first.next().map_or((0, None), |(index, version)| (*index, Some(version)));
     let mut report = FindingBuilder::new(
         newest.map_or_else(Default::default, |version| version.version.span),
         list.index(index),

@@ -28,11 +28,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let path = list.index(overlaps.subject);
             // `peers` holds either all overlapping versions or one representative.
             let count = overlaps.count - overlaps.peers.len();
-            let errors = if release.has(Behavior::PairwiseSupportedConflicts) {
-                usize::MAX
-            } else {
-                1
-            };
+            let errors =
+                if release.has(Behavior::PairwiseSupportedConflicts) { usize::MAX } else { 1 };
             for (peer, reason) in overlaps.peers.iter().take(errors) {
                 if let Some(peer) = versions.get(*peer) {
                     reporter.report(report(&name, &path, subject, peer, count, *reason));
@@ -79,15 +76,9 @@ fn report(
         message += &format!("; overlapping lifecycle support {requirement}");
     }
     let (label, help) = if count == 0 {
-        (
-            "the other supported version",
-            "classify the older version as `deprecated`",
-        )
+        ("the other supported version", "classify the older version as `deprecated`")
     } else {
-        (
-            "another supported version",
-            "classify all but the newest as `deprecated`",
-        )
+        ("another supported version", "classify all but the newest as `deprecated`")
     };
     FindingBuilder::new(subject.classification.span, path, message)
         .error(ErrorType::Forbidden)

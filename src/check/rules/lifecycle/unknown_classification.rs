@@ -59,10 +59,7 @@ fn check_classification(
     } else if word.is_empty() {
         format!("{subject} has an empty classification")
     } else {
-        format!(
-            "{subject} has the classification `{}`, which does not exist",
-            *word
-        )
+        format!("{subject} has the classification `{}`, which does not exist", *word)
     };
     let near = messages::closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
     let report = FindingBuilder::new(word.span, path, message)

@@ -21,13 +21,10 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let Some(profile) = view.item.body.profile() else {
         let version = shoot_version(view.item.cursor());
         if let Some(report) = report_unsupported(release, version, "spec.kubernetes.version") {
-            let breaks_cluster = view
-                .previous_release
-                .is_some_and(|previous| is_supported(previous, *version));
+            let breaks_cluster =
+                view.previous_release.is_some_and(|previous| is_supported(previous, *version));
             reporter.report(if breaks_cluster {
-                report
-                    .severity(Severity::Error)
-                    .help("move the Shoot to a supported version first")
+                report.severity(Severity::Error).help("move the Shoot to a supported version first")
             } else {
                 report
             });
@@ -35,10 +32,7 @@ fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let used = LazyCell::new(|| {
-        view.shoots
-            .iter()
-            .map(|shoot| *shoot_version(shoot.cursor()))
-            .collect::<HashSet<_>>()
+        view.shoots.iter().map(|shoot| *shoot_version(shoot.cursor())).collect::<HashSet<_>>()
     });
     for (index, entry) in profile.kubernetes_versions.iter().enumerate() {
         let path = paths::KUBERNETES_VERSIONS.index(index);
@@ -104,9 +98,5 @@ fn report_unsupported(
         "use a Gardener release that supports this Kubernetes version. Otherwise, the cluster \
          will not start"
     };
-    Some(
-        FindingBuilder::new(version.span, path, message)
-            .value(*version)
-            .help(help),
-    )
+    Some(FindingBuilder::new(version.span, path, message).value(*version).help(help))
 }

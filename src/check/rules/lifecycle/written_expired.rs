@@ -27,21 +27,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 owner.version(*version.version)
             ),
         )
-        .error(
-            if view.item.release().has(Behavior::ExpiredClassification) {
-                ErrorType::Forbidden
-            } else {
-                ErrorType::NotSupported
-            },
-        )
+        .error(if view.item.release().has(Behavior::ExpiredClassification) {
+            ErrorType::Forbidden
+        } else {
+            ErrorType::NotSupported
+        })
         .value(expired);
         report = if version.expiration_date.is_set() {
-            report
-                .also(version.expiration_date.span, "the expiration date")
-                .help(
-                    "classify the version as `deprecated`. It expires automatically on its \
+            report.also(version.expiration_date.span, "the expiration date").help(
+                "classify the version as `deprecated`. It expires automatically on its \
                      `expirationDate`",
-                )
+            )
         } else {
             report.help(
                 "classify the version as `deprecated` and set `expirationDate`, which may be in \

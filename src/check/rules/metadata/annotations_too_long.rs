@@ -33,10 +33,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     .error(ErrorType::TooLong);
     if let Some(largest) = annotations.iter().max_by_key(|entry| size(entry)) {
         report = report
-            .also(
-                largest.0.span,
-                format!("the largest annotation has {} bytes", size(largest)),
-            )
+            .also(largest.0.span, format!("the largest annotation has {} bytes", size(largest)))
             .help(if largest.0.value == LAST_APPLIED {
                 "remove this annotation and use server-side apply (`kubectl apply \
                  --server-side`), which keeps no copy of the object"

@@ -17,12 +17,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let mut controller: Option<Span> = None;
     for owner in view.item.object.meta.more().owner_references.iter() {
         let parts = [
-            (
-                "apiVersion",
-                owner.api_version,
-                has_version(*owner.api_version),
-                "has no version",
-            ),
+            ("apiVersion", owner.api_version, has_version(*owner.api_version), "has no version"),
             ("kind", owner.kind, !owner.kind.is_empty(), "is empty"),
             ("name", owner.name, !owner.name.is_empty(), "is empty"),
             ("uid", owner.uid, !owner.uid.is_empty(), "is empty"),

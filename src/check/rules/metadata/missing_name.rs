@@ -32,10 +32,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                  with `kubectl apply`"
             ),
         )
-        .also(
-            meta.more().generate_name.span,
-            "`generateName` does not replace `name`",
-        )
+        .also(meta.more().generate_name.span, "`generateName` does not replace `name`")
         .help("set `metadata.name` instead of `generateName`")
     };
     reporter.report(report.error(ErrorType::Required));

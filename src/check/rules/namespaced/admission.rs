@@ -40,32 +40,18 @@ impl<'a> AdmissionView<'a> {
     pub fn new(own: &'a NamespacedView<'a>, parent: Option<ParentMatch<'a, 'a>>) -> Self {
         let family = parent.map(|parent_match| {
             let new = own.prepared.merge(parent_match.parent);
-            let old = own
-                .old_profile
-                .as_ref()
-                .map(|old| MergedChild::new(old, parent_match.parent));
-            MergeResults {
-                parent: parent_match.parent,
-                new,
-                old,
-            }
+            let old =
+                own.old_profile.as_ref().map(|old| MergedChild::new(old, parent_match.parent));
+            MergeResults { parent: parent_match.parent, new, old }
         });
         let now = own.settings.now;
-        let kubernetes = family
-            .as_ref()
-            .and_then(|family| kubernetes::validate_versions(family, now).next());
+        let kubernetes =
+            family.as_ref().and_then(|family| kubernetes::validate_versions(family, now).next());
         let overrides = match &family {
             Some(family) if kubernetes.is_none() => overrides::validate_overrides(own, family),
             _ => Vec::new(),
         };
-        Self {
-            own,
-            parent,
-            known: None,
-            family,
-            kubernetes,
-            overrides,
-        }
+        Self { own, parent, known: None, family, kubernetes, overrides }
     }
 
     /// Returns the Kubernetes version at which the API server stops.
@@ -102,18 +88,17 @@ impl<'a> AdmissionView<'a> {
     /// then the images.
     pub fn go_on(mut self, mut visit: impl FnMut(&Self)) {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
-            kubernetes::validate_versions(family, self.own.settings.now)
-                .skip(1)
-                .collect()
+            kubernetes::validate_versions(family, self.own.settings.now).skip(1).collect()
         });
         for fault in others {
             self.kubernetes = Some(fault);
             visit(&self);
         }
         self.kubernetes = None;
-        self.overrides = self.family.as_ref().map_or_else(Vec::new, |family| {
-            overrides::validate_overrides(self.own, family)
-        });
+        self.overrides = self
+            .family
+            .as_ref()
+            .map_or_else(Vec::new, |family| overrides::validate_overrides(self.own, family));
         visit(&self);
     }
 }

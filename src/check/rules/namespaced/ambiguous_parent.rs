@@ -42,19 +42,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             }
         ),
     )
-    .severity(if lookup.tied {
-        Severity::Warning
-    } else {
-        Severity::Note
-    })
+    .severity(if lookup.tied { Severity::Warning } else { Severity::Note })
     .value(*name)
     .also_in(
         used.name_at(),
-        if is_undecided {
-            "a possible parent"
-        } else {
-            "cpcap used this profile"
-        },
+        if is_undecided { "a possible parent" } else { "cpcap used this profile" },
     )
     .help(if others().any(|other| other.item.file == used.file) {
         "remove the duplicate profiles from the file"
@@ -62,11 +54,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         "check each landscape in its own run, or pass only the right CloudProfile"
     });
     for other in others().take(SHOWN) {
-        let description = if is_undecided {
-            "another possible parent"
-        } else {
-            "cpcap did not use this profile"
-        };
+        let description =
+            if is_undecided { "another possible parent" } else { "cpcap did not use this profile" };
         report = report.also_in(other.item.name_at(), description);
     }
     reporter.report(report);

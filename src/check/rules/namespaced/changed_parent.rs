@@ -22,9 +22,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         (new.name.span, old.name.span)
     };
     let describe_parent = |kind: &str, name: &str| {
-        format!("{kind} {}", messages::quoted(name))
-            .trim_start()
-            .to_owned()
+        format!("{kind} {}", messages::quoted(name)).trim_start().to_owned()
     };
     reporter.report(
         FindingBuilder::new(

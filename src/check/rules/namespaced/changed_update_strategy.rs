@@ -22,16 +22,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let format_strategy = |strategy: Option<&str>| {
-            strategy
-                .filter(|name| !name.is_empty())
-                .map_or("unset".to_owned(), messages::quoted)
+            strategy.filter(|name| !name.is_empty()).map_or("unset".to_owned(), messages::quoted)
         };
         reporter.report(
             FindingBuilder::new(
                 image.update_strategy.span,
-                paths::MACHINE_IMAGES
-                    .index(fault.image)
-                    .field("updateStrategy"),
+                paths::MACHINE_IMAGES.index(fault.image).field("updateStrategy"),
                 format!(
                     "`updateStrategy` of image {} was {} and is now {}. The strategy is \
                      immutable because the parent also defines this image",

@@ -30,10 +30,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     for index in &dropped.images {
-        let Some(image) = written
-            .machine_images
-            .get(*index)
-            .filter(|image| image.versions.is_empty())
+        let Some(image) =
+            written.machine_images.get(*index).filter(|image| image.versions.is_empty())
         else {
             continue;
         };

@@ -33,8 +33,7 @@ fn report<K>(
 ) -> FindingBuilder {
     let version = rejected.version;
     let format_date = |date: TimestampField| {
-        date.time()
-            .map_or_else(|| "no date".to_owned(), |time| time.to_string())
+        date.time().map_or_else(|| "no date".to_owned(), |time| time.to_string())
     };
     let report = FindingBuilder::new(
         version.expiration_date.span,

@@ -14,9 +14,8 @@ rule!(
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let inherited = || family.parent.profile.machine_images.iter();
-    let mut known: HashMap<String, _> = inherited()
-        .map(|image| (image.name.to_lowercase(), image.name))
-        .collect();
+    let mut known: HashMap<String, _> =
+        inherited().map(|image| (image.name.to_lowercase(), image.name)).collect();
     walk::machine_images(&view.own.child.spec, |path, image| {
         let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
         if *other == *image.name || inherited().any(|parent| *parent.name == *image.name) {

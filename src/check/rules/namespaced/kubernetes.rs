@@ -36,13 +36,8 @@ pub(super) fn validate_versions(
     family: &MergeResults<'_>,
     now: Time,
 ) -> impl Iterator<Item = KubernetesOverrideError> {
-    let known: HashSet<&str> = family
-        .parent
-        .profile
-        .kubernetes_versions
-        .iter()
-        .map(|version| *version.version)
-        .collect();
+    let known: HashSet<&str> =
+        family.parent.profile.kubernetes_versions.iter().map(|version| *version.version).collect();
     let status: Option<BTreeMap<&str, Spanned<TimestampField>>> = family.old.as_ref().map(|old| {
         old.merged
             .profile
@@ -51,25 +46,19 @@ pub(super) fn validate_versions(
             .map(|version| (*version.version, version.expiration_date))
             .collect()
     });
-    family
-        .new
-        .uniform
-        .kubernetes_versions
-        .iter()
-        .enumerate()
-        .filter_map(move |(index, version)| {
-            let kind = if !known.contains(*version.version) {
-                KubernetesOverrideErrorKind::Unknown
-            } else if !version.expiration_date.is_set() {
-                KubernetesOverrideErrorKind::NoExpirationDate
-            } else {
-                let status = *status.as_ref()?.get(*version.version)?;
-                let expired = version.classification_at(now) == Classification::Expired;
-                (expired && *status != *version.expiration_date)
-                    .then_some(KubernetesOverrideErrorKind::Expired { status })?
-            };
-            Some(KubernetesOverrideError { index, kind })
-        })
+    family.new.uniform.kubernetes_versions.iter().enumerate().filter_map(move |(index, version)| {
+        let kind = if !known.contains(*version.version) {
+            KubernetesOverrideErrorKind::Unknown
+        } else if !version.expiration_date.is_set() {
+            KubernetesOverrideErrorKind::NoExpirationDate
+        } else {
+            let status = *status.as_ref()?.get(*version.version)?;
+            let expired = version.classification_at(now) == Classification::Expired;
+            (expired && *status != *version.expiration_date)
+                .then_some(KubernetesOverrideErrorKind::Expired { status })?
+        };
+        Some(KubernetesOverrideError { index, kind })
+    })
 }
 
 // Names from earlier releases.

@@ -18,10 +18,7 @@ rule!(
 const NAMED: usize = 3;
 
 fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
-    let Some(family) = view
-        .family
-        .as_ref()
-        .filter(|family| family.parent.vocabulary.is_empty())
+    let Some(family) = view.family.as_ref().filter(|family| family.parent.vocabulary.is_empty())
     else {
         return;
     };

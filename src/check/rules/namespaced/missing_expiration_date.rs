@@ -27,11 +27,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report<K>(rejected: RejectedVersion<'_, K>) -> FindingBuilder {
     let version = rejected.version;
-    let lifecycle = if version.stages().is_empty() {
-        ""
-    } else {
-        " (`lifecycle` cannot be used instead)"
-    };
+    let lifecycle =
+        if version.stages().is_empty() { "" } else { " (`lifecycle` cannot be used instead)" };
     FindingBuilder::new(
         version.version.span,
         rejected.path.field("expirationDate"),

@@ -69,11 +69,7 @@ pub static RULES: &[&Rule] = &[
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (
         RuleRole::Update,
-        &[
-            &changed_parent::RULE,
-            &changed_update_strategy::RULE,
-            &changed_override::RULE,
-        ],
+        &[&changed_parent::RULE, &changed_update_strategy::RULE, &changed_override::RULE],
     ),
     (RuleRole::Unchecked, &[&unknown_parent::RULE]),
     (RuleRole::Dropped, &[&dropped_on_create::RULE]),
@@ -83,9 +79,5 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {
-    [
-        unsupported_parent_kind::RULE.name,
-        missing_parent_name::RULE.name,
-    ]
-    .contains(&rule)
+    [unsupported_parent_kind::RULE.name, missing_parent_name::RULE.name].contains(&rule)
 }

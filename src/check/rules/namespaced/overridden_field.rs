@@ -12,12 +12,7 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     for rejected in view.rejected_image_versions() {
-        let ImageOverrideErrorKind::Field {
-            name,
-            span,
-            derived,
-        } = *rejected.kind
-        else {
+        let ImageOverrideErrorKind::Field { name, span, derived } = *rejected.kind else {
             continue;
         };
         let version_name = rejected.owner.version(*rejected.version.version);

@@ -34,9 +34,8 @@ pub(super) fn find_changed_fields(
         })
     };
     let (mut old_map, mut new_map) = (written(old), written(new));
-    let written_architectures = [&old_map, &new_map]
-        .iter()
-        .all(|map| has_elements(map.get("architectures")));
+    let written_architectures =
+        [&old_map, &new_map].iter().all(|map| has_elements(map.get("architectures")));
     if capabilities {
         normalize_flavors(&mut old_map, old.1);
         normalize_flavors(&mut new_map, new.1);
@@ -48,19 +47,13 @@ pub(super) fn find_changed_fields(
             normalize_architectures(&mut new_map, new.1);
         }
     }
-    let names = version_type
-        .fields
-        .iter()
-        .map(|field| field.name)
-        .filter(|name| *name != "expirationDate");
-    names
-        .filter(|name| old_map.get(*name) != new_map.get(*name))
-        .collect()
+    let names =
+        version_type.fields.iter().map(|field| field.name).filter(|name| *name != "expirationDate");
+    names.filter(|name| old_map.get(*name) != new_map.get(*name)).collect()
 }
 
 fn has_elements(list: Option<&Json>) -> bool {
-    list.and_then(Json::as_array)
-        .is_some_and(|items| !items.is_empty())
+    list.and_then(Json::as_array).is_some_and(|items| !items.is_empty())
 }
 
 /// Flavors that were written, else those that follow from the architectures.
@@ -70,11 +63,7 @@ fn normalize_flavors(map: &mut Map<String, Json>, version: &MachineImageVersion<
     }
     map.remove("capabilityFlavors");
     let entry = |capability: &Capability<'_>| {
-        let values = capability
-            .values
-            .iter()
-            .map(|value| Json::from(value.value))
-            .collect();
+        let values = capability.values.iter().map(|value| Json::from(value.value)).collect();
         ((*capability.name).to_owned(), Json::Array(values))
     };
     let derived = version
@@ -89,16 +78,9 @@ fn normalize_flavors(map: &mut Map<String, Json>, version: &MachineImageVersion<
 
 /// The architectures as a set.
 fn normalize_architectures(map: &mut Map<String, Json>, version: &MachineImageVersion<'_>) {
-    let set: BTreeSet<&str> = version
-        .architectures
-        .iter()
-        .map(|value| value.value)
-        .collect();
+    let set: BTreeSet<&str> = version.architectures.iter().map(|value| value.value).collect();
     map.remove("architectures");
     if !set.is_empty() {
-        map.insert(
-            "architectures".to_owned(),
-            set.into_iter().map(Json::from).collect(),
-        );
+        map.insert("architectures".to_owned(), set.into_iter().map(Json::from).collect());
     }
 }

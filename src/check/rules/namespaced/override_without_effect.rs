@@ -35,9 +35,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 fn index_versions<'a, 't: 'a>(
     versions: impl Iterator<Item = &'a ExpirableVersion<'t>>,
 ) -> BTreeMap<&'t str, &'a ExpirableVersion<'t>> {
-    versions
-        .map(|version| (*version.version, version))
-        .collect()
+    versions.map(|version| (*version.version, version)).collect()
 }
 
 fn check_override(
@@ -50,10 +48,9 @@ fn check_override(
     let Some(before) = known.get(*version.version) else {
         return;
     };
-    let (Some(own), Some(inherited)) = (
-        version.expiration_date.time(),
-        before.expiration_date.time(),
-    ) else {
+    let (Some(own), Some(inherited)) =
+        (version.expiration_date.time(), before.expiration_date.time())
+    else {
         return;
     };
     if own == inherited {

@@ -55,16 +55,9 @@ fn index_images<'v, 't>(
     images: &'v [MachineImage<'t>],
 ) -> BTreeMap<&'v str, (&'v MachineImage<'t>, Versions<'v, 't>)> {
     let versions = |image: &'v MachineImage<'t>| {
-        image
-            .versions
-            .iter()
-            .map(|version| (*version.version(), version))
-            .collect()
+        image.versions.iter().map(|version| (*version.version(), version)).collect()
     };
-    images
-        .iter()
-        .map(|image| (*image.name, (image, versions(image))))
-        .collect()
+    images.iter().map(|image| (*image.name, (image, versions(image)))).collect()
 }
 
 /// Returns what each image entry adds to the parent.
@@ -82,13 +75,7 @@ pub fn additions(family: &MergeResults<'_>) -> Vec<ImageAddition> {
             ImageAddition::Versions(new.map(|(index, _)| index).collect())
         }
     };
-    family
-        .new
-        .uniform
-        .machine_images
-        .iter()
-        .map(addition)
-        .collect()
+    family.new.uniform.machine_images.iter().map(addition).collect()
 }
 
 /// Returns all errors in image order.
@@ -108,11 +95,7 @@ pub(super) fn validate_overrides<'a>(
         };
         let before = stored.get(*image.name);
         let mut fault = |version, kind| {
-            faults.push(ImageOverrideError {
-                image: index,
-                version,
-                kind,
-            });
+            faults.push(ImageOverrideError { image: index, version, kind });
         };
         if let Some((before, _)) = before
             && before.update_strategy.unwrap_or_default()
@@ -140,19 +123,14 @@ pub(super) fn validate_overrides<'a>(
                     );
                     if !fields.is_empty() {
                         let old = before.version().span;
-                        fault(
-                            version_index,
-                            ImageOverrideErrorKind::Changed { fields, old },
-                        );
+                        fault(version_index, ImageOverrideErrorKind::Changed { fields, old });
                     }
                 }
                 _ => validate_new_override(version)
                     .into_iter()
                     .for_each(|kind| fault(version_index, kind)),
             }
-            let status = status
-                .get(*image.name)
-                .and_then(|(_, versions)| versions.get(name));
+            let status = status.get(*image.name).and_then(|(_, versions)| versions.get(name));
             if let Some(status) = status
                 && version.expirable.classification_at(own.settings.now) == Classification::Expired
                 && *status.expirable.expiration_date != *version.expirable.expiration_date
@@ -168,25 +146,14 @@ pub(super) fn validate_overrides<'a>(
 /// Validates a new override, which must set the expiration date and nothing else.
 fn validate_new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideErrorKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
-        text.is_some_and(|text| !text.is_empty())
-            .then_some(text.span)
+        text.is_some_and(|text| !text.is_empty()).then_some(text.span)
     };
     // Flavors without a span were derived from `architectures`.
-    let derived = version
-        .capability_flavors
-        .iter()
-        .all(|flavor| flavor.span.is_empty());
-    let flavors_span = if derived {
-        version.architectures.span
-    } else {
-        version.capability_flavors.span
-    };
+    let derived = version.capability_flavors.iter().all(|flavor| flavor.span.is_empty());
+    let flavors_span =
+        if derived { version.architectures.span } else { version.capability_flavors.span };
     let field = |name, span: Option<Span>, derived| {
-        Some(ImageOverrideErrorKind::Field {
-            name,
-            span: span?,
-            derived,
-        })
+        Some(ImageOverrideErrorKind::Field { name, span: span?, derived })
     };
     let cri = (!version.cri.is_empty()).then_some(version.cri.span);
     let architectures = (!version.architectures.is_empty()).then_some(version.architectures.span);
@@ -194,11 +161,7 @@ fn validate_new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOver
     let constraint = text(version.kubelet_version_constraint);
     let in_place = version.in_place_updates.as_ref().map(|updates| updates.at);
     let fields = [
-        field(
-            "classification",
-            text(version.expirable.classification),
-            false,
-        ),
+        field("classification", text(version.expirable.classification), false),
         field("cri", cri, false),
         field("architectures", architectures, false),
         field("capabilityFlavors", flavors, derived),

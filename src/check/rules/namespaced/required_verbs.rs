@@ -17,11 +17,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         let spec = tree.get(view.item.object.node, "spec")?.value;
         tree.get(spec, name).map(|entry| tree.span(entry.key))
     };
-    let action = if view.old.is_some() {
-        "changing"
-    } else {
-        "setting"
-    };
+    let action = if view.old.is_some() { "changing" } else { "setting" };
     let verbs = || needed.iter().map(|verb| verb.name);
     let mut report = FindingBuilder::new(
         key(first.field).unwrap_or(view.child.spec.at),
@@ -30,11 +26,7 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             "{action} {} requires more than write access to NamespacedCloudProfiles: the user \
              also needs {} {}",
             messages::quoted_list(needed.iter().map(|verb| verb.field)),
-            if needed.len() == 1 {
-                "the verb"
-            } else {
-                "the verbs"
-            },
+            if needed.len() == 1 { "the verb" } else { "the verbs" },
             messages::quoted_list(verbs())
         ),
     )

@@ -21,11 +21,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             .filter_map(|version| Some((Version::parse(version.value)?, version)))
             .collect();
         let list = path.field("versions");
-        for (index, version) in image
-            .versions
-            .iter()
-            .map(MachineImageVersion::version)
-            .enumerate()
+        for (index, version) in image.versions.iter().map(MachineImageVersion::version).enumerate()
         {
             let same = Version::parse(version.value).and_then(|value| values.get(&value));
             let Some(parent_version) = same.filter(|_| !spellings.contains(*version)) else {

@@ -36,11 +36,7 @@ struct NamedEntry<'t> {
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let (parent, own) = (&family.parent.profile, &family.new.uniform);
-    let mut shadows = ShadowReporter {
-        own: view.own.item,
-        parent: family.parent.item,
-        reporter,
-    };
+    let mut shadows = ShadowReporter { own: view.own.item, parent: family.parent.item, reporter };
     // Merging defaults the architectures.
     let alone = merge::alone(parent);
     let (before, after) = (
@@ -49,32 +45,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     );
 
     let name = |name: &str| format!("machine type {}", messages::quoted(name));
-    let parent_entries = parent
-        .machine_types
-        .iter()
-        .map(|element| before.machine_type(element));
-    let own_entries = own
-        .machine_types
-        .iter()
-        .map(|element| after.machine_type(element));
-    shadows.check_list(
-        &["machineTypes"],
-        parent_entries,
-        own_entries,
-        name,
-        &paths::MACHINE_TYPES,
-    );
+    let parent_entries = parent.machine_types.iter().map(|element| before.machine_type(element));
+    let own_entries = own.machine_types.iter().map(|element| after.machine_type(element));
+    shadows.check_list(&["machineTypes"], parent_entries, own_entries, name, &paths::MACHINE_TYPES);
 
     let name = |name: &str| format!("volume type {}", messages::quoted(name));
     let [parent_entries, own_entries] =
         [parent, own].map(|profile| profile.volume_types.iter().map(volume_type));
-    shadows.check_list(
-        &["volumeTypes"],
-        parent_entries,
-        own_entries,
-        name,
-        &paths::VOLUME_TYPES,
-    );
+    shadows.check_list(&["volumeTypes"], parent_entries, own_entries, name, &paths::VOLUME_TYPES);
 
     for (path, image, old) in family.extended_images() {
         // An override of the date alone replaces nothing.
@@ -84,10 +62,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             if merge::says_more_than_a_date(element) {
                 named
             } else {
-                NamedEntry {
-                    name: nameless,
-                    ..named
-                }
+                NamedEntry { name: nameless, ..named }
             }
         });
         let parent_entries = old
@@ -121,28 +96,19 @@ impl<'t> DefaultedArchitectures<'t> {
             .collect();
         let versions = profile.machine_images.iter().flat_map(|image| {
             let architectures = |element: &MachineImageVersion<'t>| {
-                element
-                    .architectures
-                    .iter()
-                    .map(|value| value.value)
-                    .collect()
+                element.architectures.iter().map(|value| value.value).collect()
             };
             image
                 .versions
                 .iter()
                 .map(move |element| ((*image.name, *element.version()), architectures(element)))
         });
-        Self {
-            machine_types,
-            versions: versions.collect(),
-        }
+        Self { machine_types, versions: versions.collect() }
     }
 
     fn machine_type(&self, element: &MachineType<'t>) -> NamedEntry<'t> {
-        let architecture = self
-            .machine_types
-            .get(*element.name)
-            .map(|name| ("architecture", Json::from(*name)));
+        let architecture =
+            self.machine_types.get(*element.name).map(|name| ("architecture", Json::from(*name)));
         let usable = ("usable", Json::from(element.usable.unwrap_or(true)));
         NamedEntry {
             name: element.name,
@@ -152,19 +118,13 @@ impl<'t> DefaultedArchitectures<'t> {
     }
 
     fn version(&self, image: &str, element: &MachineImageVersion<'t>) -> NamedEntry<'t> {
-        let architectures = self
-            .versions
-            .get(&(image, *element.version()))
-            .filter(|names| !names.is_empty());
+        let architectures =
+            self.versions.get(&(image, *element.version())).filter(|names| !names.is_empty());
         let filled = architectures
             .map(|names| ("architectures", Json::from(names.clone())))
             .into_iter()
             .collect();
-        NamedEntry {
-            name: element.version(),
-            node: element.expirable.node,
-            defaults: filled,
-        }
+        NamedEntry { name: element.version(), node: element.expirable.node, defaults: filled }
     }
 }
 
@@ -198,10 +158,8 @@ impl ShadowReporter<'_, '_, '_> {
             let Some(before) = known.get(*own.name) else {
                 continue;
             };
-            let (new, old) = (
-                collect_fields(self.own, &own, list),
-                collect_fields(self.parent, before, list),
-            );
+            let (new, old) =
+                (collect_fields(self.own, &own, list), collect_fields(self.parent, before, list));
             self.reporter.report(report(
                 self.parent,
                 &name(*own.name),
@@ -229,10 +187,7 @@ fn report(
     let dropped: Vec<&String> = old.keys().filter(|name| !new.contains_key(*name)).collect();
     let changed: Vec<&String> = old
         .keys()
-        .filter(|name| {
-            new.get(*name)
-                .is_some_and(|value| old.get(*name) != Some(value))
-        })
+        .filter(|name| new.get(*name).is_some_and(|value| old.get(*name) != Some(value)))
         .collect();
     let are = if dropped.len() == 1 { "is" } else { "are" };
     let effect = match (dropped.is_empty(), changed.is_empty()) {
@@ -256,11 +211,7 @@ fn report(
             "remove this entry to inherit the parent's entry, or copy the fields that you want to \
              keep",
         );
-    if dropped.is_empty() {
-        report.severity(Severity::Note)
-    } else {
-        report
-    }
+    if dropped.is_empty() { report.severity(Severity::Note) } else { report }
 }
 
 /// The explicit and defaulted fields of an entry.
@@ -274,18 +225,8 @@ fn collect_fields(
         .and_then(|spec| spec.at(list));
     let written = entry.node.zip(element);
     let mut map = written.map_or_else(Map::new, |(node, element)| {
-        canonical::object_to_json(
-            &item.document.tree,
-            node,
-            element,
-            SerializationPurpose::Print,
-        )
+        canonical::object_to_json(&item.document.tree, node, element, SerializationPurpose::Print)
     });
-    map.extend(
-        entry
-            .defaults
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), value.clone())),
-    );
+    map.extend(entry.defaults.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
     map
 }

@@ -11,10 +11,7 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let (parent, own) = (
-        family.parent.profile.ca_bundle,
-        view.own.child.spec.ca_bundle,
-    );
+    let (parent, own) = (family.parent.profile.ca_bundle, view.own.child.spec.ca_bundle);
     let (Some(before), Some(added)) = (*parent, *own) else {
         return;
     };

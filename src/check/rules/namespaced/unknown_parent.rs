@@ -35,9 +35,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or \
          `--live`"
     ));
-    let intended = view
-        .known
-        .and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
+    let intended =
+        view.known.and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
     let report = edit::add_name_fix(report, view.own.item.text, name, intended);
     reporter.report(match near {
         Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),

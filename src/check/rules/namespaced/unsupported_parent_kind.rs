@@ -21,10 +21,9 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
         "NamespacedCloudProfile" => {
             "the parent must be a CloudProfile: NamespacedCloudProfiles cannot be nested".to_owned()
         }
-        other => format!(
-            "the parent has kind `{}`, but it must be a CloudProfile",
-            other.escape_debug()
-        ),
+        other => {
+            format!("the parent has kind `{}`, but it must be a CloudProfile", other.escape_debug())
+        }
     };
     let report = FindingBuilder::new(kind.span, "spec.parent.kind", message)
         .value(*kind)

@@ -49,15 +49,7 @@ impl<'a> NamespacedView<'a> {
         let old = old.filter(|_| settings.operation == Operation::Update);
         let (prepared, old_profile) =
             DefaultedChild::for_run(spec, old.map(|old| &old.child.spec), settings);
-        Self {
-            item,
-            child,
-            prepared,
-            old,
-            old_profile,
-            rewriting: None,
-            settings,
-        }
+        Self { item, child, prepared, old, old_profile, rewriting: None, settings }
     }
 
     /// Whether the update is a no-op, for which the API server skips the checks against the parent.
@@ -69,13 +61,9 @@ impl<'a> NamespacedView<'a> {
             merge::stored(item.raw(), dropped, SerializationPurpose::Compare)
         };
         self.old.is_some_and(|old| {
-            let (new, stored) = (
-                object(self.item, Some(&self.prepared.dropped)),
-                object(old.item, None),
-            );
-            ["metadata", "spec"]
-                .into_iter()
-                .all(|part| new.get(part) == stored.get(part))
+            let (new, stored) =
+                (object(self.item, Some(&self.prepared.dropped)), object(old.item, None));
+            ["metadata", "spec"].into_iter().all(|part| new.get(part) == stored.get(part))
         })
     }
 }

@@ -25,10 +25,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             ),
             "remove this `providerConfig` entry. You do not need one to override the version's \
              expiration date",
-            context
-                .index()
-                .parent(key)
-                .map(|entry| entry.version().span),
+            context.index().parent(key).map(|entry| entry.version().span),
         ),
         WebhookErrorKind::MachineTypeInParent(name) => (
             format!(

@@ -83,10 +83,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             messages::quoted(image),
             view.title()
         );
-        let mut report = FindingBuilder::new(second, entry_path(position), message).also(
-            first,
-            "this provider image has the same capabilities after defaulting",
-        );
+        let mut report = FindingBuilder::new(second, entry_path(position), message)
+            .also(first, "this provider image has the same capabilities after defaulting");
         for (_, other) in regions_by_pair.keys().skip(1).take(MAX_FURTHER_PAIRS) {
             report = report.also(*other, "this provider image matches equally well");
         }

@@ -16,16 +16,12 @@ impl<'a> RegionAvailability<'a> {
     pub(super) fn new(view: &ProviderConfigView<'a>) -> Self {
         let mut nowhere = HashMap::new();
         for region in view.whole.regions.iter() {
-            let lists = region
-                .zones
-                .iter()
-                .map(|zone| &zone.unavailable_machine_types);
+            let lists = region.zones.iter().map(|zone| &zone.unavailable_machine_types);
             if region.zones.is_empty() || lists.clone().any(|list| list.is_empty()) {
                 continue;
             }
-            let sets: Vec<BTreeSet<&str>> = lists
-                .map(|list| list.iter().map(|name| name.value).collect())
-                .collect();
+            let sets: Vec<BTreeSet<&str>> =
+                lists.map(|list| list.iter().map(|name| name.value).collect()).collect();
             let machines = view.matcher.machines();
             let mut classes: BTreeSet<_> = machines.iter().map(|machine| machine.class).collect();
             for machine in machines {
@@ -36,15 +32,11 @@ impl<'a> RegionAvailability<'a> {
             }
             nowhere.insert(*region.name, classes);
         }
-        Self {
-            unavailable: nowhere,
-        }
+        Self { unavailable: nowhere }
     }
 
     /// Whether some machine type of a class is available in some zone of a region.
     pub(super) fn is_available(&self, class: usize, region: &str) -> bool {
-        self.unavailable
-            .get(region)
-            .is_none_or(|classes| !classes.contains(&class))
+        self.unavailable.get(region).is_none_or(|classes| !classes.contains(&class))
     }
 }

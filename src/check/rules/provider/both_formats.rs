@@ -85,11 +85,7 @@ fn describe_legacy_fields(context: &ErrorContext<'_, '_>) -> (String, String) {
 /// empty.
 fn legacy_fields(version: &ProviderVersion<'_>) -> Vec<&'static str> {
     if version.regions.is_empty() {
-        version
-            .references
-            .iter()
-            .map(|reference| reference.field)
-            .collect()
+        version.references.iter().map(|reference| reference.field).collect()
     } else {
         vec!["regions"]
     }

@@ -21,9 +21,5 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         messages::quoted_list(fields.iter().copied()),
         context.extension()
     );
-    Some(
-        context
-            .report(message)
-            .help("keep one, and remove the rest"),
-    )
+    Some(context.report(message).help("keep one, and remove the rest"))
 }

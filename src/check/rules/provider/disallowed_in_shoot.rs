@@ -63,10 +63,7 @@ pub(in crate::check::rules) fn report_missing_policy(
     allowed: &[&str],
     span: Span,
 ) -> FindingBuilder {
-    let problem = format!(
-        "the server group of {} has no policy",
-        view.describe_pool(error)
-    );
+    let problem = format!("the server group of {} has no policy", view.describe_pool(error));
     view.label_in_profile(
         report(error, &problem).help(describe_allowed(allowed)),
         span,
@@ -86,9 +83,8 @@ pub(in crate::check::rules) fn report_removed_image(
         messages::quoted(image),
         view.profile_name()
     );
-    let images = view.catalog().map_or_else(Span::default, |catalog| {
-        catalog.profile().machine_images.span
-    });
+    let images =
+        view.catalog().map_or_else(Span::default, |catalog| catalog.profile().machine_images.span);
     view.label_in_profile(
         report(error, &problem).help("use a version listed in the profile"),
         images,
@@ -97,10 +93,7 @@ pub(in crate::check::rules) fn report_removed_image(
 }
 
 fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
-    ShootView::report(
-        error,
-        format!("{problem}; the extension's webhook rejects the Shoot"),
-    )
+    ShootView::report(error, format!("{problem}; the extension's webhook rejects the Shoot"))
 }
 
 fn describe_allowed(allowed: &[&str]) -> String {

@@ -55,22 +55,16 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
             ValidatingComponent::Controller => message.push_str(&format!(
                 "; the {kind} is admitted, but {extension} reconciles no Shoot that uses it"
             )),
-            ValidatingComponent::Nobody => message.push_str(&format!(
-                "; {extension} has a rule against it, but does not enforce it"
-            )),
+            ValidatingComponent::Nobody => message
+                .push_str(&format!("; {extension} has a rule against it, but does not enforce it")),
         }
         let error_type = provider.error_type(&self.error.what);
-        let absolute = provider
-            .checks
-            .relative
-            .then(|| FieldPath::from("spec.providerConfig").join(path));
+        let absolute =
+            provider.checks.relative.then(|| FieldPath::from("spec.providerConfig").join(path));
         let field = absolute.as_ref().filter(|_| error_type.is_none());
         let mut report = FindingBuilder::new(span, field.unwrap_or(path), message);
         // Undecodable fields are tracked by absolute path.
-        for field in absolute
-            .into_iter()
-            .chain((provider.settings.in_text)(path))
-        {
+        for field in absolute.into_iter().chain((provider.settings.in_text)(path)) {
             report = report.needs(field);
         }
         if provider.checks.judge == ValidatingComponent::Nobody {

@@ -22,15 +22,9 @@ static ERROR_RULES: &[(&Rule, ReportError)] = &[
     (&incomplete_entry::RULE, incomplete_entry::report),
     (&missing_artifact::RULE, missing_artifact::report),
     (&both_formats::RULE, both_formats::report),
-    (
-        &flavors_without_vocabulary::RULE,
-        flavors_without_vocabulary::report,
-    ),
+    (&flavors_without_vocabulary::RULE, flavors_without_vocabulary::report),
     (&unknown_architecture::RULE, unknown_architecture::report),
-    (
-        &unregistered_capability::RULE,
-        unregistered_capability::report,
-    ),
+    (&unregistered_capability::RULE, unregistered_capability::report),
     (&not_one_architecture::RULE, not_one_architecture::report),
     (&unmapped_image::RULE, unmapped_image::report),
     (&unmapped_version::RULE, unmapped_version::report),

@@ -16,15 +16,12 @@ rule!(
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {
-        WebhookErrorKind::ExcessFlavor {
-            of,
-            flavor: ref capabilities,
-        } => report_flavor(context, of, capabilities),
-        WebhookErrorKind::ExcessArchitecture {
-            of,
-            architecture: name,
-            region,
-        } => report_architecture(context, of, name, region),
+        WebhookErrorKind::ExcessFlavor { of, flavor: ref capabilities } => {
+            report_flavor(context, of, capabilities)
+        }
+        WebhookErrorKind::ExcessArchitecture { of, architecture: name, region } => {
+            report_architecture(context, of, name, region)
+        }
         _ => return None,
     })
 }
@@ -60,9 +57,8 @@ fn report_architecture<'a>(
     region: Option<&str>,
 ) -> FindingBuilder {
     let name = messages::quoted(architecture);
-    let region_suffix = region.map_or_else(String::new, |region| {
-        format!(" in region {}", messages::quoted(region))
-    });
+    let region_suffix = region
+        .map_or_else(String::new, |region| format!(" in region {}", messages::quoted(region)));
     let message = format!(
         "`providerConfig` has a provider image with architecture {name} for {}{region_suffix}",
         names::describe_version(key)
@@ -70,10 +66,8 @@ fn report_architecture<'a>(
     let core = context.index().core(key);
     let report = |message: String| context.report(message).value(architecture);
     let Some(version) = core else {
-        return report(format!(
-            "{message}, but `spec.machineImages` does not list this version"
-        ))
-        .help("add the version to `spec.machineImages`, or remove the entry");
+        return report(format!("{message}, but `spec.machineImages` does not list this version"))
+            .help("add the version to `spec.machineImages`, or remove the entry");
     };
     // `architectures` defaults to `amd64` only in CloudProfiles.
     if context.view.vocabulary.is_empty() && version.architectures.is_empty() {
@@ -81,10 +75,7 @@ fn report_architecture<'a>(
             "{message}, but `spec.machineImages` lists no architectures for that version. \
              In a NamespacedCloudProfile, `architectures` has no default"
         ))
-        .also(
-            version.version().span,
-            "this version does not set `architectures`",
-        )
+        .also(version.version().span, "this version does not set `architectures`")
         .help(format!(
             "set `architectures: [{architecture}]` on the version in `spec.machineImages`"
         ));
@@ -92,10 +83,7 @@ fn report_architecture<'a>(
     let (span, list) = if context.view.vocabulary.is_empty() {
         (version.architectures.span, "its `architectures`")
     } else {
-        (
-            version.capability_flavors.span,
-            "the flavors of the version",
-        )
+        (version.capability_flavors.span, "the flavors of the version")
     };
     report(format!(
         "{message}, which {list} do not include: {} rejects the {}",

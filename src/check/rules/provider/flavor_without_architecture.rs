@@ -31,10 +31,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(*image.name),
                 view.title()
             );
-            let path = entry_path(position)
-                .field("capabilityFlavors")
-                .index(index)
-                .field("capabilities");
+            let path =
+                entry_path(position).field("capabilityFlavors").index(index).field("capabilities");
             let report = FindingBuilder::new(flavor.capabilities.span, path, message)
                 .help(format!(
                     "add `architecture: [{}]` to the flavor's `capabilities`",

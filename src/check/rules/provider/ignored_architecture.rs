@@ -47,9 +47,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             };
             let report = FindingBuilder::new(
                 region.architecture.span,
-                mapping_position
-                    .to_path(entry_path(position))
-                    .field("architecture"),
+                mapping_position.to_path(entry_path(position)).field("architecture"),
                 message,
             );
             reporter.report(report.value("ignore").help(help));

@@ -50,9 +50,7 @@ fn report_missing(
             // An unnamed image cannot be mentioned by name.
             let owner = entries.version.map_or(" of `providerConfig`", |_| &owner);
             let message = format!("a {noun}{owner} has no name: `name` is missing or empty");
-            context
-                .report(message)
-                .help("add `name`; it must match exactly")
+            context.report(message).help("add `name`; it must match exactly")
         }
         MissingProviderField::Versions(image) => {
             let message = format!(

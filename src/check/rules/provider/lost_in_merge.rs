@@ -29,15 +29,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             .or_default()
             .push(loss);
     }
-    versions
-        .into_values()
-        .for_each(|losses| reporter.report(report_child_losses(view, &losses)));
+    versions.into_values().for_each(|losses| reporter.report(report_child_losses(view, &losses)));
     let mut images: BTreeMap<(&str, bool), Vec<LostEntry<'_, '_>>> = BTreeMap::new();
     for loss in parent_losses(view) {
-        images
-            .entry((*loss.image.name, loss.kept.is_some()))
-            .or_default()
-            .push(loss);
+        images.entry((*loss.image.name, loss.kept.is_some())).or_default().push(loss);
     }
     for ((image, _), losses) in images {
         reporter.report(report_parent_losses(view, image, &losses));
@@ -48,10 +43,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 pub(super) fn list_dropped_versions<'a>(
     view: &ProviderConfigView<'a>,
 ) -> BTreeSet<(&'a str, &'a str)> {
-    child_losses(view)
-        .into_iter()
-        .map(|lost| (*lost.image.name, *lost.version.version))
-        .collect()
+    child_losses(view).into_iter().map(|lost| (*lost.image.name, *lost.version.version)).collect()
 }
 
 /// The losses in the object's own `providerConfig`.
@@ -108,12 +100,9 @@ fn report_child_losses(
          NamespacedCloudProfile cannot find {owner} provider images{}",
         describe_architectures(view, losses)
     );
-    let mut report = FindingBuilder::new(
-        first.version.version.span,
-        entry_path(first.position),
-        message,
-    )
-    .value(*first.version.version);
+    let mut report =
+        FindingBuilder::new(first.version.version.span, entry_path(first.position), message)
+            .value(*first.version.version);
     for other in &losses[1..] {
         report = report.also(other.version.version.span, "this entry is also dropped");
     }
@@ -175,12 +164,7 @@ fn label_kept_entry(
 ) -> FindingBuilder {
     let span = loss.kept.map(|kept| kept.version.span).or_else(|| {
         let mut images = view.artifacts.config.images.iter();
-        Some(
-            images
-                .find(|image| image.name == loss.image.name)?
-                .name
-                .span,
-        )
+        Some(images.find(|image| image.name == loss.image.name)?.name.span)
     });
     report.maybe_also(span, "this entry is kept")
 }

@@ -45,11 +45,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             let message = format!("{} has more than {limit} characters", setting());
             context.report(message).help("shorten it")
         }
-        WebhookErrorKind::NotAllowed {
-            what,
-            value,
-            allowed: known,
-        }
+        WebhookErrorKind::NotAllowed { what, value, allowed: known }
         | WebhookErrorKind::NotKnown { what, value, known } => {
             report_unsupported(context, what, value, known)
         }
@@ -99,26 +95,22 @@ fn describe_format(format: ValueFormat) -> (&'static str, &'static str) {
             "a PEM certificate",
             "write the block from `-----BEGIN CERTIFICATE-----` to `-----END CERTIFICATE-----`",
         ),
-        ValueFormat::Ip => (
-            "an IP address",
-            "write an address such as `10.0.0.10`, without port or prefix length",
-        ),
-        ValueFormat::Uuid => (
-            "a UUID",
-            "write an id such as `9b1d8e6a-2f3c-4d5e-8f90-123456789abc`",
-        ),
+        ValueFormat::Ip => {
+            ("an IP address", "write an address such as `10.0.0.10`, without port or prefix length")
+        }
+        ValueFormat::Uuid => {
+            ("a UUID", "write an id such as `9b1d8e6a-2f3c-4d5e-8f90-123456789abc`")
+        }
         ValueFormat::ClassText => (
             "text without braces, brackets and line breaks",
             "write a plain name: it becomes part of a configuration file",
         ),
-        ValueFormat::Cidr => (
-            "a network in CIDR notation",
-            "write address and prefix length, such as `10.0.0.0/16`",
-        ),
-        ValueFormat::Url => (
-            "a URL",
-            "write it with its scheme, such as `https://registry.example`",
-        ),
+        ValueFormat::Cidr => {
+            ("a network in CIDR notation", "write address and prefix length, such as `10.0.0.0/16`")
+        }
+        ValueFormat::Url => {
+            ("a URL", "write it with its scheme, such as `https://registry.example`")
+        }
         ValueFormat::HttpUrl => ("an HTTP or HTTPS URL", "begin it with `https://`"),
         ValueFormat::RegistryHost => (
             "the host of a container registry",

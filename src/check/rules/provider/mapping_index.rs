@@ -73,20 +73,13 @@ impl<'a> MappingIndex<'a> {
                 .collect(),
             has_undecodable_vocabulary: problem_paths()
                 .any(|path| path.after(["spec", "machineCapabilities"]).is_some()),
-            copied: if is_mutated {
-                view.flavor_spans()
-            } else {
-                BTreeSet::new()
-            },
+            copied: if is_mutated { view.flavor_spans() } else { BTreeSet::new() },
             spellings: OnceCell::new(),
             explained: Cell::new(0),
         };
         // A scalar of the wrong type is still readable.
         let hides_content = |problem: &&ShapeProblem| match &problem.kind {
-            ShapeKind::WrongType {
-                found: ActualValue::List | ActualValue::Map,
-                ..
-            }
+            ShapeKind::WrongType { found: ActualValue::List | ActualValue::Map, .. }
             | ShapeKind::UnknownField { .. } => true,
             _ => problem.field == "spec.providerConfig",
         };
@@ -140,14 +133,9 @@ impl<'a> MappingIndex<'a> {
     ) -> Option<&'a ProviderVersion<'a>> {
         let spellings = self.spellings.get_or_init(|| {
             let images = self.images.iter();
-            images
-                .map(|image| (image.at, index_spellings(image)))
-                .collect()
+            images.map(|image| (image.at, index_spellings(image))).collect()
         });
-        spellings
-            .get(&image.at)?
-            .get(&ParsedVersion::parse(version)?)
-            .copied()
+        spellings.get(&image.at)?.get(&ParsedVersion::parse(version)?).copied()
     }
 
     /// The effective mapping of an image.
@@ -162,8 +150,7 @@ impl<'a> MappingIndex<'a> {
 
     /// The entries of a version in the effective image.
     pub(super) fn entries(&self, key: ImageVersionName<'_>) -> Vec<&ProviderVersion<'a>> {
-        self.mapped(key)
-            .map_or_else(Vec::new, |mapped| mapped.entries(key.version).collect())
+        self.mapped(key).map_or_else(Vec::new, |mapped| mapped.entries(key.version).collect())
     }
 
     /// The version in `spec.machineImages`.
@@ -184,17 +171,11 @@ impl<'a> MappingIndex<'a> {
     ) -> Option<(&ProviderFlavor<'a>, String)> {
         let mapping = self.mapping.as_ref()?;
         let row = mapping.layout.row(flavor);
-        let flavors = self
-            .entries(key)
-            .into_iter()
-            .flat_map(|entry| entry.flavors.iter());
+        let flavors = self.entries(key).into_iter().flat_map(|entry| entry.flavors.iter());
         let distance =
             |other: &&ProviderFlavor<'a>| mapping.layout.differing(&row, &mapping.row(other)).len();
         let nearest = flavors.take(MAX_FLAVORS).min_by_key(distance)?;
-        Some((
-            nearest,
-            self.describe_difference(flavor, &nearest.capabilities),
-        ))
+        Some((nearest, self.describe_difference(flavor, &nearest.capabilities)))
     }
 
     /// Returns the most similar flavor in `spec.machineImages`, and a description of the
@@ -207,15 +188,10 @@ impl<'a> MappingIndex<'a> {
         let layout = &self.mapping.as_ref()?.layout;
         let row = layout.row(flavor);
         let flavors = self.core(key)?.capability_flavors.iter();
-        let nearest = flavors.take(MAX_FLAVORS).min_by_key(|other| {
-            layout
-                .differing(&row, &layout.row(&other.capabilities))
-                .len()
-        })?;
-        Some((
-            nearest,
-            self.describe_difference(flavor, &nearest.capabilities),
-        ))
+        let nearest = flavors
+            .take(MAX_FLAVORS)
+            .min_by_key(|other| layout.differing(&row, &layout.row(&other.capabilities)).len())?;
+        Some((nearest, self.describe_difference(flavor, &nearest.capabilities)))
     }
 
     /// Describes how `other` differs from `wanted`. Empty if they are equal.

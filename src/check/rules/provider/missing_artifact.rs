@@ -41,11 +41,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::NotOneReference { fields, count } => {
             let (references, help, missing) = match count {
                 0 => ("no image reference".to_owned(), "set one of them", fields),
-                _ => (
-                    format!("{count} image references"),
-                    "keep one of them",
-                    &[][..],
-                ),
+                _ => (format!("{count} image references"), "keep one of them", &[][..]),
             };
             let message = format!(
                 "{} has {references}: exactly one of {} must be set{}",
@@ -69,10 +65,9 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
 fn describe_entry(context: &ErrorContext<'_, '_>) -> String {
     let entries = context.entries();
     match (entries.flavor, entries.name()) {
-        (Some(flavor), Some(name)) => format!(
-            "flavor {} of {name}",
-            names::format_capabilities(&flavor.capabilities)
-        ),
+        (Some(flavor), Some(name)) => {
+            format!("flavor {} of {name}", names::format_capabilities(&flavor.capabilities))
+        }
         (_, Some(name)) => name,
         (_, None) => "an entry".to_owned(),
     }

@@ -38,9 +38,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         return Some(context.report_at(span, message).help(help));
     }
     // Not all providers map images here.
-    let maps_images = provider
-        .config
-        .is_some_and(|config| config.field("machineImages").is_some());
+    let maps_images = provider.config.is_some_and(|config| config.field("machineImages").is_some());
     let (purpose, fields) = if maps_images {
         (
             ", which maps image versions to provider images",

@@ -15,11 +15,7 @@ rule!(
 
 /// Returns `None` if some provider images are undecodable.
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
-    let WebhookErrorKind::UnmappedRegion {
-        of: key,
-        ref regions,
-        ref flavor,
-    } = context.error.what
+    let WebhookErrorKind::UnmappedRegion { of: key, ref regions, ref flavor } = context.error.what
     else {
         return None;
     };

@@ -62,10 +62,7 @@ use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Update, &[&changed_setting::RULE]),
-    (
-        RuleRole::Unused,
-        &[&unused_entry::RULE, &unused_setting::RULE],
-    ),
+    (RuleRole::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
 ];
 
 /// The fields that the group's rules read, unless they declare their own.

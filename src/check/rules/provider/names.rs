@@ -34,10 +34,7 @@ pub(super) fn object_kind(view: &ProviderConfigView<'_>) -> &'static str {
 
 /// The parent's quoted name.
 pub(super) fn quote_parent(view: &ProviderConfigView<'_>) -> String {
-    messages::quoted(
-        view.parent
-            .map_or("", |parent| *parent.item.object.meta.name),
-    )
+    messages::quoted(view.parent.map_or("", |parent| *parent.item.object.meta.name))
 }
 
 /// A capability map as it would be written on one line.
@@ -49,10 +46,7 @@ pub(super) fn format_capabilities(map: &Capabilities<'_>) -> String {
             join_with_ellipsis(capability.values.iter().map(|value| value.value))
         )
     };
-    format!(
-        "`{{{}}}`",
-        join_with_ellipsis(map.iter().map(format_capability))
-    )
+    format!("`{{{}}}`", join_with_ellipsis(map.iter().map(format_capability)))
 }
 
 /// Joins the first few parts. Unlike a list of names, YAML in a message ends with an ellipsis.
@@ -83,12 +77,8 @@ impl EnclosingEntries<'_> {
     /// Describes the image or version, if the path is inside one.
     pub(super) fn name(&self) -> Option<String> {
         let version = self.version.map_or("", |version| *version.version);
-        self.image.map(|image| {
-            self::describe_version(ImageVersionName {
-                image: *image.name,
-                version,
-            })
-        })
+        self.image
+            .map(|image| self::describe_version(ImageVersionName { image: *image.name, version }))
     }
 }
 
@@ -109,29 +99,21 @@ pub(super) fn enclosing_entries<'a>(
     let Some((index, _)) = element(steps, "capabilityFlavors") else {
         return entries;
     };
-    entries.flavor = entries
-        .version
-        .and_then(|version| version.flavors.get(index));
+    entries.flavor = entries.version.and_then(|version| version.flavors.get(index));
     entries
 }
 
 /// The path relative to `providerConfig`. Extensions report either relative or absolute paths.
 fn relative_steps(path: &FieldPath) -> &[PathStep] {
-    path.after(["spec", "providerConfig"])
-        .unwrap_or(path.steps())
+    path.after(["spec", "providerConfig"]).unwrap_or(path.steps())
 }
 
 /// The absolute path of the field `name` in the entry that contains `path`.
 pub(super) fn sibling_path(path: &FieldPath, name: &str) -> FieldPath {
     let steps = relative_steps(path);
     let is_index = |step: &PathStep| step.position().is_some();
-    let entry = steps
-        .iter()
-        .rposition(is_index)
-        .map_or(0, |index| index + 1);
-    FieldPath::from("spec.providerConfig")
-        .join(&FieldPath::of(&steps[..entry]))
-        .field(name)
+    let entry = steps.iter().rposition(is_index).map_or(0, |index| index + 1);
+    FieldPath::from("spec.providerConfig").join(&FieldPath::of(&steps[..entry])).field(name)
 }
 
 /// Names entries of one kind, as in ``regions `a` and `b` ``, listing at most about `limit`.
@@ -142,10 +124,7 @@ pub(super) fn describe_names<'n>(
 ) -> String {
     let names = Vec::from_iter(names);
     let suffix = if names.len() == 1 { "" } else { "s" };
-    format!(
-        "{noun}{suffix} {}",
-        messages::quoted_short_list(names, limit)
-    )
+    format!("{noun}{suffix} {}", messages::quoted_short_list(names, limit))
 }
 
 /// The verb for a subject that consists of `count` names.

@@ -25,9 +25,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .map(|(position, _, version)| (version.accelerated_networking.span, entry_path(position)));
     let in_machine_type = || {
         let machine_types = section.config.machine_types.iter();
-        let mut flags = machine_types
-            .map(|entry| entry.accelerated_networking)
-            .enumerate();
+        let mut flags = machine_types.map(|entry| entry.accelerated_networking).enumerate();
         let (index, flag) = flags.find(|(_, flag)| flag.value == Some(true))?;
         let path = FieldPath::from("spec.providerConfig.machineTypes").index(index);
         Some((flag.span, path))
@@ -46,9 +44,6 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set the capability \
              to `[basic]` on machine types that do not support acceleration"
         ))
-        .also(
-            view.whole.machine_capabilities.span,
-            "the capability is missing here",
-        );
+        .also(view.whole.machine_capabilities.span, "the capability is missing here");
     reporter.report(report);
 }

@@ -120,10 +120,7 @@ fn report(
     let first = versions[0];
     let place = match regions {
         [""] => String::new(),
-        _ => format!(
-            " in {}",
-            names::describe_names("region", regions.iter().copied(), NAMED)
-        ),
+        _ => format!(" in {}", names::describe_names("region", regions.iter().copied(), NAMED)),
     };
     let reason = describe_cause(view, cause, versions.len() == 1);
     // The webhook accepts a flavor without an architecture, which another rule reports.
@@ -149,11 +146,8 @@ fn report(
         names::describe_names("machine type", machines, NAMED)
     );
     // The indices refer to the effective profile.
-    let spec = FieldPath::from(if view.parent.is_some() {
-        "status.cloudProfileSpec"
-    } else {
-        "spec"
-    });
+    let spec =
+        FieldPath::from(if view.parent.is_some() { "status.cloudProfileSpec" } else { "spec" });
     let images = spec.field("machineImages").index(first.image_index);
     let path = images.field("versions").index(first.version_index);
     let mut entries = view.artifacts.config.entries();
@@ -194,11 +188,7 @@ fn describe_cause(
     cause: LookupFailureKind,
     is_single: bool,
 ) -> String {
-    let subject = if is_single {
-        "the version"
-    } else {
-        "the versions"
-    };
+    let subject = if is_single { "the version" } else { "the versions" };
     match cause {
         LookupFailureKind::Absent => format!("`providerConfig` does not have {subject}"),
         LookupFailureKind::NoRegions => messages::artifacts::describe_unlisted(subject),

@@ -29,17 +29,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
     let matcher = view.matcher;
     let bastion = select_bastion(matcher, view.settings.now);
-    let (Some(machine), Some(chosen), Some(text)) = (
-        bastion.machine,
-        bastion.version,
-        bastion.version_text(matcher),
-    ) else {
+    let (Some(machine), Some(chosen), Some(text)) =
+        (bastion.machine, bastion.version, bastion.version_text(matcher))
+    else {
         return;
     };
-    let (machine, version) = (
-        &matcher.machines()[machine.index],
-        &matcher.versions()[chosen.index],
-    );
+    let (machine, version) =
+        (&matcher.machines()[machine.index], &matcher.versions()[chosen.index]);
     let (image, written) = (*version.image.name, *version.version.version());
     let Some(architecture) = machine.architecture else {
         return;
@@ -49,13 +45,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if name.span.is_elsewhere() && version_name.span.is_elsewhere() {
         return;
     }
-    let unavailable: HashSet<&str> = regions_without_machine_type(view.whole, *name)
-        .map(|region| *region.name)
-        .collect();
-    let regions: Vec<&str> = view
-        .region_names()
-        .filter(|region| !unavailable.contains(region))
-        .collect();
+    let unavailable: HashSet<&str> =
+        regions_without_machine_type(view.whole, *name).map(|region| *region.name).collect();
+    let regions: Vec<&str> =
+        view.region_names().filter(|region| !unavailable.contains(region)).collect();
     let catalog = view.artifacts.catalog(view.whole).for_bastion();
     for result in catalog.by_region(image, &text, machine.machine_type, architecture, &regions) {
         let Err(error) = result.found else { continue };

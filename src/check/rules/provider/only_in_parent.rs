@@ -16,10 +16,9 @@ rule!(
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let (fields, help) = match &context.error.what {
-        WebhookErrorKind::OnlyInParent { field } => (
-            messages::quoted(field),
-            "remove the field from the NamespacedCloudProfile".to_owned(),
-        ),
+        WebhookErrorKind::OnlyInParent { field } => {
+            (messages::quoted(field), "remove the field from the NamespacedCloudProfile".to_owned())
+        }
         WebhookErrorKind::OnlyImages { fields, allowed } => {
             let allowed = messages::quoted_list(["machineImages"].iter().chain(*allowed).copied());
             let help = format!("remove everything but {allowed} here");

@@ -24,9 +24,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
     let written_images = view.written.machine_images.iter();
-    for (index, (written, effective)) in written_images
-        .zip(&mutated.machine_images.value)
-        .enumerate()
+    for (index, (written, effective)) in
+        written_images.zip(&mutated.machine_images.value).enumerate()
     {
         let image = images.index(index);
         let versions = image.field("versions");
@@ -44,10 +43,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             let flavors = after.capability_flavors.iter();
             let flavors = flavors.map(|flavor| names::format_capabilities(&flavor.capabilities));
             let (verb, effective) = if after.capability_flavors.is_empty() {
-                (
-                    "removes",
-                    ", since its entry in `providerConfig` has none".to_owned(),
-                )
+                ("removes", ", since its entry in `providerConfig` has none".to_owned())
             } else {
                 (
                     "replaces",
@@ -96,10 +92,7 @@ fn label_differences(
     let mut unmatched = Vec::new();
     for (index, flavor) in before.capability_flavors.iter().enumerate() {
         let row = layout.row(&flavor.capabilities);
-        match remaining
-            .iter()
-            .position(|other| layout.row(&other.capabilities) == row)
-        {
+        match remaining.iter().position(|other| layout.row(&other.capabilities) == row) {
             Some(position) => drop(remaining.remove(position)),
             None => unmatched.push((index, flavor)),
         }
@@ -116,12 +109,11 @@ fn label_differences(
             )),
         }
     }
-    labels.extend(remaining.into_iter().map(|other| {
-        (
-            other.at,
-            "no matching flavor in `spec.machineImages`".to_owned(),
-        )
-    }));
+    labels.extend(
+        remaining
+            .into_iter()
+            .map(|other| (other.at, "no matching flavor in `spec.machineImages`".to_owned())),
+    );
     labels.truncate(2 * SHOWN);
     labels
 }
@@ -166,9 +158,8 @@ fn label_missing<'n>(
     name: Spanned<&str>,
     known: impl Iterator<Item = &'n str>,
 ) -> (Span, String) {
-    let suggestion = messages::closest_match(*name, known).map_or_else(String::new, |near| {
-        format!(" (it has {})", messages::quoted(near))
-    });
+    let suggestion = messages::closest_match(*name, known)
+        .map_or_else(String::new, |near| format!(" (it has {})", messages::quoted(near)));
     let quoted = messages::quoted(*name);
     let text = format!("`providerConfig` does not {verb} {quoted} here{suggestion}");
     (name.span, text)
@@ -185,11 +176,8 @@ fn sorted_rows<'t>(
     layout: &BitLayout<'t>,
     version: &MachineImageVersion<'t>,
 ) -> Vec<CapabilityRow<'t>> {
-    let mut rows: Vec<CapabilityRow<'t>> = version
-        .capability_flavors
-        .iter()
-        .map(|flavor| layout.row(&flavor.capabilities))
-        .collect();
+    let mut rows: Vec<CapabilityRow<'t>> =
+        version.capability_flavors.iter().map(|flavor| layout.row(&flavor.capabilities)).collect();
     rows.sort_unstable();
     rows
 }

@@ -16,16 +16,12 @@ pub(super) struct RegionalSettings<'t> {
 /// Returns the per-region lists in `providerConfig` and its `constraints`.
 pub(super) fn find_lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let config = Cursor::new(tree, text, view.item.object.node)
-        .field("spec")
-        .field("providerConfig");
+    let config =
+        Cursor::new(tree, text, view.item.object.node).field("spec").field("providerConfig");
     let mut lists = Vec::new();
     for (path, map) in [
         ("spec.providerConfig", config),
-        (
-            "spec.providerConfig.constraints",
-            config.field("constraints"),
-        ),
+        ("spec.providerConfig.constraints", config.field("constraints")),
     ] {
         for entry in map.node().into_iter().flat_map(|node| tree.entries(node)) {
             let name = tree.key(entry.key);

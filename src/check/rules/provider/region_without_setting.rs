@@ -26,21 +26,17 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         check_floating_pools(view, config, reporter);
     }
     for list in view.provided.provider.settings.of_regions {
-        let has_fallback = list
-            .otherwise
-            .is_some_and(|field| !config.field(field).string().is_empty());
-        let entries = config
-            .field(list.name)
-            .list(|entry| entry.field("region").string());
+        let has_fallback =
+            list.otherwise.is_some_and(|field| !config.field(field).string().is_empty());
+        let entries = config.field(list.name).list(|entry| entry.field("region").string());
         // The webhook rejects an empty list, and an entry without a region may apply to any.
         if has_fallback || entries.is_empty() || entries.iter().any(|region| region.is_empty()) {
             continue;
         }
         let mut listed: HashSet<&str> = entries.iter().map(|region| region.value).collect();
         // Another rule reports a region whose name is misspelled.
-        for settings in region_setting::find_lists(view)
-            .iter()
-            .filter(|settings| settings.name == list.name)
+        for settings in
+            region_setting::find_lists(view).iter().filter(|settings| settings.name == list.name)
         {
             listed.extend(unknown_region::find_typos(view, settings).into_values());
         }

@@ -34,10 +34,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             "worker pools use the flavors of all entries",
             "worker pools use the first with matching flavors",
         ),
-        EntrySelection::First | EntrySelection::FirstInAFormat => (
-            "worker pools use the first",
-            "worker pools use the first that lists their version",
-        ),
+        EntrySelection::First | EntrySelection::FirstInAFormat => {
+            ("worker pools use the first", "worker pools use the first that lists their version")
+        }
     };
     let lost = lost_in_merge::list_dropped_versions(view);
     let mut images: BTreeMap<&str, Span> = BTreeMap::new();
@@ -54,9 +53,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             let report = FindingBuilder::new(image.name.span, image_path(image_index), message)
                 .value(*image.name);
             reporter.report(
-                report
-                    .also(first, "first listed here")
-                    .help("put all versions under one entry"),
+                report.also(first, "first listed here").help("put all versions under one entry"),
             );
         }
         let mut versions: BTreeMap<(&str, &str, Option<bool>), Span> = BTreeMap::new();
@@ -66,11 +63,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 fields.architecture == ArchitectureAt::Version && version.flavors.is_empty();
             let key = (
                 *version.version,
-                if is_per_architecture {
-                    version.architecture()
-                } else {
-                    ""
-                },
+                if is_per_architecture { version.architecture() } else { "" },
                 version.accelerated_networking.value,
             );
             if !version.version.is_empty()
@@ -119,9 +112,7 @@ fn check_regions(
     let names_differ = || {
         regions.iter().enumerate().all(|(index, region)| {
             let before = &regions[..index];
-            !before
-                .iter()
-                .any(|other| strings_equal(*other.name, *region.name))
+            !before.iter().any(|other| strings_equal(*other.name, *region.name))
         })
     };
     if regions.len() <= MAX_PAIRWISE && names_differ() {
@@ -138,10 +129,7 @@ fn check_regions(
         let first_image = if *first.reference == *region.reference {
             "the same provider image".to_owned()
         } else {
-            format!(
-                "a different provider image, {}",
-                messages::quoted(*first.reference)
-            )
+            format!("a different provider image, {}", messages::quoted(*first.reference))
         };
         let message = format!(
             "region {} has two entries for architecture {}, and only the last entry is used. The \

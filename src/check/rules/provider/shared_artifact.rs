@@ -71,9 +71,7 @@ fn find_inherited_entries<'a>(
 ) -> Vec<ImageEntry<'a>> {
     const BUCKETS: usize = 4096;
 
-    let section = view
-        .parent
-        .and_then(|parent| parent.provided.as_ref()?.part.as_ref());
+    let section = view.parent.and_then(|parent| parent.provided.as_ref()?.part.as_ref());
     let Some(section) = section.filter(|_| !own.is_empty()) else {
         return Vec::new();
     };
@@ -186,8 +184,7 @@ impl Reuse<'_> {
             "is used for both {own} and {other}, so new nodes of one of them boot the wrong \
              operating system version"
         );
-        self.report(position, count, &problem, &other)
-            .help("use the image built for each version")
+        self.report(position, count, &problem, &other).help("use the image built for each version")
     }
 
     fn report_region(&self, position: (usize, usize), count: usize) -> FindingBuilder {

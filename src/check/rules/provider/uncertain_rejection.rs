@@ -52,9 +52,7 @@ pub(crate) fn downgrade_profile_errors(
         return;
     };
     // A field that only the base vouches for does not excuse an edit to what the extension checks.
-    let is_excused = fields
-        .iter()
-        .any(|(_, standing)| *standing != FieldStanding::InBase)
+    let is_excused = fields.iter().any(|(_, standing)| *standing != FieldStanding::InBase)
         || old.is_some_and(|old| {
             let same = |path| field_at(old.cursor(), path).same_as(field_at(item.cursor(), path));
             same("spec.providerConfig") && same("spec.machineImages")
@@ -62,8 +60,7 @@ pub(crate) fn downgrade_profile_errors(
     let is_replaced = |finding: &Finding| {
         let path = FieldPath::of(finding.field.below(&item.object.prefix).unwrap_or_default());
         let has_path = |item: &DecodedObject<'_>| {
-            path.find_node(&item.document.tree, item.object.node)
-                .is_some()
+            path.find_node(&item.document.tree, item.object.node).is_some()
         };
         fields.iter().any(|(field, _)| {
             let parent = field.path.parent().unwrap_or_default();
@@ -88,8 +85,6 @@ fn downgrade(finding: &mut Finding, unknown_field: &str) {
     (finding.origin, finding.severity) = (RULE.origin, RULE.severity);
     (finding.error_type, finding.stage, finding.fix) = (None, None, None);
     finding.afterwards = false;
-    finding.message = format!(
-        "unless the unknown field `{unknown_field}` lifts this rule, {}",
-        finding.message
-    );
+    finding.message =
+        format!("unless the unknown field `{unknown_field}` lifts this rule, {}", finding.message);
 }

@@ -39,10 +39,9 @@ fn describe_error(
     let has_flavors = version.is_some_and(|version| !version.flavors.is_empty());
     let architectures = view.vocabulary.architectures().iter();
     Some(match error.what {
-        WebhookErrorKind::Missing(MissingProviderField::Name(_)) => (
-            "an image has no name, so it is never used".to_owned(),
-            "set `name`",
-        ),
+        WebhookErrorKind::Missing(MissingProviderField::Name(_)) => {
+            ("an image has no name, so it is never used".to_owned(), "set `name`")
+        }
         WebhookErrorKind::Missing(MissingProviderField::Versions(image)) => (
             format!(
                 "image {} has no versions here, so the entry has no effect",
@@ -50,10 +49,9 @@ fn describe_error(
             ),
             "list its versions, or remove it",
         ),
-        WebhookErrorKind::Missing(MissingProviderField::Version) => (
-            "an entry has no version, so it is never used".to_owned(),
-            "set `version`",
-        ),
+        WebhookErrorKind::Missing(MissingProviderField::Version) => {
+            ("an entry has no version, so it is never used".to_owned(), "set `version`")
+        }
         WebhookErrorKind::Missing(MissingProviderField::Reference(field)) => (
             format!(
                 "`{field}` is missing or empty, so workers get no container image from this entry"
@@ -84,10 +82,7 @@ fn describe_error(
             "write `image` instead of flavors",
         ),
         WebhookErrorKind::UnregisteredCapability(name) => (
-            format!(
-                "the parent does not define capability {}",
-                messages::quoted(name)
-            ),
+            format!("the parent does not define capability {}", messages::quoted(name)),
             "remove the capability, or use one that the parent has",
         ),
         WebhookErrorKind::UnregisteredValue { capability, value } => (

@@ -20,12 +20,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         return None;
     };
     // Core validation reports architectures in `spec.machineImages`.
-    if context
-        .error
-        .field
-        .after(["spec", "machineImages"])
-        .is_some()
-    {
+    if context.error.field.after(["spec", "machineImages"]).is_some() {
         return None;
     }
     let near = architecture::suggest_architecture(value);
@@ -41,10 +36,5 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     );
     let report = context.report(message).value(value).help(help);
     let old = Spanned::new(value, context.error.span);
-    Some(edit::add_value_fix(
-        report,
-        context.view.item.text,
-        old,
-        near,
-    ))
+    Some(edit::add_value_fix(report, context.view.item.text, old, near))
 }

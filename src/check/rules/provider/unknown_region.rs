@@ -36,9 +36,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     for (entry, _, version) in view.entries() {
         for (place, mapping) in region_mapping::list_mappings(version) {
             let name = *mapping.name;
-            let expected = regions
-                .get(next)
-                .filter(|(known, _)| strings_equal(known, name));
+            let expected = regions.get(next).filter(|(known, _)| strings_equal(known, name));
             let position = match expected {
                 Some(_) => next,
                 None => *positions.entry(name).or_insert_with(|| {
@@ -59,9 +57,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     check_settings(view, reporter);
     let names: BTreeSet<&str> = mapped.keys().copied().collect();
     let mut foreign = Vec::new();
-    for (name, occurrences) in mapped
-        .into_iter()
-        .filter(|(name, _)| !name.is_empty() && !known.contains(name))
+    for (name, occurrences) in
+        mapped.into_iter().filter(|(name, _)| !name.is_empty() && !known.contains(name))
     {
         match intended_region(name, &known, &names) {
             Some(near) => reporter.report(report_typo(view, name, near, &occurrences)),
@@ -71,10 +68,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Images are often listed for all of a cloud's regions, so one note is enough.
     foreign.stable_sort_by_key(|(_, occurrences)| occurrences.span);
     if let Some((name, first)) = foreign.first() {
-        let entries: usize = foreign
-            .iter()
-            .map(|(_, occurrences)| occurrences.count)
-            .sum();
+        let entries: usize = foreign.iter().map(|(_, occurrences)| occurrences.count).sum();
         let images = match (entries, foreign.len()) {
             (1, _) => "this provider image".to_owned(),
             (_, 1) => format!("the {entries} provider images for it"),
@@ -162,9 +156,7 @@ fn suggest_region(
          region to the profile",
         messages::quoted(near)
     );
-    report
-        .help(help)
-        .maybe_also(view.find_region(near), "the profile uses this spelling")
+    report.help(help).maybe_also(view.find_region(near), "the profile uses this spelling")
 }
 
 /// The first location of a region name, and its number of occurrences.

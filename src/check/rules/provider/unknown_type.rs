@@ -35,20 +35,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     );
     // The `apiVersion` identifies a known extension even if the type has a custom name.
     let version = *config.field("apiVersion").string();
-    let group = |version: &str| {
-        version
-            .split_once('/')
-            .map_or(version, |(group, _)| group)
-            .to_owned()
-    };
-    let owner = provider::ALL
-        .iter()
-        .find(|provider| group(provider.api_version) == group(version));
-    let severity = if owner.is_some() || near.is_some() {
-        Severity::Warning
-    } else {
-        Severity::Note
-    };
+    let group =
+        |version: &str| version.split_once('/').map_or(version, |(group, _)| group).to_owned();
+    let owner = provider::ALL.iter().find(|provider| group(provider.api_version) == group(version));
+    let severity =
+        if owner.is_some() || near.is_some() { Severity::Warning } else { Severity::Note };
     let message = match owner {
         Some(owner) => format!(
             "{message}. The `apiVersion` in `providerConfig` belongs to type {}",

@@ -82,10 +82,9 @@ pub(super) fn report(
         UnlistedEntry::Image(_) => {
             report.maybe_also(near.and_then(find_image), "similarly named image")
         }
-        UnlistedEntry::Version(key) => report.maybe_also(
-            find_image(key.image),
-            "this image does not list the version",
-        ),
+        UnlistedEntry::Version(key) => {
+            report.maybe_also(find_image(key.image), "this image does not list the version")
+        }
         UnlistedEntry::MachineType(_) => report,
     };
     let old = Spanned::new(value, context.error.span);

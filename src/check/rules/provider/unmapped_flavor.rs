@@ -20,14 +20,12 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     // A matching entry could be in an undecodable part.
     let is_certain = |key| context.index().are_flavors_decoded(key);
     match context.error.what {
-        WebhookErrorKind::UnmappedFlavor {
-            of,
-            flavor: ref capabilities,
-        } if is_certain(of) => Some(report_flavor(context, of, capabilities)),
-        WebhookErrorKind::UnmappedArchitecture {
-            of,
-            architecture: name,
-        } if is_certain(of) => Some(report_architecture(context, of, name)),
+        WebhookErrorKind::UnmappedFlavor { of, flavor: ref capabilities } if is_certain(of) => {
+            Some(report_flavor(context, of, capabilities))
+        }
+        WebhookErrorKind::UnmappedArchitecture { of, architecture: name } if is_certain(of) => {
+            Some(report_architecture(context, of, name))
+        }
         _ => None,
     }
 }
@@ -37,15 +35,10 @@ fn report_flavor<'a>(
     key: ImageVersionName<'a>,
     flavor: &Capabilities<'a>,
 ) -> FindingBuilder {
-    let lists_flavors = context
-        .index()
-        .core(key)
-        .is_some_and(|version| !version.capability_flavors.is_empty());
-    let implied = if lists_flavors {
-        ""
-    } else {
-        " (implied because the version lists no flavors)"
-    };
+    let lists_flavors =
+        context.index().core(key).is_some_and(|version| !version.capability_flavors.is_empty());
+    let implied =
+        if lists_flavors { "" } else { " (implied because the version lists no flavors)" };
     let message = format!(
         "{} of {} has no exact match in `providerConfig`{implied}{}",
         names::describe_flavor(flavor),
@@ -60,18 +53,16 @@ fn report_flavor<'a>(
         return report.help(add);
     }
     match context.index().find_closest_mapped(key, flavor) {
-        Some((nearest, difference)) if difference.is_empty() => report
-            .also(nearest.at, "this flavor matches, but its entry is ignored")
-            .help(format!(
+        Some((nearest, difference)) if difference.is_empty() => {
+            report.also(nearest.at, "this flavor matches, but its entry is ignored").help(format!(
                 "{} uses only one of a version's duplicate entries: put all flavors in a single \
                  entry",
                 context.extension()
-            )),
+            ))
+        }
         Some((nearest, difference)) => report
             .also(nearest.at, format!("closest match: {difference}"))
-            .help(format!(
-                "{add}. Add such a flavor, or correct the closest match"
-            )),
+            .help(format!("{add}. Add such a flavor, or correct the closest match")),
         None => match entries.last() {
             Some(entry) => report
                 .also(entry.version.span, "this entry has no flavors")
@@ -111,10 +102,7 @@ fn report_architecture(
     let known = if mapped.is_empty() {
         String::new()
     } else {
-        format!(
-            ". The version has provider images for {}",
-            messages::quoted_list(mapped)
-        )
+        format!(". The version has provider images for {}", messages::quoted_list(mapped))
     };
     let add = match fields.architecture {
         ArchitectureAt::Nowhere => {
@@ -126,9 +114,8 @@ fn report_architecture(
             "add a provider image with `architecture: {architecture}` (the default is `amd64`)"
         ),
     };
-    let report = report.help(format!(
-        "{add}, or do not list the architecture in `spec.machineImages`{known}"
-    ));
+    let report = report
+        .help(format!("{add}, or do not list the architecture in `spec.machineImages`{known}"));
     let span = entries.last().map(|entry| entry.version.span);
     report.maybe_also(span, "the version is mapped here")
 }

@@ -23,10 +23,9 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         return None;
     }
     let subject = match view.parent {
-        Some(_) => format!(
-            "neither `providerConfig` nor the parent {} has",
-            names::quote_parent(view)
-        ),
+        Some(_) => {
+            format!("neither `providerConfig` nor the parent {} has", names::quote_parent(view))
+        }
         None => "`providerConfig` does not map".to_owned(),
     };
     let message = format!(
@@ -52,11 +51,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         let help =
             format!("add the image to `spec.providerConfig.machineImages`; that list {contents}");
         let span = view.config().map(|section| section.config.images.span);
-        return Some(
-            report
-                .help(help)
-                .maybe_also(span, "the images of `providerConfig`"),
-        );
+        return Some(report.help(help).maybe_also(span, "the images of `providerConfig`"));
     };
     let help = format!(
         "`providerConfig` has an entry for `{}`. Use exactly the same name in both places, or add \

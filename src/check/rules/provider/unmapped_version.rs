@@ -20,10 +20,9 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::UnmappedVersion(key) if is_certain(key) => {
             Some(report_version(context, key))
         }
-        WebhookErrorKind::VersionsNotMapped {
-            image,
-            ref versions,
-        } if is_certain(ImageVersionName::for_image(image)) => {
+        WebhookErrorKind::VersionsNotMapped { image, ref versions }
+            if is_certain(ImageVersionName::for_image(image)) =>
+        {
             let message = format!(
                 "image {} of `providerConfig` lacks versions that the profile has: {}",
                 messages::quoted(image),
@@ -43,16 +42,9 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
             names::quote_parent(context.view),
             names::describe_version(key)
         ),
-        None => format!(
-            "`providerConfig` does not map {}",
-            names::describe_version(key)
-        ),
+        None => format!("`providerConfig` does not map {}", names::describe_version(key)),
     };
-    let message = format!(
-        "{subject}{}{}",
-        context.consequence_suffix(),
-        context.index_note()
-    );
+    let message = format!("{subject}{}{}", context.consequence_suffix(), context.index_note());
     let report = context.report(message).value(key.version);
     let Some(image) = context.index().image(key) else {
         return report.help(format!(
@@ -74,21 +66,14 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
     if let Some(equivalent) = context.index().equivalent_version(image, key.version) {
         let written = messages::quoted(*equivalent.version);
         let report = report
-            .also(
-                equivalent.version.span,
-                "the version is mapped under this spelling",
-            )
+            .also(equivalent.version.span, "the version is mapped under this spelling")
             .help(format!(
                 "`providerConfig` spells the version {written}. Use the same spelling in both \
                  places"
             ));
         // Do not rename a mapping that another version of the profile uses.
         let version = *equivalent.version;
-        if context
-            .index()
-            .core(ImageVersionName { version, ..key })
-            .is_some()
-        {
+        if context.index().core(ImageVersionName { version, ..key }).is_some() {
             return report;
         }
         let edit = replace_scalar(context.view.item.text, equivalent.version, key.version);
@@ -97,15 +82,9 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
     }
     let versions = image.versions.iter().map(|entry| *entry.version);
     let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);
-    let known = if versions.is_empty() {
-        String::new()
-    } else {
-        format!("; it has {versions}")
-    };
-    report
-        .also(image.name.span, "the image is mapped here")
-        .help(format!(
-            "add the version to the image {} of `providerConfig`{known}",
-            messages::quoted(key.image)
-        ))
+    let known = if versions.is_empty() { String::new() } else { format!("; it has {versions}") };
+    report.also(image.name.span, "the image is mapped here").help(format!(
+        "add the version to the image {} of `providerConfig`{known}",
+        messages::quoted(key.image)
+    ))
 }

@@ -21,10 +21,9 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         WebhookErrorKind::UnregisteredCapability(name) if !is_copied() => {
             Some(report_capability(context, name))
         }
-        WebhookErrorKind::UnregisteredValue {
-            capability,
-            value: text,
-        } if !is_copied() => Some(report_value(context, capability, text)),
+        WebhookErrorKind::UnregisteredValue { capability, value: text } if !is_copied() => {
+            Some(report_value(context, capability, text))
+        }
         _ => None,
     }
 }
@@ -60,9 +59,7 @@ fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> Find
             .into_iter()
             .flat_map(|definition| definition.values.iter().map(|value| value.value))
     };
-    let listed = flavor.map_or(&[][..], |flavor| {
-        declared_values(&flavor.capabilities, name)
-    });
+    let listed = flavor.map_or(&[][..], |flavor| declared_values(&flavor.capabilities, name));
     let near = messages::closest_unused_match(value, known(), |near| {
         listed.iter().any(|value| value.value == near)
     });

@@ -48,10 +48,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
         let machines = view.matcher.machines().iter();
         let classes = machines
             .filter(|machine| machine.is_usable() && seen.insert(machine.class))
-            .map(|machine| MachineRepresentative {
-                machine,
-                row: OnceCell::new(),
-            });
+            .map(|machine| MachineRepresentative { machine, row: OnceCell::new() });
         Self {
             view,
             catalog,
@@ -82,8 +79,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
     }
 
     fn spend(&self, comparisons: usize) {
-        self.budget
-            .update(|budget| budget.saturating_sub(comparisons));
+        self.budget.update(|budget| budget.saturating_sub(comparisons));
     }
 
     /// Spends the cost of scanning a version's mappings once per region.
@@ -143,9 +139,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
             return None;
         }
         let mut failures = FailedLookups::new();
-        let artifacts = self
-            .catalog
-            .regional_artifacts(image, version, &self.regions);
+        let artifacts = self.catalog.regional_artifacts(image, version, &self.regions);
         for MachineRepresentative { machine, row } in admitted {
             let row = row.get_or_init(|| {
                 let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
@@ -157,10 +151,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
                 // Another rule reports a selected flavor that has no architecture.
                 let is_reported =
                     |kind: &LookupFailureKind| *kind != LookupFailureKind::NoArchitecture;
-                let Some(cause) = error
-                    .as_ref()
-                    .and_then(classify_failure)
-                    .filter(is_reported)
+                let Some(cause) = error.as_ref().and_then(classify_failure).filter(is_reported)
                 else {
                     continue;
                 };

@@ -35,8 +35,5 @@ pub(in crate::check::rules) fn report_zones(
 }
 
 fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
-    ShootView::report(
-        error,
-        format!("{problem}. The extension's webhook rejects the Shoot"),
-    )
+    ShootView::report(error, format!("{problem}. The extension's webhook rejects the Shoot"))
 }

@@ -14,10 +14,9 @@ rule!(
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {
-        WebhookErrorKind::NotAZone {
-            partition,
-            ref zones,
-        } => report_unknown_zone(context, partition, zones),
+        WebhookErrorKind::NotAZone { partition, ref zones } => {
+            report_unknown_zone(context, partition, zones)
+        }
         WebhookErrorKind::SeveralZones { region, count } => {
             report_several_zones(context, region, count)
         }
@@ -34,10 +33,7 @@ fn report_unknown_zone(
     let known = if zones.is_empty() {
         "no region has zones".to_owned()
     } else {
-        format!(
-            "available zones: {}",
-            messages::quoted_short_list(zones.iter().copied(), 10)
-        )
+        format!("available zones: {}", messages::quoted_short_list(zones.iter().copied(), 10))
     };
     let message = format!(
         "partition {} is not a zone of any region in `spec.regions`",

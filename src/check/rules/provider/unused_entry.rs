@@ -33,12 +33,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let images = view.artifacts.config.images.iter().enumerate();
     for (index, image) in images.filter(|(_, image)| !image.name.is_empty()) {
         let Some(versions) = known.get(*image.name) else {
-            reporter.report(report_unknown_image(
-                view,
-                index,
-                image,
-                known.keys().copied(),
-            ));
+            reporter.report(report_unknown_image(view, index, image, known.keys().copied()));
             continue;
         };
         let mapped = image.versions.iter().map(|entry| entry.version);

@@ -97,13 +97,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         list_names(*zones, &region.field("zones"))
     });
     let zones = zones.collect();
-    report(
-        view,
-        "regions[].zones",
-        SettingTarget::Zone,
-        zones,
-        reporter,
-    );
+    report(view, "regions[].zones", SettingTarget::Zone, zones, reporter);
 }
 
 /// The names in a list, with their paths.
@@ -144,12 +138,8 @@ fn report(
         target.list(),
         if unused.len() == 1 { "" } else { "s" }
     );
-    reporter.report(
-        FindingBuilder::new(first.span, path, message)
-            .value(first.value)
-            .help(
-                "remove unused settings, or add the missing region, zone or machine type to the \
+    reporter.report(FindingBuilder::new(first.span, path, message).value(first.value).help(
+        "remove unused settings, or add the missing region, zone or machine type to the \
                  profile",
-            ),
-    );
+    ));
 }

@@ -33,12 +33,7 @@ fn report(
     first: &ShapeProblem,
 ) -> FindingBuilder {
     let (tree, text) = (&view.item.document.tree, view.item.text);
-    let names = || {
-        problems
-            .iter()
-            .filter_map(|problem| problem.key)
-            .map(|key| tree.key(key))
-    };
+    let names = || problems.iter().filter_map(|problem| problem.key).map(|key| tree.key(key));
     let shown = names().next().unwrap_or("architecture");
     let message = format!(
         "a `providerConfig` flavor must nest {} under `capabilities`; only flavors in \
@@ -47,11 +42,7 @@ fn report(
     );
     let report = FindingBuilder::new(first.span, &first.field, message)
         .value(shown)
-        .intended_field(
-            flavor_path(&first.field)
-                .unwrap_or_default()
-                .field("capabilities"),
-        )
+        .intended_field(flavor_path(&first.field).unwrap_or_default().field("capabilities"))
         .help(format!(
             "write `- capabilities: {{{shown}: […]}}` here, next to the image reference. Use `- \
              {shown}: […]` only in `spec.machineImages`"

@@ -73,13 +73,8 @@ impl<'a> ProviderConfigView<'a> {
     /// The version entries of these images, each with its (image, version) indices.
     pub(super) fn entries(
         &self,
-    ) -> impl Iterator<
-        Item = (
-            (usize, usize),
-            &'a ProviderImage<'a>,
-            &'a ProviderVersion<'a>,
-        ),
-    > + use<'a> {
+    ) -> impl Iterator<Item = ((usize, usize), &'a ProviderImage<'a>, &'a ProviderVersion<'a>)> + use<'a>
+    {
         let section = self.config().into_iter();
         section.flat_map(|section| section.config.entries())
     }
@@ -102,11 +97,7 @@ impl<'a> ProviderConfigView<'a> {
 
     /// The regions in which provider images are looked up: one unnamed region if images are global.
     pub(super) fn lookup_regions(&self, catalog: &Catalog<'_, '_>) -> Vec<&'a str> {
-        if catalog.is_regional() {
-            self.region_names().collect()
-        } else {
-            vec![""]
-        }
+        if catalog.is_regional() { self.region_names().collect() } else { vec![""] }
     }
 
     /// The spans of the flavors in `spec.machineImages`. Those that the mutating webhook has copied

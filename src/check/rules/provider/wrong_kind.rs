@@ -52,24 +52,21 @@ fn report_api_version(
     version: &str,
     span: Span,
 ) -> FindingBuilder {
-    let owner = provider::ALL
-        .iter()
-        .find(|other| other.api_version == version);
+    let owner = provider::ALL.iter().find(|other| other.api_version == version);
     let problem = match owner {
         Some(owner) => format!("this `providerConfig` is for {}", owner.title),
-        None if version.ends_with("/__internal") => format!(
-            "apiVersion {} is internal to the API server",
-            messages::quoted(version)
-        ),
+        None if version.ends_with("/__internal") => {
+            format!("apiVersion {} is internal to the API server", messages::quoted(version))
+        }
         None => format!("apiVersion {} is unknown", messages::quoted(version)),
     };
     let message = format!(
         "{problem}, so {} cannot decode it. cpcap did not check the rest of `providerConfig`",
         names::describe_extension(view)
     );
-    let type_span = view.parent.map_or(view.core.provider_type.span, |parent| {
-        parent.profile.provider_type.span
-    });
+    let type_span = view
+        .parent
+        .map_or(view.core.provider_type.span, |parent| parent.profile.provider_type.span);
     let report =
         FindingBuilder::new(span, "spec.providerConfig.apiVersion", message).value(version);
     let type_span = Some(type_span).filter(|span| !span.is_empty());
@@ -130,10 +127,8 @@ fn report_missing_header(
         match view.provided.provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords =>
                 format!(", and rejects the {}", names::object_kind(view)),
-            ValidatingComponent::Controller | ValidatingComponent::Nobody => format!(
-                "; the API server still admits the {}",
-                names::object_kind(view)
-            ),
+            ValidatingComponent::Controller | ValidatingComponent::Nobody =>
+                format!("; the API server still admits the {}", names::object_kind(view)),
         }
     );
     let report = FindingBuilder::new(section.span(), "spec.providerConfig", message);
@@ -142,10 +137,7 @@ fn report_missing_header(
         lacks_kind.then_some(("kind", CONFIG_KIND)),
     ];
     let lines: Vec<_> = lines.into_iter().flatten().collect();
-    report.maybe_safe_fix(
-        format!("add {fields}"),
-        insert_header(view, section, &lines),
-    )
+    report.maybe_safe_fix(format!("add {fields}"), insert_header(view, section, &lines))
 }
 
 /// Builds the edit that adds absent fields. Fields that are present but empty get no fix.
@@ -157,7 +149,5 @@ fn insert_header(
     let tree = &view.item.document.tree;
     let node = section.cursor.node()?;
     let absent = lines.iter().all(|(name, _)| tree.get(node, name).is_none());
-    absent
-        .then(|| prepend_entries(tree, view.item.text, node, lines))
-        .flatten()
+    absent.then(|| prepend_entries(tree, view.item.text, node, lines)).flatten()
 }

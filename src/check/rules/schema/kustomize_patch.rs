@@ -14,10 +14,7 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let evidence = match &view.item.patch {
         Some(PatchEvidence::Listed(kustomization)) => {
-            format!(
-                "{} lists this file as a patch",
-                messages::quoted(kustomization)
-            )
+            format!("{} lists this file as a patch", messages::quoted(kustomization))
         }
         Some(PatchEvidence::Directive(key)) => {
             format!("{} marks this as a Kustomize patch", messages::quoted(key))
@@ -25,9 +22,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         None => return,
     };
     let tree = &view.item.document.tree;
-    let key = tree
-        .get(view.item.object.node, "kind")
-        .map_or(view.item.object.node, |entry| entry.value);
+    let key =
+        tree.get(view.item.object.node, "kind").map_or(view.item.object.node, |entry| entry.value);
     let message = format!(
         "{evidence}: a patch is not a complete object, so cpcap checked only field names and types"
     );

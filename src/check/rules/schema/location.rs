@@ -30,11 +30,7 @@ pub(crate) fn enclosing_objects(
     for (depth, step) in path.steps().iter().enumerate() {
         if let Some(owner) = object_type {
             let path = FieldPath::of(&path.steps()[..depth]);
-            owners.push(EnclosingObject {
-                object_type: owner,
-                path,
-                node,
-            });
+            owners.push(EnclosingObject { object_type: owner, path, node });
         }
         let next = match (step, object_type, shape) {
             (PathStep::Name(name), Some(owner), _) => owner
@@ -70,12 +66,8 @@ pub(crate) fn find_flavor(view: &ObjectView<'_>, path: &FieldPath) -> Option<Nod
     let (version, index) = flavor_step(path)?;
     // Extend the path by one step, so that the innermost enclosing object is the version.
     let list = FieldPath::of(version).field("capabilityFlavors");
-    let flavors = tree
-        .get(
-            enclosing_objects(view, &list).0.last()?.node,
-            "capabilityFlavors",
-        )?
-        .value;
+    let flavors =
+        tree.get(enclosing_objects(view, &list).0.last()?.node, "capabilityFlavors")?.value;
     tree.items(flavors).get(index).copied()
 }
 
@@ -105,10 +97,9 @@ pub(crate) fn substring_span(
     range: Range<usize>,
 ) -> Span {
     match unquoted_span(tree, text, node) {
-        Some(content) if range.end <= content.len() && !range.is_empty() => Span::new(
-            content.start as usize + range.start,
-            content.start as usize + range.end,
-        ),
+        Some(content) if range.end <= content.len() && !range.is_empty() => {
+            Span::new(content.start as usize + range.start, content.start as usize + range.end)
+        }
         _ => tree.span(node),
     }
 }
@@ -124,23 +115,15 @@ pub(crate) fn unquoted_span(tree: &Tree<'_>, text: &str, node: NodeId) -> Option
         Style::SingleQuoted | Style::DoubleQuoted => 1,
         Style::Literal | Style::Folded => return None,
     };
-    let content = Span::new(
-        span.start as usize + quotes,
-        (span.end as usize).saturating_sub(quotes),
-    );
+    let content =
+        Span::new(span.start as usize + quotes, (span.end as usize).saturating_sub(quotes));
     (text.get(content.range()) == Some(value)).then_some(content)
 }
 
 /// Whether the node is a plain scalar, and neither an alias nor tagged.
 pub(crate) fn is_plain(tree: &Tree<'_>, node: NodeId) -> bool {
     tree.tag(node).is_none()
-        && matches!(
-            tree.node(node).kind,
-            NodeKind::Scalar {
-                style: Style::Plain,
-                ..
-            }
-        )
+        && matches!(tree.node(node).kind, NodeKind::Scalar { style: Style::Plain, .. })
 }
 
 /// Whether an unknown flavor field looks like a capability: a list of strings whose name resembles
@@ -160,11 +143,7 @@ pub(in crate::check::rules) fn is_unwrapped(view: &ObjectView<'_>, problem: &Sha
     }
     let steps = enclosing_objects(view, &problem.field).0;
     let fields = || {
-        steps
-            .last()
-            .map_or(&[][..], |step| step.object_type.fields)
-            .iter()
-            .map(|field| field.name)
+        steps.last().map_or(&[][..], |step| step.object_type.fields).iter().map(|field| field.name)
     };
     fields().any(|field| field == "capabilities")
         && messages::closest_match(name, fields()).is_none()

@@ -34,11 +34,8 @@ pub(crate) fn correct_location(
     };
     let steps = enclosing_objects(view, &problem.field).0;
     let (owner, outer) = steps.split_last()?;
-    if near(
-        name,
-        owner.object_type.fields.iter().map(|field| field.name),
-    )
-    .is_some_and(|intended| differs_by_one_typo(name, intended))
+    if near(name, owner.object_type.fields.iter().map(|field| field.name))
+        .is_some_and(|intended| differs_by_one_typo(name, intended))
     {
         return None;
     }
@@ -87,12 +84,8 @@ pub(crate) fn find_field_paths(kind: &str, name: &str) -> Vec<String> {
 
 /// Returns the path patterns of all fields with this name, as if `root` were the spec.
 fn search_type(root: &'static Type, name: &str) -> Vec<String> {
-    let mut search = SchemaSearch {
-        name,
-        seen: BTreeSet::new(),
-        path: Vec::new(),
-        matches: Vec::new(),
-    };
+    let mut search =
+        SchemaSearch { name, seen: BTreeSet::new(), path: Vec::new(), matches: Vec::new() };
     search.visit_type(root);
     search.matches
 }
@@ -114,14 +107,9 @@ impl SchemaSearch<'_> {
         for field in object_type.fields {
             if field.name == self.name {
                 let outer = self.path.iter().map(|field| {
-                    format!(
-                        ".{}{}",
-                        field.name,
-                        if is_list(&field.shape) { "[]" } else { "" }
-                    )
+                    format!(".{}{}", field.name, if is_list(&field.shape) { "[]" } else { "" })
                 });
-                self.matches
-                    .push(format!("spec{}.{}", outer.collect::<String>(), field.name));
+                self.matches.push(format!("spec{}.{}", outer.collect::<String>(), field.name));
             }
             if let Some(inner) = find_object_type(&field.shape) {
                 self.path.push(field);
@@ -137,10 +125,9 @@ impl SchemaSearch<'_> {
 pub(crate) fn is_setting(view: &ObjectView<'_>, owner: &EnclosingObject, name: &str) -> bool {
     let spec = view.item.cursor().field("spec");
     let (provider_type, settings) = match view.item.object.kind {
-        ObjectKind::Shoot => (
-            spec.field("provider").field("type"),
-            owner.path.after(["spec", "provider"]).is_some(),
-        ),
+        ObjectKind::Shoot => {
+            (spec.field("provider").field("type"), owner.path.after(["spec", "provider"]).is_some())
+        }
         ObjectKind::CloudProfile | ObjectKind::NamespacedCloudProfile => {
             (spec.field("type"), owner.path == "spec")
         }

@@ -37,18 +37,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         )
         .value(value);
         reporter.report(
-            match (
-                parse_days_as_hours(value),
-                unquoted_span(tree, text, problem.node),
-            ) {
+            match (parse_days_as_hours(value), unquoted_span(tree, text, problem.node)) {
                 (Some(hours), Some(span)) => {
                     let intended = format!("{hours}h");
                     report
                         .help(format!("write days in hours: `{intended}`"))
-                        .safe_fix(
-                            format!("write `{intended}`"),
-                            edit::replace_span(span, intended),
-                        )
+                        .safe_fix(format!("write `{intended}`"), edit::replace_span(span, intended))
                 }
                 _ => report.help("write numbers with units, such as `20m` or `1h30m`"),
             },
@@ -58,9 +52,5 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 
 /// The hours of a duration such as `7d`.
 fn parse_days_as_hours(value: &str) -> Option<u32> {
-    value
-        .strip_suffix('d')?
-        .parse::<u32>()
-        .ok()?
-        .checked_mul(24)
+    value.strip_suffix('d')?.parse::<u32>().ok()?.checked_mul(24)
 }

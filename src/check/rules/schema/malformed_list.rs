@@ -21,9 +21,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let text = other.text.get(span.range()).unwrap_or_default();
     let is_marker = yaml::template(text).is_some();
     // `yaml/unrendered-template` reports this.
-    let is_open = foreign
-        .kind
-        .is_some_and(|kind| yaml::template(kind).is_some());
+    let is_open = foreign.kind.is_some_and(|kind| yaml::template(kind).is_some());
     if fault == ListFault::NoList && is_open {
         return;
     }

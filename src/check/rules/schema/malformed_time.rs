@@ -29,19 +29,17 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             message,
         )
         .value(value);
-        reporter.report(
-            match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
-                (Some(time), Some(span)) => report
-                    .help(format!("write `{time}`"))
-                    .safe_fix(format!("write `{time}`"), edit::replace_span(span, time)),
-                (Some(time), None) => report.help(format!("write `{time}`")),
-                (None, _) if is_date(value) => report.help(format!(
-                    "add the time of day: `{value}T23:59:59Z` for the end of the day, or \
+        reporter.report(match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
+            (Some(time), Some(span)) => report
+                .help(format!("write `{time}`"))
+                .safe_fix(format!("write `{time}`"), edit::replace_span(span, time)),
+            (Some(time), None) => report.help(format!("write `{time}`")),
+            (None, _) if is_date(value) => report.help(format!(
+                "add the time of day: `{value}T23:59:59Z` for the end of the day, or \
                      `{value}T00:00:00Z` for its start"
-                )),
-                (None, _) => report.help("write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
-            },
-        );
+            )),
+            (None, _) => report.help("write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
+        });
     }
 }
 

@@ -37,10 +37,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             )
             .value(number)
             .help(format!("write the unit, such as `{number}{unit}`"))
-            .unsafe_fix(
-                format!("write `{number}{unit}`"),
-                edit::replace_span(span, replacement),
-            ),
+            .unsafe_fix(format!("write `{number}{unit}`"), edit::replace_span(span, replacement)),
         );
     });
 }
@@ -48,9 +45,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 /// Returns the memory of a machine type in `text`, if this rule reports it.
 pub(crate) fn find_bytes_without_unit(text: &str, machine_type: &MachineType<'_>) -> Option<i128> {
     let bytes = machine_type.memory.as_ref()?.whole_units()?;
-    let number = text
-        .get(machine_type.memory.span.range())?
-        .trim_matches(['"', '\'']);
+    let number = text.get(machine_type.memory.span.range())?.trim_matches(['"', '\'']);
     let is_plain = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
     (is_plain && (1..MIN_PLAUSIBLE_BYTES).contains(&bytes)).then_some(bytes)
 }

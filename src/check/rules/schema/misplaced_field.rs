@@ -67,10 +67,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ),
         };
         let workaround = workaround.map(|workaround| {
-            format!(
-                "{workaround} (cpcap knows Gardener up to {})",
-                GardenerRelease::LAST_DESCRIBED
-            )
+            format!("{workaround} (cpcap knows Gardener up to {})", GardenerRelease::LAST_DESCRIBED)
         });
         let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)

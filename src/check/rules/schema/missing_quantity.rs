@@ -23,8 +23,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let missing: Vec<&str> = ["cpu", "gpu", "memory"]
             .into_iter()
             .filter(|field| {
-                tree.get(node, field)
-                    .is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
+                tree.get(node, field).is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
             })
             .collect();
         if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
@@ -43,9 +42,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         // Most machines have no GPU, so 0 is probably intended.
-        let report = report
-            .severity(Severity::Note)
-            .help("write `gpu: \"0\"` if the machine has no GPU");
+        let report =
+            report.severity(Severity::Note).help("write `gpu: \"0\"` if the machine has no GPU");
         let edit = insert_entry_after(tree, text, node, "cpu", "gpu", "0".into());
         reporter.report(report.maybe_safe_fix("write `gpu: \"0\"`", edit));
     });

@@ -81,10 +81,11 @@ fn rule_for(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<&'static Ru
             &misplaced_field::RULE
         }
         ShapeKind::UnknownField { .. } => &unknown_field::RULE,
-        ShapeKind::WrongType {
-            expected: ExpectedType::List,
-            found: ActualValue::Map,
-        } if is_wrapped(&problem.field) => &wrapped_flavor::RULE,
+        ShapeKind::WrongType { expected: ExpectedType::List, found: ActualValue::Map }
+            if is_wrapped(&problem.field) =>
+        {
+            &wrapped_flavor::RULE
+        }
         ShapeKind::WrongType { .. } => &wrong_type::RULE,
         ShapeKind::OutOfRange { .. } => &number_out_of_range::RULE,
         ShapeKind::Time(_) => &malformed_time::RULE,
@@ -119,10 +120,8 @@ fn filter_problems<'a>(
 ) -> impl Iterator<Item = &'a ShapeProblem> {
     let unknown = |problem: &ShapeProblem| matches!(problem.kind, ShapeKind::UnknownField { .. });
     // A `providerConfig` of the wrong kind is reported only as such.
-    let config_problems = view
-        .part
-        .filter(|part| !part.is_foreign())
-        .map_or(&[][..], |part| &part.problems);
+    let config_problems =
+        view.part.filter(|part| !part.is_foreign()).map_or(&[][..], |part| &part.problems);
     view.item
         .shape
         .iter()
@@ -141,10 +140,7 @@ fn describe_consequence(
     problem: &ShapeProblem,
     server_outcome: &str,
 ) -> String {
-    match view
-        .part
-        .filter(|_| problem.field.after(["spec", "providerConfig"]).is_some())
-    {
+    match view.part.filter(|_| problem.field.after(["spec", "providerConfig"]).is_some()) {
         Some(part) => format!("the {} extension cannot decode it", part.provider.title),
         None => format!("the API server {server_outcome}"),
     }

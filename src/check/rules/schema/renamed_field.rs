@@ -27,11 +27,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         };
         let removal = find_field_change(view.item.object.kind.as_str(), &problem.field)
             .map(|change| format!(" (since Gardener {})", change.release));
-        let message = format!(
-            "the field `{name}` {}{}",
-            rename.status,
-            removal.unwrap_or_default()
-        );
+        let message =
+            format!("the field `{name}` {}{}", rename.status, removal.unwrap_or_default());
         let mut help = rename.help.to_owned();
         if let FieldMigration::Stage(classification) = rename.change {
             let date = view.item.document.tree.raw(problem.node, view.item.text);
@@ -40,9 +37,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                  startTime: {date}}}`"
             );
         }
-        let report = FindingBuilder::new(problem.span, &problem.field, message)
-            .value(name)
-            .help(help);
+        let report =
+            FindingBuilder::new(problem.span, &problem.field, message).value(name).help(help);
         let steps = enclosing_objects(view, &problem.field).0;
         reporter.report(match (problem.key, steps.last()) {
             (Some(key), Some(step)) => {
@@ -70,16 +66,11 @@ fn add_migration_fix(
         }
         FieldMigration::Definitions if is_absent("machineCapabilities") => {
             let list = tree.value(problem.node) == NodeValue::Sequence;
-            let values = if list {
-                Some(Vec::new())
-            } else {
-                map_to_definitions(tree, text, problem.node)
-            };
+            let values =
+                if list { Some(Vec::new()) } else { map_to_definitions(tree, text, problem.node) };
             match values.zip(rename_key(tree, text, key, "machineCapabilities")) {
-                Some((values, edit)) => report.safe_fix(
-                    "write it as `machineCapabilities`",
-                    [vec![edit], values].concat(),
-                ),
+                Some((values, edit)) => report
+                    .safe_fix("write it as `machineCapabilities`", [vec![edit], values].concat()),
                 None => report,
             }
         }
@@ -112,16 +103,11 @@ fn add_migration_fix(
 fn is_only_moved_field(view: &ObjectView<'_>, map: NodeId, parent: &str) -> bool {
     let tree = &view.item.document.tree;
     let moves = |name: &str| {
-        ["v1beta1.Worker", "v1beta1.MachineImageVersion"]
-            .iter()
-            .any(|owner| {
-                find_rename(owner, name).is_some_and(
-                    |rename| matches!(rename.change, FieldMigration::Under(to, _) if to == parent),
-                )
-            })
+        ["v1beta1.Worker", "v1beta1.MachineImageVersion"].iter().any(|owner| {
+            find_rename(owner, name).is_some_and(
+                |rename| matches!(rename.change, FieldMigration::Under(to, _) if to == parent),
+            )
+        })
     };
-    tree.entries(map)
-        .filter(|entry| moves(tree.key(entry.key)))
-        .count()
-        == 1
+    tree.entries(map).filter(|entry| moves(tree.key(entry.key))).count() == 1
 }

@@ -24,10 +24,7 @@ impl TypeMismatch<'_> {
     fn report_expected(&self, expectation: &str) -> FindingBuilder {
         let consequence =
             super::describe_consequence(self.view, self.problem, "cannot decode the object");
-        self.report(format!(
-            "{} must be {expectation}: {consequence}",
-            self.description
-        ))
+        self.report(format!("{} must be {expectation}: {consequence}", self.description))
     }
 
     fn report(&self, message: String) -> FindingBuilder {
@@ -85,10 +82,9 @@ pub(crate) fn report_unquoted(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
         return report.help(format!("add the unit, as in `{raw}Gi`"));
     }
     let quoted = format!("\"{raw}\"");
-    report.help(format!("write `{quoted}`")).safe_fix(
-        "put it in quotes",
-        edit::replace_span(mismatch.problem.span, quoted),
-    )
+    report
+        .help(format!("write `{quoted}`"))
+        .safe_fix("put it in quotes", edit::replace_span(mismatch.problem.span, quoted))
 }
 
 /// Whether a path is that of the size of a pool's root volume or data volume.
@@ -106,23 +102,16 @@ fn is_listed_version(path: &FieldPath) -> bool {
 /// Reports a string in a boolean or numeric field.
 pub(crate) fn report_quoted(mismatch: &TypeMismatch<'_>, expected: ExpectedType) -> FindingBuilder {
     let tree = mismatch.tree();
-    let text = if let NodeValue::String(text) = tree.value(mismatch.problem.node) {
-        text
-    } else {
-        ""
-    };
+    let text =
+        if let NodeValue::String(text) = tree.value(mismatch.problem.node) { text } else { "" };
     let (kind, intended) = match expected {
         ExpectedType::Bool => ("a boolean", parse_boolean(text).map(str::to_owned)),
-        ExpectedType::Integer => (
-            "an integer",
-            text.parse::<i64>().ok().map(|number| number.to_string()),
-        ),
+        ExpectedType::Integer => {
+            ("an integer", text.parse::<i64>().ok().map(|number| number.to_string()))
+        }
         _ => (
             "a number",
-            text.parse::<f64>()
-                .ok()
-                .filter(|number| number.is_finite())
-                .map(|_| text.to_owned()),
+            text.parse::<f64>().ok().filter(|number| number.is_finite()).map(|_| text.to_owned()),
         ),
     };
     let report = mismatch.report_expected(&format!("{kind}, but {} is a string", mismatch.raw()));
@@ -218,10 +207,9 @@ pub(crate) fn report_scalar_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuil
     } else {
         format!("[\"{raw}\"]")
     };
-    report.help(format!("write `{list}`")).safe_fix(
-        "put brackets around it",
-        edit::replace_span(mismatch.problem.span, list),
-    )
+    report
+        .help(format!("write `{list}`"))
+        .safe_fix("put brackets around it", edit::replace_span(mismatch.problem.span, list))
 }
 
 /// Reports a `providerConfig` field in a `spec.machineImages` flavor.
@@ -251,9 +239,8 @@ pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBu
     let Some(object_type) = mismatch.shape().and_then(find_object_type) else {
         return report;
     };
-    let Some(field) = ["name", "version", "type"]
-        .into_iter()
-        .find(|field| object_type.field(field).is_some())
+    let Some(field) =
+        ["name", "version", "type"].into_iter().find(|field| object_type.field(field).is_some())
     else {
         return report.help("write its fields, one on each line");
     };
@@ -261,10 +248,8 @@ pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBu
         return report.help(help);
     }
     // `name:x` without a space is one word.
-    if let Some((key, value)) = mismatch
-        .raw()
-        .split_once(':')
-        .filter(|(key, _)| object_type.field(key).is_some())
+    if let Some((key, value)) =
+        mismatch.raw().split_once(':').filter(|(key, _)| object_type.field(key).is_some())
     {
         return report.help(format!("write a space after the colon: `{key}: {value}`"));
     }
@@ -310,22 +295,16 @@ pub(crate) fn report_generic(
         ExpectedType::Bool => ("a boolean", "write `true` or `false`"),
         ExpectedType::Integer => ("an integer", "write a number without a fraction"),
         ExpectedType::Number => ("a number", "write a number"),
-        ExpectedType::Quantity => (
-            "a quantity",
-            "write a number with an optional unit, such as `2` or `8Gi`",
-        ),
-        ExpectedType::Time => (
-            "a time",
-            "write an RFC 3339 time such as `2027-01-31T23:59:59Z`",
-        ),
-        ExpectedType::Duration => (
-            "a duration",
-            "write text with a unit, such as `30s` or `1h30m`",
-        ),
-        ExpectedType::IntOrString => (
-            "an integer or a string",
-            "write a single value, such as `1` or `10%`",
-        ),
+        ExpectedType::Quantity => {
+            ("a quantity", "write a number with an optional unit, such as `2` or `8Gi`")
+        }
+        ExpectedType::Time => ("a time", "write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
+        ExpectedType::Duration => {
+            ("a duration", "write text with a unit, such as `30s` or `1h30m`")
+        }
+        ExpectedType::IntOrString => {
+            ("an integer or a string", "write a single value, such as `1` or `10%`")
+        }
         ExpectedType::List => ("a list", "write a list"),
         ExpectedType::Map | ExpectedType::Object => ("a map", "write `key: value` lines"),
     };
@@ -339,7 +318,5 @@ pub(crate) fn report_generic(
         ActualValue::List => "this is a list".to_owned(),
         ActualValue::Map => "this is a map".to_owned(),
     };
-    mismatch
-        .report_expected(&format!("{expected_type}, but {actual}"))
-        .help(help)
+    mismatch.report_expected(&format!("{expected_type}, but {actual}")).help(help)
 }

@@ -50,17 +50,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 )
             } else {
                 (
-                    format!(
-                        "`{name}` {}, and is unknown in {release}",
-                        change.requirement()
-                    ),
+                    format!("`{name}` {}, and is unknown in {release}", change.requirement()),
                     "remove it, or upgrade Gardener first",
                 )
             };
             reporter.report(
-                FindingBuilder::new(problem.span, &problem.field, message)
-                    .value(name)
-                    .help(help),
+                FindingBuilder::new(problem.span, &problem.field, message).value(name).help(help),
             );
             continue;
         }
@@ -138,10 +133,7 @@ fn is_decoded(view: &ObjectView<'_>, field: &UnknownField) -> bool {
         return view.part.is_some_and(|part| !part.is_foreign());
     }
     let provider = view.item.cursor().field("spec").field("provider");
-    let selected = view
-        .settings
-        .provider_rules
-        .of(*provider.field("type").string());
+    let selected = view.settings.provider_rules.of(*provider.field("type").string());
     selected.is_some_and(|name| match Extension::find_addon(extension) {
         Some((addon, section)) => !addon.reads_plain_json(section),
         None => name == extension || Extension::find_network(extension).is_some(),
@@ -188,19 +180,14 @@ fn report(
             _ => false,
         }
     {
-        return report.help(format!(
-            "indent it: it belongs in `{}`, which is empty",
-            field.name
-        ));
+        return report.help(format!("indent it: it belongs in `{}`, which is empty", field.name));
     }
     let fields = || step.object_type.fields.iter().map(|field| field.name);
     if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
         let report = report
             .help(with_workaround(format!("did you mean `{intended}`?")))
             .intended_field(sibling_path(&problem.field, intended));
-        let edit = problem
-            .key
-            .and_then(|key| rename_key(tree, view.item.text, key, intended));
+        let edit = problem.key.and_then(|key| rename_key(tree, view.item.text, key, intended));
         return match edit {
             Some(edit) if name.eq_ignore_ascii_case(intended) => {
                 report.safe_fix(format!("write `{intended}`"), vec![edit])
@@ -228,20 +215,11 @@ fn report(
         help.is_empty() && matches!(field.shape, Shape::Map(_)) && *value == NodeValue::Mapping
     });
     if let Some((field, _)) = open_map {
-        help = format!(
-            "indent it if it is an entry of `{}`, or else remove it",
-            field.name
-        );
+        help = format!("indent it if it is an entry of `{}`, or else remove it", field.name);
     } else if help.is_empty() && lookup::is_setting(view, step, name) {
-        help.push_str(&format!(
-            "provider settings belong in `{}.providerConfig`",
-            step.path
-        ));
+        help.push_str(&format!("provider settings belong in `{}.providerConfig`", step.path));
     } else if step.object_type.fields.len() <= MAX_LISTED_FIELDS {
-        help.push_str(&format!(
-            "valid fields here: {}",
-            messages::quoted_list(fields())
-        ));
+        help.push_str(&format!("valid fields here: {}", messages::quoted_list(fields())));
     } else if help.is_empty() && workaround.is_some() {
         help.push_str("check its spelling and position");
     } else {
@@ -256,14 +234,9 @@ fn find_field_above<'t>(
     step: &EnclosingObject,
     name: &str,
 ) -> Option<(&'static Field, NodeValue<'t>)> {
-    let before = tree
-        .entries(step.node)
-        .take_while(|entry| tree.key(entry.key) != name);
+    let before = tree.entries(step.node).take_while(|entry| tree.key(entry.key) != name);
     let known = before.filter_map(|entry| {
-        Some((
-            step.object_type.field(tree.key(entry.key))?,
-            tree.value(entry.value),
-        ))
+        Some((step.object_type.field(tree.key(entry.key))?, tree.value(entry.value)))
     });
     known.last()
 }

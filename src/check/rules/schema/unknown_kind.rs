@@ -47,11 +47,8 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         let message =
             format!("cpcap does not know the kind `{kind}`; a newer Gardener may have it");
         let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
-        return reporter.report(
-            report
-                .severity(Severity::Warning)
-                .help(format!("cpcap checks {names}")),
-        );
+        return reporter
+            .report(report.severity(Severity::Warning).help(format!("cpcap checks {names}")));
     }
     let message = format!(
         "{API_VERSION} has no kind `{kind}`: the API server rejects the object, and cpcap did \

@@ -29,11 +29,10 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         "the group {GROUP} does not serve this kind as `{version}`, so cpcap did not check this \
          object"
     );
-    let report = FindingBuilder::new(unknown.api_version.span, "apiVersion", message)
-        .value(version)
-        .help(format!(
-            "write `apiVersion: {API_VERSION}`, the only version for profiles and Shoots"
-        ));
+    let report =
+        FindingBuilder::new(unknown.api_version.span, "apiVersion", message).value(version).help(
+            format!("write `apiVersion: {API_VERSION}`, the only version for profiles and Shoots"),
+        );
     let edit = replace_scalar(other.text, unknown.api_version, API_VERSION);
     reporter.report(report.maybe_unsafe_fix(format!("write `{API_VERSION}`"), edit));
 }

@@ -31,10 +31,7 @@ impl ShapeFilter {
     /// Precomputes which object types can contain matching values.
     #[must_use]
     pub(crate) fn new(is: fn(&Shape) -> bool) -> Self {
-        let mut filter = Self {
-            matches: is,
-            containers: BTreeSet::new(),
-        };
+        let mut filter = Self { matches: is, containers: BTreeSet::new() };
         for kind in ObjectKind::ALL {
             if let Some(root) = schema::root(kind.as_str()) {
                 filter.add(&Shape::Object(root));
@@ -65,9 +62,9 @@ impl ShapeFilter {
         (self.matches)(shape)
             || match shape {
                 Shape::List(inner) | Shape::Map(inner) => self.may_be_in(inner),
-                Shape::Object(object_type) => self
-                    .containers
-                    .contains(&ptr::from_ref(*object_type).addr()),
+                Shape::Object(object_type) => {
+                    self.containers.contains(&ptr::from_ref(*object_type).addr())
+                }
                 _ => false,
             }
     }
@@ -82,18 +79,9 @@ pub(crate) fn visit_values(
     filter: Option<&ShapeFilter>,
     visit: &mut dyn FnMut(VisitedValue<'_>),
 ) {
-    let visited = VisitedValue {
-        node: object,
-        key: None,
-        shape: &Shape::Object(root),
-        path: &Path::ROOT,
-    };
-    SchemaWalker {
-        tree,
-        filter,
-        visit,
-    }
-    .visit_value(visited);
+    let visited =
+        VisitedValue { node: object, key: None, shape: &Shape::Object(root), path: &Path::ROOT };
+    SchemaWalker { tree, filter, visit }.visit_value(visited);
 }
 
 struct SchemaWalker<'w> {
@@ -105,10 +93,7 @@ struct SchemaWalker<'w> {
 impl SchemaWalker<'_> {
     fn visit_value(&mut self, visited: VisitedValue<'_>) {
         let tree = self.tree;
-        if self
-            .filter
-            .is_none_or(|filter| (filter.matches)(visited.shape))
-        {
+        if self.filter.is_none_or(|filter| (filter.matches)(visited.shape)) {
             (self.visit)(visited);
         }
         match (visited.shape, tree.value(visited.node)) {
@@ -138,10 +123,7 @@ impl SchemaWalker<'_> {
                     let Some(field) = object_type.field(name) else {
                         continue;
                     };
-                    if self
-                        .filter
-                        .is_none_or(|filter| filter.may_be_in(&field.shape))
-                    {
+                    if self.filter.is_none_or(|filter| filter.may_be_in(&field.shape)) {
                         self.visit_value(VisitedValue {
                             node: entry.value,
                             key: Some(entry.key),

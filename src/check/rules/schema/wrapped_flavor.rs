@@ -17,10 +17,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (tree, text) = (&view.item.document.tree, view.item.text);
     for problem in select_problems(view, &RULE) {
         let flavor = find_flavor(view, &problem.field);
-        let shown = tree
-            .entries(problem.node)
-            .next()
-            .map_or("architecture", |entry| tree.key(entry.key));
+        let shown =
+            tree.entries(problem.node).next().map_or("architecture", |entry| tree.key(entry.key));
         let report = FindingBuilder::new(
             problem.key.map_or(problem.span, |key| tree.span(key)),
             &problem.field,

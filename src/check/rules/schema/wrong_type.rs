@@ -17,11 +17,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let ShapeKind::WrongType { expected, found } = problem.kind else {
             continue;
         };
-        let mismatch = TypeMismatch {
-            view,
-            problem,
-            description: describe_field(problem),
-        };
+        let mismatch = TypeMismatch { view, problem, description: describe_field(problem) };
         reporter.report(match (expected, found) {
             (ExpectedType::String, ActualValue::Number | ActualValue::Bool(_)) => {
                 type_mismatch::report_unquoted(&mismatch)
@@ -47,9 +43,5 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 /// Describes the field or list entry for a message.
 fn describe_field(problem: &ShapeProblem) -> String {
     let name = messages::quoted(problem.field.last_name());
-    if problem.field.is_element() {
-        format!("an entry of {name}")
-    } else {
-        name
-    }
+    if problem.field.is_element() { format!("an entry of {name}") } else { name }
 }

@@ -27,16 +27,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         BTreeMap::new();
     for class in classes.versions() {
         for (group, machines) in ties::selected_ties(&classes, class) {
-            if !group
-                .iter()
-                .all(|flavor| classes.is_valid_flavor(class.first, *flavor))
-            {
+            if !group.iter().all(|flavor| classes.is_valid_flavor(class.first, *flavor)) {
                 continue;
             }
-            let rows = group
-                .iter()
-                .filter_map(|index| class.first.flavors.get(*index))
-                .collect();
+            let rows = group.iter().filter_map(|index| class.first.flavors.get(*index)).collect();
             ambiguities
                 .entry((rows, machines))
                 .or_default()
@@ -68,9 +62,7 @@ fn report(
         names::format_versions(versions),
         names::format_machine_types(machines),
     );
-    let machine = machines
-        .first()
-        .map(|machine| machine.machine_type.name.span);
+    let machine = machines.first().map(|machine| machine.machine_type.name.span);
     ties::report_tie(view, version, group, machine, message).help(
         "add the capability that distinguishes the provider images (define it in \
          `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \

@@ -26,9 +26,7 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(matcher) = view
-        .matcher
-        .filter(|_| is_readable(view) && has_known_architectures(view))
+    let Some(matcher) = view.matcher.filter(|_| is_readable(view) && has_known_architectures(view))
     else {
         return;
     };
@@ -38,40 +36,27 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     };
     let (span, field) = locate_cause(matcher, &bastion);
     let mut report = FindingBuilder::new(span, field, format!("no bastion can start: {message}"));
-    let machine = bastion
-        .machine
-        .map(|chosen| matcher.machines()[chosen.index].machine_type.name.span);
+    let machine =
+        bastion.machine.map(|chosen| matcher.machines()[chosen.index].machine_type.name.span);
     if let Some(machine) = machine.filter(|machine| *machine != span) {
         report = report.also(machine, "the bastion's machine type");
     }
     let lists = ["machineTypes", "machineImages", "machineCapabilities"];
-    let report = lists
-        .into_iter()
-        .fold(report, |report, list| report.needs(view.spec().field(list)));
+    let report =
+        lists.into_iter().fold(report, |report, list| report.needs(view.spec().field(list)));
     reporter.report(report.help(suggest_remedy(view, matcher, &bastion)));
 }
 
 /// Whether all fields that bastion selection depends on are present and decodable.
 pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
-    let fields = [
-        "bastion",
-        "machineTypes",
-        "machineImages",
-        "machineCapabilities",
-        "regions",
-    ];
+    let fields = ["bastion", "machineTypes", "machineImages", "machineCapabilities", "regions"];
     let has_architectures =
         view.vocabulary.is_empty() || view.vocabulary.get(ARCHITECTURE).is_some();
     let profile = view.profile;
     has_architectures
         && !profile.machine_types.is_empty()
-        && profile
-            .machine_images
-            .iter()
-            .any(|image| !image.versions.is_empty())
-        && !fields
-            .iter()
-            .any(|field| view.refused.touches(&paths::SPEC.field(field)))
+        && profile.machine_images.iter().any(|image| !image.versions.is_empty())
+        && !fields.iter().any(|field| view.refused.touches(&paths::SPEC.field(field)))
 }
 
 /// Explains why no bastion can start. Returns `None` on success, or if the cause is already a
@@ -115,23 +100,17 @@ fn may_be_compatible<'a>(
 ) -> bool {
     let (Some(classes), Some(machine)) = (
         ProfileClasses::new(view),
-        bastion
-            .machine
-            .map(|chosen| &matcher.machines()[chosen.index]),
+        bastion.machine.map(|chosen| &matcher.machines()[chosen.index]),
     ) else {
         return false;
     };
     let may_match = |index: usize| {
         let version = &classes.matcher.versions()[index];
-        matches!(
-            matcher.current(index, view.settings.now),
-            CurrentClassification::Unknown(_)
-        ) || (0..version.flavors.len())
-            .any(|flavor| classes.may_be_compatible(machine, version, flavor))
+        matches!(matcher.current(index, view.settings.now), CurrentClassification::Unknown(_))
+            || (0..version.flavors.len())
+                .any(|flavor| classes.may_be_compatible(machine, version, flavor))
     };
-    machine
-        .architecture
-        .is_some_and(|name| !ARCHITECTURES.contains(&name))
+    machine.architecture.is_some_and(|name| !ARCHITECTURES.contains(&name))
         || find_candidate_versions(matcher, bastion).any(may_match)
 }
 
@@ -140,9 +119,7 @@ fn find_candidate_versions(
     matcher: &Matcher<'_, '_>,
     bastion: &BastionSelection<'_>,
 ) -> Range<usize> {
-    bastion.image.map_or(0..matcher.versions().len(), |image| {
-        matcher.range_of(image.index)
-    })
+    bastion.image.map_or(0..matcher.versions().len(), |image| matcher.range_of(image.index))
 }
 
 /// Reports an explicitly set version that passes validation but is incompatible.
@@ -153,14 +130,10 @@ fn describe_incompatible_version<'a>(
 ) -> Option<String> {
     let (machine, version) = (bastion.machine?, bastion.version?);
     let criterion = bastion_messages::describe_criterion(machine.by);
-    let (machine, version) = (
-        &matcher.machines()[machine.index],
-        &matcher.versions()[version.index],
-    );
+    let (machine, version) =
+        (&matcher.machines()[machine.index], &matcher.versions()[version.index]);
     let compatible = matcher.verdict(machine, version) == PairVerdict::Fits
-        || BastionRequirements::new(view)
-            .find_problem(version.version)
-            .is_some();
+        || BastionRequirements::new(view).find_problem(version.version).is_some();
     (!compatible && !may_be_compatible(view, matcher, bastion)).then(|| {
         format!(
             "{}, set in `spec.bastion`, is incompatible with {}, {criterion}",
@@ -209,13 +182,9 @@ fn suggest_remedy(
         bastion.version.is_some()
             || matcher.current(*version, view.settings.now) == Classification::Supported
     };
-    let versions: Vec<usize> = find_candidate_versions(matcher, bastion)
-        .filter(is_candidate)
-        .collect();
-    let mut machines = matcher
-        .machines()
-        .iter()
-        .filter(|machine| is_usable(machine));
+    let versions: Vec<usize> =
+        find_candidate_versions(matcher, bastion).filter(is_candidate).collect();
+    let mut machines = matcher.machines().iter().filter(|machine| is_usable(machine));
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(
             "set `spec.bastion.machineType` to a compatible machine type such as {}, or add a \

@@ -48,10 +48,8 @@ impl<'a> ProfileClasses<'a> {
     /// Builds the classes of any profile.
     pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
         let matcher = view.matcher?;
-        let (usable, unusable): (Vec<_>, Vec<_>) = matcher
-            .machines()
-            .iter()
-            .partition(|machine| is_usable(machine));
+        let (usable, unusable): (Vec<_>, Vec<_>) =
+            matcher.machines().iter().partition(|machine| is_usable(machine));
         let machines = group_by_class(
             matcher.machine_classes(),
             usable.into_iter().map(|machine| (machine.class, machine)),
@@ -67,9 +65,8 @@ impl<'a> ProfileClasses<'a> {
             .map(|version| (version.class, version));
         let mut versions = group_by_class(matcher.version_classes(), versions);
         let (mut comparisons, count) = (0usize, versions.len());
-        let per_flavor = matcher
-            .machine_classes()
-            .saturating_mul(matcher.layout().capabilities().max(1));
+        let per_flavor =
+            matcher.machine_classes().saturating_mul(matcher.layout().capabilities().max(1));
         versions.retain(|class| {
             comparisons = comparisons
                 .saturating_add(per_flavor.saturating_mul(class.first.flavors.len() + 1));
@@ -143,10 +140,7 @@ impl<'a> ProfileClasses<'a> {
         machine: &MachineClass<'_>,
         version: &VersionClass<'_>,
     ) -> &'a SelectionOutcome {
-        &self
-            .matcher
-            .answer_of_classes(machine.class, version.class)
-            .selected
+        &self.matcher.answer_of_classes(machine.class, version.class).selected
     }
 
     /// Whether a machine class is compatible with any flavor of a version class.
@@ -156,9 +150,7 @@ impl<'a> ProfileClasses<'a> {
         version: &VersionClass<'_>,
     ) -> bool {
         let matcher = self.matcher;
-        matcher
-            .answer_of_classes(machine.class, version.class)
-            .compatible
+        matcher.answer_of_classes(machine.class, version.class).compatible
     }
 
     /// Labels the definition of a capability.
@@ -189,17 +181,12 @@ impl<'a> ProfileClasses<'a> {
         version: &IndexedImageVersion<'_, 'a>,
         flavor: usize,
     ) -> bool {
-        let Some((row, written)) = version
-            .flavors
-            .get(flavor)
-            .zip(version.version.capability_flavors.get(flavor))
+        let Some((row, written)) =
+            version.flavors.get(flavor).zip(version.version.capability_flavors.get(flavor))
         else {
             return false;
         };
-        let sides = [
-            &machine.machine_type.capabilities.value,
-            &written.capabilities,
-        ];
+        let sides = [&machine.machine_type.capabilities.value, &written.capabilities];
         let is_invalid = |name: &str| {
             let mut lists = sides
                 .iter()
@@ -219,16 +206,10 @@ impl<'a> ProfileClasses<'a> {
     /// violations, so their consequences are skipped.
     pub(super) fn is_valid(&self, capabilities: &[Capability<'_>]) -> bool {
         capabilities.iter().all(|capability| {
-            self.matcher
-                .vocabulary()
-                .get(*capability.name)
-                .is_some_and(|definition| {
-                    !capability.values.is_empty()
-                        && capability
-                            .values
-                            .iter()
-                            .all(|value| definition.has(value.value))
-                })
+            self.matcher.vocabulary().get(*capability.name).is_some_and(|definition| {
+                !capability.values.is_empty()
+                    && capability.values.iter().all(|value| definition.has(value.value))
+            })
         })
     }
 
@@ -238,18 +219,12 @@ impl<'a> ProfileClasses<'a> {
         version: &IndexedImageVersion<'_, '_>,
         flavor: usize,
     ) -> bool {
-        version
-            .version
-            .capability_flavors
-            .get(flavor)
-            .is_some_and(|flavor| {
-                let has_architecture = flavor
-                    .capabilities
-                    .iter()
-                    .any(|capability| *capability.name == ARCHITECTURE);
-                self.is_valid(&flavor.capabilities)
-                    && (has_architecture || self.matcher.vocabulary().architectures().len() < 2)
-            })
+        version.version.capability_flavors.get(flavor).is_some_and(|flavor| {
+            let has_architecture =
+                flavor.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
+            self.is_valid(&flavor.capabilities)
+                && (has_architecture || self.matcher.vocabulary().architectures().len() < 2)
+        })
     }
 }
 
@@ -271,17 +246,11 @@ pub(super) fn is_usable(machine: &IndexedMachineType<'_, '_>) -> bool {
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
     let profile = view.profile;
     let vocabulary = view.vocabulary.architectures();
-    let machine_architectures = profile
-        .machine_types
-        .iter()
-        .filter_map(|machine| *machine.architecture);
-    let versions = profile
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter());
-    let version_architectures = versions
-        .flat_map(|version| version.architectures.iter())
-        .map(|name| name.value);
+    let machine_architectures =
+        profile.machine_types.iter().filter_map(|machine| *machine.architecture);
+    let versions = profile.machine_images.iter().flat_map(|image| image.versions.iter());
+    let version_architectures =
+        versions.flat_map(|version| version.architectures.iter()).map(|name| name.value);
     (view.vocabulary.is_empty() || !vocabulary.is_empty())
         && vocabulary
             .iter()
@@ -311,11 +280,7 @@ fn group_by_class<T: Copy>(
         match classes.get_mut(index) {
             Some(Some(class)) => class.members.push(item),
             Some(empty) => {
-                *empty = Some(EquivalenceClass {
-                    class: index,
-                    first: item,
-                    members: vec![item],
-                });
+                *empty = Some(EquivalenceClass { class: index, first: item, members: vec![item] });
             }
             None => {}
         }

@@ -57,11 +57,7 @@ fn report_capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBui
 
 fn describe_values(capability: &str, values: &str, several: bool) -> (String, String) {
     let name = messages::quoted(capability);
-    let (them, they) = if several {
-        ("them", "they are")
-    } else {
-        ("it", "it is")
-    };
+    let (them, they) = if several { ("them", "they are") } else { ("it", "it is") };
     (
         format!("capability {name} defines {values}, which no machine type or flavor lists"),
         format!("remove {them} from the definition, or list {them} where {they} supported"),

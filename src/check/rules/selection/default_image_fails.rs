@@ -43,11 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let mut failures: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
-    for class in classes
-        .machines()
-        .iter()
-        .take(MAX_PAIRS / matcher.versions().len().max(1))
-    {
+    for class in classes.machines().iter().take(MAX_PAIRS / matcher.versions().len().max(1)) {
         let compatible =
             |version: &IndexedImageVersion<'_, '_>| matcher.answer(class.first, version).compatible;
         // `selection/machine-type-without-image` reports this.
@@ -61,18 +57,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for ((image, reason), machine_classes) in failures {
         // Skip images with validation errors, which are the real cause.
         let known = |version: &IndexedImageVersion<'_, '_>| {
-            version
-                .architectures
-                .iter()
-                .all(|name| ARCHITECTURES.contains(name))
+            version.architectures.iter().all(|name| ARCHITECTURES.contains(name))
         };
         let is_valid = |version: &IndexedImageVersion<'_, '_>| {
             (0..version.flavors.len()).all(|flavor| classes.is_valid_flavor(version, flavor))
         };
-        let mut versions = matcher
-            .versions()
-            .iter()
-            .filter(|version| version.image_index == image);
+        let mut versions = matcher.versions().iter().filter(|version| version.image_index == image);
         if !versions.all(|version| known(version) && is_valid(version)) {
             continue;
         }
@@ -90,10 +80,7 @@ fn find_failure<'a>(
 ) -> Option<(usize, DefaultingFailure)> {
     let matcher = view.matcher?;
     let architecture = machine.architecture.unwrap_or("amd64");
-    let request = ImageRequest {
-        architecture,
-        ..ImageRequest::default()
-    };
+    let request = ImageRequest { architecture, ..ImageRequest::default() };
     match default_image(matcher, Some(machine), request, view.settings.now) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
             let inactive = !classify_version(view, version).is_active();
@@ -103,15 +90,10 @@ fn find_failure<'a>(
             ))
         }
         Err(DefaultFault::NoCandidate { image, preview }) => {
-            let index = matcher
-                .profile()
-                .machine_images
-                .iter()
-                .position(|other| *other.name == image)?;
-            let mut versions = matcher
-                .versions()
-                .iter()
-                .filter(|version| version.image_index == index);
+            let index =
+                matcher.profile().machine_images.iter().position(|other| *other.name == image)?;
+            let mut versions =
+                matcher.versions().iter().filter(|version| version.image_index == index);
             let reason = if preview > 0 {
                 DefaultingFailure::Preview
             } else if versions.any(|version| version.architectures.contains(&architecture)) {
@@ -136,12 +118,8 @@ fn report<'a>(
     let written = images.get(image)?;
     let name = messages::quoted(*written.name);
     let architecture = messages::quoted(machine.architecture.unwrap_or("amd64"));
-    let image_versions = || {
-        matcher
-            .versions()
-            .iter()
-            .filter(move |version| version.image_index == image)
-    };
+    let image_versions =
+        || matcher.versions().iter().filter(move |version| version.image_index == image);
     let explanation = match failure {
         DefaultingFailure::Capabilities => format!(
             "Gardener selects image {name} because one of its versions supports {architecture}, \
@@ -168,9 +146,7 @@ fn report<'a>(
             let state = classify_version(view, version);
             let best = image_versions()
                 .filter(|other| classify_version(view, other) == Classification::Supported);
-            let other = best
-                .rev()
-                .find(|version| matcher.answer(machine, version).compatible);
+            let other = best.rev().find(|version| matcher.answer(machine, version).compatible);
             let other = other.map_or_else(String::new, |other| {
                 format!(
                     ", and Gardener skips lower versions such as {}",
@@ -205,10 +181,8 @@ fn report<'a>(
     if let DefaultingFailure::Inactive(version) = failure
         && let Some(version) = image_versions().find(|other| other.version_index == version)
     {
-        report = report.also(
-            version.version.expirable.because(),
-            "this makes the version inactive",
-        );
+        report =
+            report.also(version.version.expirable.because(), "this makes the version inactive");
     }
     Some(report)
 }
@@ -220,11 +194,7 @@ fn has_default_version<'a>(
     image: &str,
 ) -> bool {
     let architecture = machine.architecture.unwrap_or("amd64");
-    let request = ImageRequest {
-        image: Some(image),
-        architecture,
-        ..ImageRequest::default()
-    };
+    let request = ImageRequest { image: Some(image), architecture, ..ImageRequest::default() };
     let Some(matcher) = view.matcher else {
         return false;
     };

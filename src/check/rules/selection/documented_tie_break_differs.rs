@@ -18,9 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let groups = group_selections(&classes, |machine, version| {
-        let result = classes
-            .matcher
-            .answer_of_classes(machine.class, version.class);
+        let result = classes.matcher.answer_of_classes(machine.class, version.class);
         match (&result.selected, &result.documented) {
             (SelectionOutcome::One(selected), SelectionOutcome::One(documented))
                 if selected != documented =>
@@ -38,10 +36,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
     let (explanation, help) = match group.deciding(classes) {
         Some(bit) => {
-            let (value, capability) = (
-                messages::quoted(bit.value),
-                messages::quoted(bit.capability),
-            );
+            let (value, capability) =
+                (messages::quoted(bit.value), messages::quoted(bit.capability));
             (
                 format!(
                     ". The selected flavor wins because its {capability} capability also \
@@ -63,7 +59,5 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
         group.describe_selection(),
         names::format_flavor(group.selection.loser)
     );
-    group
-        .report(classes, message, "the operator guide predicts this flavor")
-        .help(help)
+    group.report(classes, message, "the operator guide predicts this flavor").help(help)
 }

@@ -31,25 +31,18 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         for group in equal {
             let is_valid = |flavor: &usize| classes.is_valid_flavor(class.first, *flavor);
             // `selection/ambiguous-flavors` reports those that a machine type selects.
-            if selected
-                .keys()
-                .any(|tie| tie.iter().any(|index| group.contains(index)))
+            if selected.keys().any(|tie| tie.iter().any(|index| group.contains(index)))
                 || !group.iter().all(is_valid)
             {
                 continue;
             }
-            let Some(row) = group
-                .first()
-                .and_then(|index| class.first.flavors.get(*index))
-            else {
+            let Some(row) = group.first().and_then(|index| class.first.flavors.get(*index)) else {
                 continue;
             };
-            by_row.entry(row).or_default().extend(
-                class
-                    .members
-                    .iter()
-                    .map(|version| (*version, group.clone())),
-            );
+            by_row
+                .entry(row)
+                .or_default()
+                .extend(class.members.iter().map(|version| (*version, group.clone())));
         }
     }
     for mut duplicates in by_row.into_values() {

@@ -43,11 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
     }
     for (nearest, machine_classes) in groups.into_values() {
-        reporter.report(report(
-            &classes,
-            &nearest,
-            &classes.machines_of(&machine_classes),
-        ));
+        reporter.report(report(&classes, &nearest, &classes.machines_of(&machine_classes)));
     }
 }
 
@@ -85,17 +81,11 @@ fn report(
         report = report
             .also(
                 clash.machine.span,
-                format!(
-                    "the machine type has {}",
-                    names::format_values(&clash.machine)
-                ),
+                format!("the machine type has {}", names::format_values(&clash.machine)),
             )
             .also(
                 clash.flavor.span,
-                format!(
-                    "the flavor requires {}",
-                    names::format_values(&clash.flavor)
-                ),
+                format!("the flavor requires {}", names::format_values(&clash.flavor)),
             );
         report = classes.label_definition(report, clash.capability);
     }

@@ -38,9 +38,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let compatible = compatible.filter(|(_, version)| classes.are_compatible(machine, version));
         let compatible: Vec<usize> = compatible.map(|(index, _)| index).collect();
         if !compatible.is_empty()
-            && !compatible
-                .iter()
-                .any(|index| supported.get(*index) == Some(&true))
+            && !compatible.iter().any(|index| supported.get(*index) == Some(&true))
         {
             groups.entry(compatible).or_default().push(machine.class);
         }
@@ -53,21 +51,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let versions: Vec<_> = versions.collect();
         // Prefer the classification closest to `supported`.
         let best =
-            versions
-                .iter()
-                .min_by_key(|version| match classify_version(view, version).rank() {
-                    Classification::Deprecated => 0,
-                    Classification::Preview => 1,
-                    _ => 2,
-                });
+            versions.iter().min_by_key(|version| match classify_version(view, version).rank() {
+                Classification::Deprecated => 0,
+                Classification::Preview => 1,
+                _ => 2,
+            });
         let machines = classes.machines_of(&machine_classes);
         // If the problem is entirely inherited, it is reported on the parent.
         let inherited =
             |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.name.span.is_elsewhere();
         if machines.iter().any(inherited)
-            && versions
-                .iter()
-                .all(|version| state_span(version).is_elsewhere())
+            && versions.iter().all(|version| state_span(version).is_elsewhere())
         {
             continue;
         }
@@ -82,10 +76,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             );
             reporter.report(report.also(
                 state_span(version),
-                format!(
-                    "this version's classification is `{}`",
-                    classify_version(view, version)
-                ),
+                format!("this version's classification is `{}`", classify_version(view, version)),
             ));
         }
     }

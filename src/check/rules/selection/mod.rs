@@ -48,7 +48,5 @@ pub static RULES: &[&Rule] = &[
 ];
 
 /// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(
-    RuleRole::Unused,
-    &[&unreachable_flavor::RULE, &dead_vocabulary::RULE],
-)];
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] =
+    &[(RuleRole::Unused, &[&unreachable_flavor::RULE, &dead_vocabulary::RULE])];

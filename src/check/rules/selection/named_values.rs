@@ -38,11 +38,8 @@ impl<'t> ExplicitValues<'t> {
         for machine_type in profile.machine_types.iter() {
             add_values(&mut explicit.machine_types, &machine_type.capabilities);
         }
-        let mut versions = profile
-            .machine_images
-            .iter()
-            .flat_map(|image| image.versions.iter())
-            .peekable();
+        let mut versions =
+            profile.machine_images.iter().flat_map(|image| image.versions.iter()).peekable();
         if profile.machine_types.is_empty() || versions.peek().is_none() {
             return None;
         }
@@ -80,9 +77,7 @@ pub(super) fn contains_value(
     capability: &str,
     value: &str,
 ) -> bool {
-    explicit
-        .get(capability)
-        .is_some_and(|values| values.contains(value))
+    explicit.get(capability).is_some_and(|values| values.contains(value))
 }
 
 fn add_values<'t>(
@@ -108,19 +103,13 @@ pub(super) fn report_values(
 ) -> Option<FindingBuilder> {
     let values = &definition.values;
     let index = values.iter().position(|value| is_affected(value.value))?;
-    let affected: Vec<_> = values
-        .iter()
-        .filter(|value| is_affected(value.value))
-        .collect();
+    let affected: Vec<_> = values.iter().filter(|value| is_affected(value.value)).collect();
     let list = messages::quoted_list(affected.iter().map(|value| value.value));
     let (message, help) = describe(&list, affected.len() > 1);
-    let mut report = FindingBuilder::new(
-        values[index].span,
-        path.field("values").index(index),
-        message,
-    )
-    .value(values[index].value)
-    .help(help);
+    let mut report =
+        FindingBuilder::new(values[index].span, path.field("values").index(index), message)
+            .value(values[index].value)
+            .help(help);
     for value in affected.iter().skip(1).take(2) {
         report = report.also(value.span, label);
     }

@@ -25,9 +25,8 @@ pub(in crate::check::rules) fn format_machine_types(
 pub(in crate::check::rules) fn format_versions(
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> String {
-    let same_image = versions
-        .windows(2)
-        .all(|pair| matches!(pair, [a, b] if a.image_index == b.image_index));
+    let same_image =
+        versions.windows(2).all(|pair| matches!(pair, [a, b] if a.image_index == b.image_index));
     match versions {
         [first, ..] if same_image => {
             let names = messages::quoted_short_list(
@@ -75,9 +74,7 @@ pub(super) fn report_flavor(
     flavor: usize,
     message: String,
 ) -> FindingBuilder {
-    let path = version_path(version)
-        .field("capabilityFlavors")
-        .index(flavor);
+    let path = version_path(version).field("capabilityFlavors").index(flavor);
     FindingBuilder::new(flavor_span(version, flavor), path, message)
 }
 
@@ -101,10 +98,8 @@ pub(in crate::check::rules) fn format_flavor(index: usize) -> String {
 }
 
 pub(in crate::check::rules) fn format_flavors(indexes: &[usize]) -> String {
-    let names: Vec<String> = indexes
-        .iter()
-        .map(|index| format!("capabilityFlavors[{index}]"))
-        .collect();
+    let names: Vec<String> =
+        indexes.iter().map(|index| format!("capabilityFlavors[{index}]")).collect();
     messages::quoted_list(names.iter().map(String::as_str))
 }
 
@@ -118,13 +113,7 @@ pub(in crate::check::rules) fn flavor_span(
         .version
         .capability_flavors
         .get(flavor)
-        .map_or(list_span, |flavor| {
-            if flavor.span.is_empty() {
-                flavor.at
-            } else {
-                flavor.span
-            }
-        })
+        .map_or(list_span, |flavor| if flavor.span.is_empty() { flavor.at } else { flavor.span })
 }
 
 /// Describes why a machine type and a flavor are incompatible, as a clause.
@@ -149,11 +138,7 @@ pub(in crate::check::rules) fn describe_conflicts(clashes: &[CapabilityConflict<
             }
         }
     };
-    clashes
-        .iter()
-        .map(describe_conflict)
-        .collect::<Vec<_>>()
-        .join(", ")
+    clashes.iter().map(describe_conflict).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats the values of a machine type or flavor.

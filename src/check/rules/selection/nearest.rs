@@ -42,18 +42,8 @@ impl<'a> ClosestMismatch<'a> {
             }
         }
         let (_, machine, version, flavor) = best?;
-        let clashes = classes
-            .matcher
-            .reasons(machine, version)
-            .flavors
-            .into_iter()
-            .nth(flavor)?;
-        Some(Self {
-            machine,
-            version,
-            flavor,
-            conflicts: clashes,
-        })
+        let clashes = classes.matcher.reasons(machine, version).flavors.into_iter().nth(flavor)?;
+        Some(Self { machine, version, flavor, conflicts: clashes })
     }
 
     /// The key by which findings are grouped.
@@ -61,11 +51,7 @@ impl<'a> ClosestMismatch<'a> {
         self.conflicts
             .iter()
             .map(|clash| {
-                (
-                    clash.capability,
-                    clash.machine.values.clone(),
-                    clash.flavor.values.clone(),
-                )
+                (clash.capability, clash.machine.values.clone(), clash.flavor.values.clone())
             })
             .collect()
     }

@@ -18,15 +18,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::without_workers(view) else {
         return;
     };
-    let groups = group_selections(&classes, |machine, version| {
-        match classes.selected(machine, version) {
+    let groups =
+        group_selections(&classes, |machine, version| match classes.selected(machine, version) {
             SelectionOutcome::One(selected) => {
                 other_choice(&classes, machine.first, version.first, *selected)
                     .map(|other| (*selected, other))
             }
             SelectionOutcome::Nothing | SelectionOutcome::Ambiguous(_) => None,
-        }
-    });
+        });
     for group in groups {
         reporter.report(report(&classes, &group));
     }
@@ -42,11 +41,8 @@ fn other_choice<'a>(
     let compatible = |row: &&CapabilityRow<'a>| classes.is_compatible(machine, row);
     // Preference matters only with at least two compatible flavors.
     version.flavors.iter().filter(compatible).nth(1)?;
-    let rows: Vec<CapabilityRow<'_>> = version
-        .flavors
-        .iter()
-        .map(|row| row.common(&machine.row))
-        .collect();
+    let rows: Vec<CapabilityRow<'_>> =
+        version.flavors.iter().map(|row| row.common(&machine.row)).collect();
     match choose_flavor(classes.matcher.layout(), &machine.row, &rows) {
         SelectionOutcome::Nothing => None,
         SelectionOutcome::One(other) => (other != selected).then_some(other),

@@ -66,11 +66,7 @@ fn report_capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBui
 
 fn describe_values(capability: &str, values: &str, several: bool) -> (String, String) {
     let name = messages::quoted(capability);
-    let (them, they) = if several {
-        ("them", "they affect")
-    } else {
-        ("it", "it affects")
-    };
+    let (them, they) = if several { ("them", "they affect") } else { ("it", "it affects") };
     let message = format!(
         "no machine type lists {values} of capability {name}, and every flavor that lists {them} \
          also has another value. As a result, {they} only flavor preference"

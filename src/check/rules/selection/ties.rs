@@ -16,10 +16,7 @@ pub(super) fn identical_flavors(version: &IndexedImageVersion<'_, '_>) -> Vec<Ve
     for (index, row) in version.flavors.iter().enumerate() {
         groups.entry(row.preference()).or_default().push(index);
     }
-    groups
-        .into_values()
-        .filter(|group| group.len() > 1)
-        .collect()
+    groups.into_values().filter(|group| group.len() > 1).collect()
 }
 
 /// Returns the groups of ambiguous flavors, with the usable machine classes that select them.

@@ -48,10 +48,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             "{description}, is not available in any zone of region{suffix} {names}: no bastion can \
              start there"
         );
-        let report = FindingBuilder::new(name.span, path, message).also(
-            first.name.span,
-            "the machine type is unavailable in this region",
-        );
+        let report = FindingBuilder::new(name.span, path, message)
+            .also(first.name.span, "the machine type is unavailable in this region");
         reporter.report(
             report
                 .help("use a machine type that is available in at least one zone of every region"),
@@ -64,10 +62,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         );
         let report = FindingBuilder::new(name.span, path, message).severity(Severity::Note);
         let help = "use a usable machine type, unless this one is reserved for bastions";
-        reporter.report(
-            report
-                .also(machine.machine_type.usable.span, "marked as unusable")
-                .help(help),
-        );
+        reporter
+            .report(report.also(machine.machine_type.usable.span, "marked as unusable").help(help));
     }
 }

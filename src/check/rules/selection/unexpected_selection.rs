@@ -44,27 +44,19 @@ pub(super) fn group_selections<'a>(
         let flavors = &class.first.flavors;
         for ((winner, loser), machines) in pairs {
             let key = ((flavors.get(winner), flavors.get(loser)), machines);
-            let selections = class.members.iter().map(|version| UnexpectedSelection {
-                version,
-                winner,
-                loser,
-            });
+            let selections =
+                class.members.iter().map(|version| UnexpectedSelection { version, winner, loser });
             groups.entry(key).or_default().extend(selections);
         }
     }
-    let groups = groups
-        .into_iter()
-        .filter_map(|((_, machines), mut selections)| {
-            selections.stable_sort_by_key(|selection| selection.version.version.at());
-            Some(SelectionGroup {
-                selection: *selections.first()?,
-                versions: selections
-                    .iter()
-                    .map(|selection| selection.version)
-                    .collect(),
-                machines: classes.machines_of(&machines),
-            })
-        });
+    let groups = groups.into_iter().filter_map(|((_, machines), mut selections)| {
+        selections.stable_sort_by_key(|selection| selection.version.version.at());
+        Some(SelectionGroup {
+            selection: *selections.first()?,
+            versions: selections.iter().map(|selection| selection.version).collect(),
+            machines: classes.machines_of(&machines),
+        })
+    });
     groups.collect()
 }
 
@@ -83,10 +75,7 @@ impl<'a> SelectionGroup<'a> {
     /// The value that decides: the winner lists it and the loser does not.
     pub(super) fn deciding(&self, classes: &ProfileClasses<'a>) -> Option<Bit<'a>> {
         let row = |flavor| self.selection.version.flavors.get(flavor);
-        classes
-            .matcher
-            .layout()
-            .deciding(row(self.selection.winner)?, row(self.selection.loser)?)
+        classes.matcher.layout().deciding(row(self.selection.winner)?, row(self.selection.loser)?)
     }
 
     /// Starts a report at the selected flavor.
@@ -96,11 +85,7 @@ impl<'a> SelectionGroup<'a> {
         message: String,
         loser_label: &str,
     ) -> FindingBuilder {
-        let UnexpectedSelection {
-            version,
-            winner,
-            loser,
-        } = self.selection;
+        let UnexpectedSelection { version, winner, loser } = self.selection;
         let mut report = names::report_flavor(version, winner, message)
             .also(names::flavor_span(version, loser), loser_label);
         if let Some(machine) = self.machines.first() {
@@ -116,16 +101,12 @@ impl<'a> SelectionGroup<'a> {
                 format!("this machine type matches both flavors{has}"),
             );
         }
-        let definition = self
-            .deciding(classes)
-            .and_then(|bit| classes.matcher.vocabulary().get(bit.capability));
+        let definition =
+            self.deciding(classes).and_then(|bit| classes.matcher.vocabulary().get(bit.capability));
         match definition {
             Some(definition) => report.also(
                 definition.values_at,
-                format!(
-                    "the order of preference of {}",
-                    messages::quoted(*definition.name)
-                ),
+                format!("the order of preference of {}", messages::quoted(*definition.name)),
             ),
             None => report,
         }

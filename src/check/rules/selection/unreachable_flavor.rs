@@ -30,14 +30,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .members
                 .iter()
                 .filter(|version| !names::flavor_span(version, flavor).is_elsewhere());
-            by_cause
-                .entry(cause)
-                .or_default()
-                .extend(own.map(|version| UnselectedFlavor {
-                    version,
-                    flavor,
-                    winner,
-                }));
+            by_cause.entry(cause).or_default().extend(own.map(|version| UnselectedFlavor {
+                version,
+                flavor,
+                winner,
+            }));
         }
     }
     for (cause, mut unselected) in by_cause {
@@ -73,10 +70,7 @@ fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
     if rest.is_empty() {
         name
     } else {
-        format!(
-            "{name} and {}",
-            messages::pluralize(rest.len(), "further flavor")
-        )
+        format!("{name} and {}", messages::pluralize(rest.len(), "further flavor"))
     }
 }
 
@@ -102,30 +96,19 @@ fn report_incompatible(
     unselected: &[UnselectedFlavor<'_>],
     value: Option<(&str, &[&str])>,
 ) -> FindingBuilder {
-    let UnselectedFlavor {
-        version, flavor, ..
-    } = first;
+    let UnselectedFlavor { version, flavor, .. } = first;
     let compatible = |machine: &&IndexedMachineType<'_, '_>| {
-        version
-            .flavors
-            .get(flavor)
-            .is_some_and(|row| classes.is_compatible(machine, row))
+        version.flavors.get(flavor).is_some_and(|row| classes.is_compatible(machine, row))
     };
     let unusable = classes.unusable().iter().copied().find(compatible);
-    let usable = if classes.unusable().is_empty() {
-        ""
-    } else {
-        "usable "
-    };
+    let usable = if classes.unusable().is_empty() { "" } else { "usable " };
     let nearest = ClosestMismatch::find(
         classes,
         classes.machines().iter().map(|class| class.first),
         &std::iter::once((version, flavor)),
     );
-    let (subject, verb) = (
-        describe_flavors(unselected),
-        if unselected.len() == 1 { "is" } else { "are" },
-    );
+    let (subject, verb) =
+        (describe_flavors(unselected), if unselected.len() == 1 { "is" } else { "are" });
     let mut message = match value {
         Some((capability, values)) => {
             format!(
@@ -157,19 +140,11 @@ fn report_incompatible(
         help = "remove the flavor together with these machine types, once no worker pool uses them";
     }
     // Images come with flavors for machine types that not every landscape offers.
-    let report = names::report_flavor(version, flavor, message)
-        .severity(Severity::Note)
-        .help(help);
-    let Some(clash) = nearest
-        .as_ref()
-        .and_then(|nearest| nearest.conflicts.first())
-    else {
+    let report = names::report_flavor(version, flavor, message).severity(Severity::Note).help(help);
+    let Some(clash) = nearest.as_ref().and_then(|nearest| nearest.conflicts.first()) else {
         return report;
     };
-    let label = format!(
-        "the closest machine type has {}",
-        names::format_values(&clash.machine)
-    );
+    let label = format!("the closest machine type has {}", names::format_values(&clash.machine));
     classes.label_definition(report.also(clash.machine.span, label), clash.capability)
 }
 
@@ -178,11 +153,7 @@ fn report_never_preferred(
     first: UnselectedFlavor<'_>,
     unselected: &[UnselectedFlavor<'_>],
 ) -> FindingBuilder {
-    let UnselectedFlavor {
-        version,
-        flavor,
-        winner,
-    } = first;
+    let UnselectedFlavor { version, flavor, winner } = first;
     let winner = winner.unwrap_or_default();
     let deciding = version.flavors.get(winner).zip(version.flavors.get(flavor));
     let deciding =
@@ -202,33 +173,22 @@ fn report_never_preferred(
         names::format_flavor(winner),
     );
     let mut report = names::report_flavor(version, flavor, message)
-        .also(
-            names::flavor_span(version, winner),
-            "this flavor is preferred",
-        )
+        .also(names::flavor_span(version, winner), "this flavor is preferred")
         .help(
             "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
              restrict the preferred flavor so that it matches fewer machine types",
         );
     let compatible = version.flavors.get(flavor).and_then(|row| {
-        classes
-            .machines()
-            .iter()
-            .find(|machine| classes.is_compatible(machine.first, row))
+        classes.machines().iter().find(|machine| classes.is_compatible(machine.first, row))
     });
     if let Some(machine) = compatible {
-        report = report.also(
-            machine.first.machine_type.name.span,
-            "this machine type matches both flavors",
-        );
+        report = report
+            .also(machine.first.machine_type.name.span, "this machine type matches both flavors");
     }
     if let Some(definition) =
         deciding.and_then(|bit| classes.matcher.vocabulary().get(bit.capability))
     {
-        report = report.also(
-            definition.values_at,
-            "the order of preference is defined here",
-        );
+        report = report.also(definition.values_at, "the order of preference is defined here");
     }
     report
 }

@@ -59,9 +59,7 @@ pub(super) fn unselected_flavors<'a>(
             continue;
         }
         let unusable = classes.unusable().iter().copied().find(|machine| {
-            let answer = classes
-                .matcher
-                .answer_of_classes(machine.class, class.class);
+            let answer = classes.matcher.answer_of_classes(machine.class, class.class);
             matches!(answer.selected, SelectionOutcome::One(flavor) if flavor == index)
         });
         if let Some(machine) = unusable {
@@ -88,10 +86,8 @@ pub(super) fn unselected_flavors<'a>(
             }
         }
         if let Some(winner) = winners.first().copied() {
-            let rows = winners
-                .iter()
-                .filter_map(|winner| class.first.flavors.get(*winner))
-                .collect();
+            let rows =
+                winners.iter().filter_map(|winner| class.first.flavors.get(*winner)).collect();
             unselected.push((UnselectedReason::Outranked(row, rows), index, Some(winner)));
         } else if compatible.is_empty()
             && !classes
@@ -117,25 +113,18 @@ fn explain_incompatibility<'a>(
 ) -> UnselectedReason<'a> {
     let layout = classes.matcher.layout();
     let mut machines = classes.machines().iter();
-    let mut common = machines.next().map_or_else(Vec::new, |machine| {
-        layout.clashes(&[&machine.first.row, row])
-    });
+    let mut common =
+        machines.next().map_or_else(Vec::new, |machine| layout.clashes(&[&machine.first.row, row]));
     for machine in machines {
         let clashes = layout.clashes(&[&machine.first.row, row]);
         common.retain(|capability| clashes.contains(capability));
     }
-    match (
-        common.first(),
-        version.version.capability_flavors.get(flavor),
-    ) {
+    match (common.first(), version.version.capability_flavors.get(flavor)) {
         (Some(capability), Some(written)) => {
             let capability = layout.name(*capability);
             UnselectedReason::Value(
                 capability,
-                classes
-                    .matcher
-                    .values(&written.capabilities, capability)
-                    .values,
+                classes.matcher.values(&written.capabilities, capability).values,
             )
         }
         _ => UnselectedReason::Combination(row),

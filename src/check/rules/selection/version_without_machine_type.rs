@@ -30,10 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // Versions that are compatible only with unusable machine types are grouped separately.
     let mut groups: BTreeMap<(Option<&str>, MismatchKey<'_>), UnusableVersions<'_>> =
         BTreeMap::new();
-    for class in classes
-        .versions()
-        .iter()
-        .filter(|class| !has_compatible_machine(&classes, class))
+    for class in classes.versions().iter().filter(|class| !has_compatible_machine(&classes, class))
     {
         let is_valid = (0..class.first.flavors.len())
             .any(|flavor| classes.is_valid_flavor(class.first, flavor));
@@ -51,12 +48,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             &nearest::list_flavors(std::iter::once(class.first)),
         );
         if let Some(nearest) = nearest.filter(|_| is_valid) {
-            let compatible = |row| {
-                classes
-                    .unusable()
-                    .iter()
-                    .find(|machine| classes.is_compatible(machine, row))
-            };
+            let compatible =
+                |row| classes.unusable().iter().find(|machine| classes.is_compatible(machine, row));
             let unusable = class
                 .first
                 .flavors
@@ -78,10 +71,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Whether any usable machine type is compatible.
 fn has_compatible_machine(classes: &ProfileClasses<'_>, version: &VersionClass<'_>) -> bool {
-    classes
-        .machines()
-        .iter()
-        .any(|machine| classes.are_compatible(machine, version))
+    classes.machines().iter().any(|machine| classes.are_compatible(machine, version))
 }
 
 fn report(
@@ -91,11 +81,8 @@ fn report(
     unusable: Option<&str>,
 ) -> FindingBuilder {
     let version = versions.first().copied().unwrap_or(nearest.version);
-    let subject = format!(
-        "{} support{}",
-        names::format_versions(versions),
-        names::verb_suffix(versions)
-    );
+    let subject =
+        format!("{} support{}", names::format_versions(versions), names::verb_suffix(versions));
     let name = messages::quoted(*nearest.machine.machine_type.name);
     let nearest_text = format!(
         "The closest match is machine type {name}: {}",
@@ -120,33 +107,20 @@ fn report(
             "remove the version together with these machine types, once no worker pool uses them",
         ),
     };
-    let mut report = FindingBuilder::new(
-        version.version.version().span,
-        names::version_path(version),
-        message,
-    )
-    .help(help);
+    let mut report =
+        FindingBuilder::new(version.version.version().span, names::version_path(version), message)
+            .help(help);
     if let Some(clash) = nearest.conflicts.first() {
         report = report
             .also(
                 clash.flavor.span,
-                format!(
-                    "the flavor requires {}",
-                    names::format_values(&clash.flavor)
-                ),
+                format!("the flavor requires {}", names::format_values(&clash.flavor)),
             )
             .also(
                 clash.machine.span,
-                format!(
-                    "the closest machine type has {}",
-                    names::format_values(&clash.machine)
-                ),
+                format!("the closest machine type has {}", names::format_values(&clash.machine)),
             );
         report = classes.label_definition(report, clash.capability);
     }
-    if unusable.is_some() {
-        report.severity(Severity::Note)
-    } else {
-        report
-    }
+    if unusable.is_some() { report.severity(Severity::Note) } else { report }
 }

@@ -49,11 +49,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         ("candidate", "also a candidate")
     };
     let mut report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
-        .severity(if tied {
-            Severity::Warning
-        } else {
-            Severity::Note
-        })
+        .severity(if tied { Severity::Warning } else { Severity::Note })
         .value(name.name)
         .also_in(profile.item.name_at(), used)
         .help(if is_in_file {

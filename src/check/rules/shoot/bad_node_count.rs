@@ -21,12 +21,10 @@ pub(crate) fn report_maximum_below_minimum(
     minimum: i64,
     span: Span,
 ) -> FindingBuilder {
-    let message = format!(
-        "the `maximum` of {} is below its `minimum` of {minimum}",
-        view.describe_pool()
-    );
-    let report = view.report(message).help(format!(
-        "raise `maximum` to {minimum} or more, or lower `minimum`"
-    ));
+    let message =
+        format!("the `maximum` of {} is below its `minimum` of {minimum}", view.describe_pool());
+    let report = view
+        .report(message)
+        .help(format!("raise `maximum` to {minimum} or more, or lower `minimum`"));
     report.also(span, "the minimum")
 }

@@ -22,10 +22,9 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: ProfileReferenceError) -> Fin
             "write `kind: CloudProfile` or `kind: NamespacedCloudProfile`; the default is \
              CloudProfile",
         ),
-        ProfileReferenceError::NoName => (
-            "the profile reference has no name",
-            "set `cloudProfile.name`",
-        ),
+        ProfileReferenceError::NoName => {
+            ("the profile reference has no name", "set `cloudProfile.name`")
+        }
     };
     view.report(message).help(help)
 }

@@ -21,10 +21,9 @@ pub(crate) fn report(
             format!("`{name}` of {pool} is neither a number of nodes nor a percentage"),
             "use a non-negative number or percentage, such as `1` or `10%`",
         ),
-        RolloutBudgetError::TooMuch => (
-            format!("`{name}` of {pool} exceeds 100%"),
-            "write at most `100%`",
-        ),
+        RolloutBudgetError::TooMuch => {
+            (format!("`{name}` of {pool} exceeds 100%"), "write at most `100%`")
+        }
         RolloutBudgetError::Manual => (
             format!("{pool} is updated manually, so `{name}` is not allowed"),
             "remove `maxSurge` and `maxUnavailable`, or use `AutoInPlaceUpdate`",

@@ -16,16 +16,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     for (index, (written, worker)) in view.pools().enumerate() {
-        let Some(image) = worker
-            .image
-            .filter(|_| images::is_defaulted(written, worker))
-        else {
+        let Some(image) = worker.image.filter(|_| images::is_defaulted(written, worker)) else {
             continue;
         };
-        let prefix = written
-            .image
-            .and_then(|image| *image.version)
-            .filter(|version| !version.is_empty());
+        let prefix =
+            written.image.and_then(|image| *image.version).filter(|version| !version.is_empty());
         let kept = view
             .judged
             .old
@@ -44,9 +39,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         }
         let version = catalog.version_at(version_index);
         let path = WORKERS.index(index);
-        let prefix_clause = prefix.map_or_else(String::new, |prefix| {
-            format!(" matching {}", messages::quoted(prefix))
-        });
+        let prefix_clause = prefix
+            .map_or_else(String::new, |prefix| format!(" matching {}", messages::quoted(prefix)));
         let message = format!(
             "pool {} defaults to version {} of image {}, which is deprecated: all compatible \
              versions{prefix_clause} are deprecated or in preview",

@@ -15,24 +15,19 @@ rule!(
 pub(crate) fn report(view: &ErrorView<'_>, kind: DuplicateKind, first: Span) -> FindingBuilder {
     let name = view.quoted_value();
     let (message, help) = match kind {
-        DuplicateKind::Worker => (
-            format!("two worker pools have the name {name}"),
-            "give each pool its own name",
-        ),
-        DuplicateKind::DataVolume => (
-            format!("two data volumes have the name {name}"),
-            "give each data volume its own name",
-        ),
+        DuplicateKind::Worker => {
+            (format!("two worker pools have the name {name}"), "give each pool its own name")
+        }
+        DuplicateKind::DataVolume => {
+            (format!("two data volumes have the name {name}"), "give each data volume its own name")
+        }
         DuplicateKind::Taint => (
             format!("the pool has the taint {name} twice with the same effect"),
             "remove one of the two",
         ),
-        DuplicateKind::Runtime => (
-            format!("the pool has the container runtime {name} twice"),
-            "remove one of the two",
-        ),
+        DuplicateKind::Runtime => {
+            (format!("the pool has the container runtime {name} twice"), "remove one of the two")
+        }
     };
-    view.report(message)
-        .help(help)
-        .also(first, "first used here")
+    view.report(message).help(help).also(first, "first used here")
 }

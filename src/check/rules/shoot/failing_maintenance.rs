@@ -65,12 +65,8 @@ fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let report = match (fault, worker.image) {
         (ImagesFault::UnknownImage(_), Some(image)) => {
             let message = blocked("image", *image.name);
-            FindingBuilder::new(
-                image.name.span,
-                machine.field("image").field("name"),
-                message,
-            )
-            .value(*image.name)
+            FindingBuilder::new(image.name.span, machine.field("image").field("name"), message)
+                .value(*image.name)
         }
         _ => {
             let message = blocked("machine type", *worker.machine_type);

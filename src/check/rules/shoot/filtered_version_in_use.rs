@@ -18,11 +18,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         else {
             continue;
         };
-        let although = if update.is_automatic() {
-            ""
-        } else {
-            ", although automatic updates are off"
-        };
+        let although =
+            if update.is_automatic() { "" } else { ", although automatic updates are off" };
         let message = format!(
             "the next maintenance window force-updates {} from {} to {}{although}. The current \
              version {}",

@@ -31,11 +31,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &ProfileSwitchError<'_>) -> F
             ),
             "pass the file of the old profile with `--with`, or create a new Shoot",
         ),
-        ProfileSwitchError::Image {
-            pool,
-            image,
-            version,
-        } => (
+        ProfileSwitchError::Image { pool, image, version } => (
             format!(
                 "the Shoot cannot switch to {new}: that profile has no {}, which pool {} uses",
                 VersionOwner::Image(image).version(version),

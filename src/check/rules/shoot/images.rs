@@ -20,12 +20,9 @@ pub(super) fn describe_compatible_versions(
     fallback: &str,
 ) -> String {
     const MAX_LISTED: usize = 6;
-    let versions = view
-        .catalog()
-        .zip(view.pool())
-        .map_or_else(Vec::new, |(catalog, worker)| {
-            catalog.compatible_versions(&view.judged.shoot, worker, image)
-        });
+    let versions = view.catalog().zip(view.pool()).map_or_else(Vec::new, |(catalog, worker)| {
+        catalog.compatible_versions(&view.judged.shoot, worker, image)
+    });
     if versions.is_empty() {
         return fallback.to_owned();
     }

@@ -16,14 +16,8 @@ pub(crate) fn report(
     state: CurrentClassification<'_>,
     supported: &[&str],
 ) -> Option<FindingBuilder> {
-    let version = view
-        .catalog()
-        .and_then(|catalog| catalog.kubernetes(view.value()))?;
-    let new = if view.old.is_some() {
-        "worker pool"
-    } else {
-        "Shoot"
-    };
+    let version = view.catalog().and_then(|catalog| catalog.kubernetes(view.value()))?;
+    let new = if view.old.is_some() { "worker pool" } else { "Shoot" };
     let message = format!(
         "Kubernetes version {} of {} {}, so a new {new} cannot use it",
         view.quoted_value(),

@@ -57,10 +57,7 @@ pub(crate) fn report(
         report = view.label_in_profile(
             report,
             clash.machine.span,
-            format!(
-                "the machine type's {} values",
-                messages::quoted(clash.capability)
-            ),
+            format!("the machine type's {} values", messages::quoted(clash.capability)),
         );
         report = view.label_in_profile(report, clash.flavor.span, "the flavor's values");
     }

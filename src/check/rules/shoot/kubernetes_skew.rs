@@ -16,11 +16,8 @@ pub(crate) fn report(
     span: Span,
     above: bool,
 ) -> FindingBuilder {
-    let (pool, own, theirs) = (
-        view.describe_pool(),
-        view.quoted_value(),
-        messages::quoted(control_plane),
-    );
+    let (pool, own, theirs) =
+        (view.describe_pool(), view.quoted_value(), messages::quoted(control_plane));
     let (message, help) = if above {
         (
             format!(
@@ -39,9 +36,7 @@ pub(crate) fn report(
              control plane",
         )
     };
-    view.report(message)
-        .help(help)
-        .also(span, "control plane version")
+    view.report(message).help(help).also(span, "control plane version")
 }
 
 pub(crate) fn report_incomparable(view: &ErrorView<'_>) -> FindingBuilder {
@@ -54,6 +49,5 @@ pub(crate) fn report_incomparable(view: &ErrorView<'_>) -> FindingBuilder {
             view.quoted_value()
         )
     };
-    view.report(message)
-        .help("write full versions, such as `1.33.1`")
+    view.report(message).help("write full versions, such as `1.33.1`")
 }

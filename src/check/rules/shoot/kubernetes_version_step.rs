@@ -18,11 +18,7 @@ pub(crate) fn report(view: &ErrorView<'_>, old: &str, down: bool, follows: bool)
     };
     let (new, old) = (view.quoted_value(), messages::quoted(old));
     let (message, help) = if down {
-        let with = if follows {
-            " (the pool inherits the control plane's version)"
-        } else {
-            ""
-        };
+        let with = if follows { " (the pool inherits the control plane's version)" } else { "" };
         (
             format!("{subject} cannot be downgraded from Kubernetes {old} to {new}{with}"),
             if follows {

@@ -11,11 +11,7 @@ rule!(
 );
 
 pub(crate) fn report(view: &ErrorView<'_>, old: &str) -> FindingBuilder {
-    let (pool, old, new) = (
-        view.describe_pool(),
-        messages::quoted(old),
-        view.quoted_value(),
-    );
+    let (pool, old, new) = (view.describe_pool(), messages::quoted(old), view.quoted_value());
     let message = format!(
         "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new} \
              in Gardener {} and later",
@@ -34,6 +30,5 @@ pub(crate) fn report_incomparable(view: &ErrorView<'_>, old: Option<&str>) -> Fi
         "{pool} has in-place updates, but its image versions are not comparable: {old} \
              before, {new} now"
     );
-    view.report(message)
-        .help("use full versions listed in the profile")
+    view.report(message).help("use full versions listed in the profile")
 }

@@ -13,10 +13,8 @@ rule!(
 
 pub(crate) fn report_key(view: &ErrorView<'_>, noun: &str, reason: &NameFault) -> FindingBuilder {
     let article = if noun == "annotation" { "an" } else { "a" };
-    let message = format!(
-        "{} is not valid as {article} {noun} key: it {reason}",
-        view.quoted_value()
-    );
+    let message =
+        format!("{} is not valid as {article} {noun} key: it {reason}", view.quoted_value());
     view.report(message).help(
         "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or \
          digit, optionally prefixed with a domain and `/`",
@@ -36,8 +34,7 @@ pub(crate) fn report_too_long(view: &ErrorView<'_>, bytes: usize) -> FindingBuil
         "the annotations of {} total {bytes} bytes, which exceeds the limit of 262144",
         view.describe_pool()
     );
-    view.report(message)
-        .help("keep large data in a ConfigMap or outside of the cluster")
+    view.report(message).help("keep large data in a ConfigMap or outside of the cluster")
 }
 
 pub(crate) fn report_reserved_taint(view: &ErrorView<'_>) -> FindingBuilder {
@@ -45,6 +42,5 @@ pub(crate) fn report_reserved_taint(view: &ErrorView<'_>) -> FindingBuilder {
         "Gardener sets the taint {} itself while a node is not ready yet",
         view.quoted_value()
     );
-    view.report(message)
-        .help("remove it; to keep pods away from the pool, choose another key")
+    view.report(message).help("remove it; to keep pods away from the pool, choose another key")
 }

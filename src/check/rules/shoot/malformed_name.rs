@@ -17,32 +17,21 @@ pub(crate) fn report_too_long(view: &ErrorView<'_>, kind: NameKind, most: usize)
     report(
         view,
         kind,
-        format_args!(
-            "is {} bytes long, but the limit is {most}",
-            view.value().len()
-        ),
+        format_args!("is {} bytes long, but the limit is {most}", view.value().len()),
     )
 }
 
 pub(crate) fn report(view: &ErrorView<'_>, kind: NameKind, clause: impl Display) -> FindingBuilder {
     let (noun, purpose) = match kind {
-        NameKind::ProviderType => (
-            "the provider type",
-            "the type identifies the extension that manages the Shoot",
-        ),
-        NameKind::Worker => (
-            "the name of a worker pool",
-            "pool names become part of machine names",
-        ),
-        NameKind::Volume => (
-            "the name of a volume",
-            "volume names become part of disk names",
-        ),
+        NameKind::ProviderType => {
+            ("the provider type", "the type identifies the extension that manages the Shoot")
+        }
+        NameKind::Worker => {
+            ("the name of a worker pool", "pool names become part of machine names")
+        }
+        NameKind::Volume => ("the name of a volume", "volume names become part of disk names"),
     };
-    let message = format!(
-        "{} cannot be {noun}: it {clause} ({purpose})",
-        view.quoted_value()
-    );
+    let message = format!("{} cannot be {noun}: it {clause} ({purpose})", view.quoted_value());
     let help = if kind == NameKind::ProviderType {
         "write the `type` of the profile: lower-case letters, digits and `-`"
     } else {

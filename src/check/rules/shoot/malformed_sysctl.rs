@@ -18,10 +18,8 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: SysctlError) -> FindingBuilde
         SysctlError::PartTooLong => "has a segment longer than 255 bytes",
     };
     let key: String = view.value().chars().take(100).collect();
-    let message = format!(
-        "{} is not the name of a kernel parameter: it {reason}",
-        messages::quoted(&key)
-    );
+    let message =
+        format!("{} is not the name of a kernel parameter: it {reason}", messages::quoted(&key));
     view.report(message)
         .help("write the name as `sysctl -a` prints it, such as `net.core.somaxconn`")
 }

@@ -24,16 +24,9 @@ pub(crate) fn report_unknown_name(view: &ErrorView<'_>, names: &[&str]) -> Findi
     } else {
         let near =
             messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
-        format!(
-            "{near}available: {}",
-            messages::quoted_list(names.iter().copied())
-        )
+        format!("{near}available: {}", messages::quoted_list(names.iter().copied()))
     };
-    let message = format!(
-        "{} has no data volume {}",
-        view.describe_pool(),
-        view.quoted_value()
-    );
+    let message = format!("{} has no data volume {}", view.describe_pool(), view.quoted_value());
     let report = view.report(message).help(help);
     view.suggest_closest(report, names.iter().copied())
 }

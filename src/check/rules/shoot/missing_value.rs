@@ -2,13 +2,7 @@ use crate::check::rules::FindingBuilder;
 use crate::check::rules::shoot::view::ErrorView;
 use crate::gardener::shoot::MissingShootField;
 
-rule!(
-    "shoot/missing-value",
-    Static,
-    Error,
-    Fault,
-    "A required Shoot field is not set."
-);
+rule!("shoot/missing-value", Static, Error, Fault, "A required Shoot field is not set.");
 
 pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingBuilder {
     let (field, help) = match field {
@@ -18,31 +12,27 @@ pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingB
         ),
         MissingShootField::Region => ("the region", "use a region listed in the profile"),
         MissingShootField::ProviderType => ("the provider type", "write the `type` of the profile"),
-        MissingShootField::MachineType => (
-            "the machine type",
-            "use a machine type listed in the profile",
-        ),
+        MissingShootField::MachineType => {
+            ("the machine type", "use a machine type listed in the profile")
+        }
         MissingShootField::Image => ("the machine image", "use an image listed in the profile"),
         MissingShootField::ImageName => (
             "the machine image name",
             "set the image name; it is not defaulted when a full version is given",
         ),
-        MissingShootField::ImageVersion => (
-            "the machine image version",
-            "write a version of the image, exactly as in the profile",
-        ),
-        MissingShootField::VolumeName => (
-            "the volume name",
-            "give it a short name; a root volume needs none",
-        ),
+        MissingShootField::ImageVersion => {
+            ("the machine image version", "write a version of the image, exactly as in the profile")
+        }
+        MissingShootField::VolumeName => {
+            ("the volume name", "give it a short name; a root volume needs none")
+        }
         MissingShootField::Volume => (
             "the root volume (required with data volumes)",
             "add `volume: {size: 50Gi}` with a volume type listed in the profile",
         ),
-        MissingShootField::TaintEffect => (
-            "the taint effect",
-            "write `NoSchedule`, `PreferNoSchedule` or `NoExecute`",
-        ),
+        MissingShootField::TaintEffect => {
+            ("the taint effect", "write `NoSchedule`, `PreferNoSchedule` or `NoExecute`")
+        }
         MissingShootField::RuntimeType => (
             "the container runtime type",
             "use a container runtime that the image version supports",

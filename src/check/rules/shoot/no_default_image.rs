@@ -15,10 +15,7 @@ rule!(
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<FindingBuilder> {
     let (worker, catalog) = (view.pool()?, view.catalog()?);
-    let written = worker
-        .image
-        .and_then(|image| *image.version)
-        .unwrap_or_default();
+    let written = worker.image.and_then(|image| *image.version).unwrap_or_default();
     let architecture = messages::quoted(worker.architecture.unwrap_or_default());
     let machine = messages::quoted(*worker.machine_type);
     let names = || catalog.image_names();
@@ -37,11 +34,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
             "choose another profile".to_owned(),
         ),
         DefaultFault::NoSuchImage => (
-            format!(
-                "{} has no image {}",
-                view.profile_name(),
-                view.quoted_value()
-            ),
+            format!("{} has no image {}", view.profile_name(), view.quoted_value()),
             format!(
                 "{}available images: {}",
                 messages::did_you_mean(messages::closest_match(view.value(), names())),
@@ -71,11 +64,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
             } else {
                 format!(" with prefix {}", messages::quoted(written))
             };
-            let place = if worker.is_in_place() {
-                ", and supports in-place updates"
-            } else {
-                ""
-            };
+            let place = if worker.is_in_place() { ", and supports in-place updates" } else { "" };
             let is_named = worker.image.is_some_and(|image| !image.name.is_empty());
             let problem = if *preview > 0 {
                 format!(
@@ -136,11 +125,9 @@ fn find_usable_images<'a>(
             demand: requirements,
         };
         match default_image(catalog.matcher, machine, wanted, catalog.now) {
-            Ok(DefaultImageVersion::Chosen { version, .. }) => version
-                .version
-                .expirable
-                .classification_at(catalog.now)
-                .is_active(),
+            Ok(DefaultImageVersion::Chosen { version, .. }) => {
+                version.version.expirable.classification_at(catalog.now).is_active()
+            }
             Ok(DefaultImageVersion::Kept) | Err(_) => false,
         }
     })

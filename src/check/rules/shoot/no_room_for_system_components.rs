@@ -26,10 +26,7 @@ pub(crate) fn report_too_few_nodes(
     let pools_named = if pools.len() == 1 {
         view.describe_pool()
     } else {
-        format!(
-            "none of the pools {}",
-            messages::quoted_list(pools.iter().copied())
-        )
+        format!("none of the pools {}", messages::quoted_list(pools.iter().copied()))
     };
     let verb = if pools.len() == 1 { "cannot" } else { "can" };
     let message = format!(
@@ -46,9 +43,5 @@ pub(crate) fn report_too_few_nodes(
 /// Whether all pool fields were decoded. An undecodable one could be the real cause.
 fn is_certain(view: &ShootView<'_>) -> bool {
     let is_pool_field = |field: &FieldPath| field.after(["spec", "provider", "workers"]).is_some();
-    !view
-        .item
-        .shape
-        .iter()
-        .any(|problem| is_pool_field(&problem.field))
+    !view.item.shape.iter().any(|problem| is_pool_field(&problem.field))
 }

@@ -37,21 +37,10 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
     let mut updates = Vec::new();
     let mut add = |pool, image, version, index, outcome: &'v Outcome<'a>| {
         if outcome.cause().is_some() {
-            updates.push(PendingUpdate {
-                view,
-                planned,
-                pool,
-                image,
-                version,
-                index,
-                outcome,
-            });
+            updates.push(PendingUpdate { view, planned, pool, image, version, index, outcome });
         }
     };
-    if !view
-        .faults()
-        .any(|fault| fault.path.after(["spec", "kubernetes"]).is_some())
-    {
+    if !view.faults().any(|fault| fault.path.after(["spec", "kubernetes"]).is_some()) {
         let step = &plan.kubernetes;
         add(None, None, cluster.kubernetes, step.current, &step.outcome);
     }
@@ -80,15 +69,9 @@ impl<'a> PendingUpdate<'_, 'a> {
             Some(index) => {
                 let worker = &shoot.workers[index];
                 let (span, section) = if self.image.is_some() {
-                    (
-                        worker.image.map(|image| image.version.span),
-                        "machine.image",
-                    )
+                    (worker.image.map(|image| image.version.span), "machine.image")
                 } else {
-                    (
-                        worker.kubernetes.as_ref().map(|own| own.version.span),
-                        "kubernetes",
-                    )
+                    (worker.kubernetes.as_ref().map(|own| own.version.span), "kubernetes")
                 };
                 let path = FieldPath::from(WORKERS.index(index)).join(&section.into());
                 (span.unwrap_or(worker.at), path)
@@ -128,10 +111,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     ) -> Option<&'a ExpirableVersion<'a>> {
         let matcher = self.view.maintenance?.matcher();
         match self.image {
-            Some(_) => matcher
-                .versions()
-                .get(index?)
-                .map(|version| &version.version.expirable),
+            Some(_) => matcher.versions().get(index?).map(|version| &version.version.expirable),
             None => matcher.profile().kubernetes_versions.get(index?),
         }
     }
@@ -139,11 +119,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     /// Whether automatic updates are enabled for this kind of version.
     pub(crate) fn is_automatic(&self) -> bool {
         let auto_update = self.planned.cluster.auto_update;
-        if self.image.is_some() {
-            auto_update.images
-        } else {
-            auto_update.kubernetes
-        }
+        if self.image.is_some() { auto_update.images } else { auto_update.kubernetes }
     }
 
     /// Explains why the version is updated, as a clause.
@@ -151,12 +127,7 @@ impl<'a> PendingUpdate<'_, 'a> {
         let since = self
             .find_profile_entry(self.index)
             .and_then(|listed| maintenance::last_transition(listed, self.view.settings.now));
-        maintenance::describe_cause(
-            cause,
-            since,
-            &self.view.profile_name(),
-            &self.pool_context(),
-        )
+        maintenance::describe_cause(cause, since, &self.view.profile_name(), &self.pool_context())
     }
 
     /// Explains why a filter excludes a version, as a predicate whose subject is the version.

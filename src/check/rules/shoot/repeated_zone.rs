@@ -12,14 +12,8 @@ rule!(
 );
 
 pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
-    let message = format!(
-        "{} lists the zone {} twice",
-        view.describe_pool(),
-        view.quoted_value()
-    );
-    let report = view
-        .report(message)
-        .help("remove one of the two")
-        .also(first, "first listed here");
+    let message = format!("{} lists the zone {} twice", view.describe_pool(), view.quoted_value());
+    let report =
+        view.report(message).help("remove one of the two").also(first, "first listed here");
     edit::add_duplicate_removal(report, view.item, &view.error.path, view.error.span)
 }

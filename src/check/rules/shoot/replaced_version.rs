@@ -30,11 +30,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     {
         return;
     }
-    let kubernetes = |version: &str| {
-        catalog
-            .kubernetes(version)
-            .map(|listed| listed.version.span)
-    };
+    let kubernetes = |version: &str| catalog.kubernetes(version).map(|listed| listed.version.span);
     let shoot = &view.judged.shoot;
     let (written, resolved) = (view.written.kubernetes_version, *shoot.kubernetes_version);
     let mut describe = |path: &Path<'_>,
@@ -104,11 +100,7 @@ fn report(
         messages::quoted(*written),
         view.profile_name(),
     );
-    let help = format!(
-        "use an exact version from the profile, such as {}",
-        messages::quoted(resolved)
-    );
-    FindingBuilder::new(written.span, path, message)
-        .value(*written)
-        .help(help)
+    let help =
+        format!("use an exact version from the profile, such as {}", messages::quoted(resolved));
+    FindingBuilder::new(written.span, path, message).value(*written).help(help)
 }

@@ -18,15 +18,14 @@ pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     );
     let help = match view.written.cloud_profile {
         Some(_) => "remove it: `cloudProfile` is already set".to_owned(),
-        None => format!(
-            "write `cloudProfile: {{kind: CloudProfile, name: {}}}` instead",
-            view.value()
-        ),
+        None => {
+            format!("write `cloudProfile: {{kind: CloudProfile, name: {}}}` instead", view.value())
+        }
     };
-    let report = view.report(message).help(help).also(
-        view.written.kubernetes_version.span,
-        "the Kubernetes version",
-    );
+    let report = view
+        .report(message)
+        .help(help)
+        .also(view.written.kubernetes_version.span, "the Kubernetes version");
     match convert_to_reference(view) {
         Some(edits) => report.safe_fix("convert to `cloudProfile`", edits),
         None => report,

@@ -11,10 +11,8 @@ rule!(
 );
 
 pub(crate) fn report_needs_in_place(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
-    let message = format!(
-        "`{name}` requires in-place updates, which {} does not use",
-        view.describe_pool()
-    );
+    let message =
+        format!("`{name}` requires in-place updates, which {} does not use", view.describe_pool());
     view.report(message)
         .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
 }
@@ -26,10 +24,9 @@ pub(crate) fn report(view: &ErrorView<'_>, name: &str, range: AllowedRange) -> F
             "is below -1",
             "use -1 or more; the pool with the highest priority is scaled up first".to_owned(),
         ),
-        AllowedRange::Share => (
-            "is not between 0 and 1",
-            "write a number such as `0.5`".to_owned(),
-        ),
+        AllowedRange::Share => {
+            ("is not between 0 and 1", "write a number such as `0.5`".to_owned())
+        }
         AllowedRange::AtMost { most, less_one } => (
             if less_one {
                 "would reserve all machines, but system components need one"
@@ -39,6 +36,5 @@ pub(crate) fn report(view: &ErrorView<'_>, name: &str, range: AllowedRange) -> F
             format!("write at most {most}, or raise `maximum`"),
         ),
     };
-    view.report(format!("`{name}` of {} {problem}", view.describe_pool()))
-        .help(help)
+    view.report(format!("`{name}` of {} {problem}", view.describe_pool())).help(help)
 }

@@ -20,9 +20,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.item.cursor().field("spec");
     if Extension::find_provider(provider_name).is_none() {
         let provider = spec.field("provider");
-        let pools = provider
-            .field("workers")
-            .list(|pool| pool.field("providerConfig"));
+        let pools = provider.field("workers").list(|pool| pool.field("providerConfig"));
         let sections =
             ["infrastructureConfig", "controlPlaneConfig"].map(|name| provider.field(name));
         let configs = sections.into_iter().chain(pools.value);
@@ -39,12 +37,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let path = FieldPath::from("spec.extensions").index(index);
-        report_unchecked(
-            *extension,
-            path,
-            [extension.field("providerConfig")],
-            reporter,
-        );
+        report_unchecked(*extension, path, [extension.field("providerConfig")], reporter);
     }
 }
 

@@ -41,28 +41,18 @@ pub(crate) fn report(
             }
             ImageCause::Architecture { pool } => {
                 let has = messages::quoted_list(version.architectures.iter().copied());
-                let has = if has.is_empty() {
-                    "none".to_owned()
-                } else {
-                    has
-                };
+                let has = if has.is_empty() { "none".to_owned() } else { has };
                 clauses.push(format!(
                     "it does not support the pool's architecture {} (supported: {has})",
                     messages::quoted(pool)
                 ));
-                places.push((
-                    version.version.architectures.span,
-                    "the version's architectures",
-                ));
+                places.push((version.version.architectures.span, "the version's architectures"));
             }
             ImageCause::InPlace => {
                 clauses.push(
                     "it does not support in-place updates, which the pool asks for".to_owned(),
                 );
-                places.push((
-                    expirable.at,
-                    "this version lacks `inPlaceUpdates.supported: true`",
-                ));
+                places.push((expirable.at, "this version lacks `inPlaceUpdates.supported: true`"));
             }
             ImageCause::MinVersion { current, least } => {
                 let current = current.map_or_else(|| "no version".to_owned(), messages::quoted);
@@ -89,10 +79,7 @@ pub(crate) fn report(
             }
         }
     }
-    let written = view
-        .error
-        .worker
-        .and_then(|pool| view.written.workers.get(pool));
+    let written = view.error.worker.and_then(|pool| view.written.workers.get(pool));
     let is_default = written
         .zip(view.pool())
         .is_some_and(|(written, worker)| images::is_defaulted(written, worker));
@@ -113,11 +100,7 @@ pub(crate) fn report(
         version.image_index,
         "the image currently has no compatible version: choose a different image",
     );
-    if view.old.is_none()
-        && causes
-            .iter()
-            .any(|cause| matches!(cause, ImageCause::Inactive(_)))
-    {
+    if view.old.is_none() && causes.iter().any(|cause| matches!(cause, ImageCause::Inactive(_))) {
         help.push_str(
             ". If the pool already exists, it can keep its version. To validate an update, pass \
              the previous Shoot with `--old`",

@@ -19,11 +19,7 @@ pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> F
     let mut unavailable = Vec::new();
     for cause in causes {
         match cause {
-            MachineTypeCause::Architecture {
-                pool,
-                machine_type,
-                at,
-            } => {
+            MachineTypeCause::Architecture { pool, machine_type, at } => {
                 let pool = messages::quoted(pool);
                 if let Some(other) = machine_type {
                     let architecture = messages::quoted(other);
@@ -34,9 +30,8 @@ pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> F
                         "write `architecture: {other}`, or choose a machine type for {pool}"
                     ));
                 } else {
-                    clauses.push(format!(
-                        "its architecture is unknown, but the pool requires {pool}"
-                    ));
+                    clauses
+                        .push(format!("its architecture is unknown, but the pool requires {pool}"));
                     advice.push("choose another machine type".to_owned());
                 }
                 places.push((*at, "the machine type's architecture".to_owned()));
@@ -76,11 +71,7 @@ pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> F
         report = view.label_in_profile(report, span, text);
     }
     if let Some(worker) = view.pool().filter(|worker| worker.zones.len() > 1) {
-        for zone in worker
-            .zones
-            .iter()
-            .filter(|zone| unavailable.contains(&zone.value))
-        {
+        for zone in worker.zones.iter().filter(|zone| unavailable.contains(&zone.value)) {
             report = report.also(zone.span, "the pool uses this zone");
         }
     }

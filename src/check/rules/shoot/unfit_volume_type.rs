@@ -43,10 +43,7 @@ pub(crate) fn report(
         report = view.label_in_profile(
             report,
             *span,
-            format!(
-                "the volume type is unavailable in {}",
-                messages::quoted(zone)
-            ),
+            format!("the volume type is unavailable in {}", messages::quoted(zone)),
         );
     }
     report

@@ -11,16 +11,9 @@ rule!(
 
 pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
-    let message = format!(
-        "region {region} does not offer the access restriction {}",
-        view.quoted_value()
-    );
-    let has = |near: &str| {
-        view.written
-            .access_restrictions
-            .iter()
-            .any(|name| name.value == near)
-    };
+    let message =
+        format!("region {region} does not offer the access restriction {}", view.quoted_value());
+    let has = |near: &str| view.written.access_restrictions.iter().any(|name| name.value == near);
     let help = if names.is_empty() {
         "remove it: the region offers no access restriction".to_owned()
     } else {
@@ -29,10 +22,7 @@ pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
             names.iter().copied(),
             has,
         ));
-        format!(
-            "{near}the region offers {}",
-            messages::quoted_list(names.iter().copied())
-        )
+        format!("{near}the region offers {}", messages::quoted_list(names.iter().copied()))
     };
     let report = view.report(message).help(help);
     let report = view.suggest_closest(report, names.iter().copied().filter(|near| !has(near)));

@@ -32,11 +32,8 @@ pub(crate) fn report(
     } else {
         format!("image {name}")
     };
-    let message = format!(
-        "{} uses {subject}, which is not in {}",
-        view.describe_pool(),
-        view.profile_name()
-    );
+    let message =
+        format!("{} uses {subject}, which is not in {}", view.describe_pool(), view.profile_name());
     let intended = if has_image {
         messages::unique_closest_match(view.value(), supported.iter().copied())
     } else {
@@ -78,8 +75,6 @@ pub(crate) fn report(
         }
         None => report,
     };
-    let span = catalog
-        .image(image)
-        .map(|index| catalog.profile().machine_images[index].name.span);
+    let span = catalog.image(image).map(|index| catalog.profile().machine_images[index].name.span);
     Some(view.label_in_profile(report, span, "the image"))
 }

@@ -22,9 +22,7 @@ pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str]) -> FindingBuilder
     let intended =
         messages::unique_closest_match(view.value(), usable.iter().map(|entry| *entry.version));
     let help = versions::describe_choices(view, supported);
-    let report = view
-        .report(message)
-        .help(format!("{}{help}", messages::did_you_mean(intended)));
+    let report = view.report(message).help(format!("{}{help}", messages::did_you_mean(intended)));
     view.suggest_value(report, intended)
 }
 
@@ -33,6 +31,5 @@ pub(crate) fn report_malformed(view: &ErrorView<'_>) -> FindingBuilder {
         "{} is not a version, so cpcap did not check the worker pools",
         view.quoted_value()
     );
-    view.report(message)
-        .help("write a full version, such as `1.33.1`")
+    view.report(message).help("write a full version, such as `1.33.1`")
 }

@@ -52,6 +52,5 @@ pub(crate) fn report_removed(view: &ErrorView<'_>) -> Option<FindingBuilder> {
         view.profile_name()
     );
     let help = "add the machine type to the profile again, or change the machine type of the pool";
-    view.is_changed()
-        .then(|| view.report(message).value(machine_type).help(help))
+    view.is_changed().then(|| view.report(message).value(machine_type).help(help))
 }

@@ -49,10 +49,9 @@ fn report_partly_unreadable<'a>(
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let (reference, problem) = match view.profile {
-        ProfileLookup::Unread {
-            rest: Some((profile, _)),
-            ..
-        } => return report_partly_unreadable(view, profile, reporter),
+        ProfileLookup::Unread { rest: Some((profile, _)), .. } => {
+            return report_partly_unreadable(view, profile, reporter);
+        }
         ProfileLookup::Nothing | ProfileLookup::Unread { .. } | ProfileLookup::Known(..) => return,
         ProfileLookup::Absent(reference) => (reference, "is not in the input".to_owned()),
         ProfileLookup::NoParent(reference, no_parent) => (
@@ -79,10 +78,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     // A NamespacedCloudProfile can be used only within its namespace.
     let namespace = *view.item.object.meta.namespace;
-    if let Some(other) = view
-        .referred
-        .anywhere(by_kind, *reference.name)
-        .filter(|_| by_kind.namespaced())
+    if let Some(other) =
+        view.referred.anywhere(by_kind, *reference.name).filter(|_| by_kind.namespaced())
     {
         let elsewhere = messages::quoted(*other.object.meta.namespace);
         let label = format!("the {kind} with this name in namespace {elsewhere}");
@@ -102,10 +99,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         reference.name,
         messages::unique_closest_match(*reference.name, names()),
     );
-    reporter.report(
-        match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
-            Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
-            None => report,
-        },
-    );
+    reporter.report(match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
+        Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
+        None => report,
+    });
 }

@@ -13,19 +13,11 @@ rule!(
 
 pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let near = messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
-    let message = format!(
-        "{} has no region {}",
-        view.profile_name(),
-        view.quoted_value()
-    );
-    let report = view.report(message).help(format!(
-        "{near}available: {}",
-        messages::quoted_list(names.iter().copied())
-    ));
-    let typos = names
-        .iter()
-        .copied()
-        .filter(|name| is_location_typo(view.value(), name));
+    let message = format!("{} has no region {}", view.profile_name(), view.quoted_value());
+    let report = view
+        .report(message)
+        .help(format!("{near}available: {}", messages::quoted_list(names.iter().copied())));
+    let typos = names.iter().copied().filter(|name| is_location_typo(view.value(), name));
     view.suggest_closest(report, typos)
 }
 
@@ -34,6 +26,5 @@ pub(crate) fn report_unchecked_restrictions(view: &ErrorView<'_>) -> FindingBuil
     let message = format!(
         "the API server cannot check the access restrictions: {profile} has no region {region}"
     );
-    view.report(message)
-        .help("use a region listed in the profile")
+    view.report(message).help("use a region listed in the profile")
 }

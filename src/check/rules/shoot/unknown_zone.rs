@@ -13,16 +13,11 @@ rule!(
 
 pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
-    let has = |zone: &str| {
-        view.pool()
-            .is_some_and(|pool| pool.zones.iter().any(|own| own.value == zone))
-    };
+    let has =
+        |zone: &str| view.pool().is_some_and(|pool| pool.zones.iter().any(|own| own.value == zone));
     let intended = messages::unique_closest_match(
         view.value(),
-        zones
-            .iter()
-            .copied()
-            .filter(|zone| is_location_typo(view.value(), zone) && !has(zone)),
+        zones.iter().copied().filter(|zone| is_location_typo(view.value(), zone) && !has(zone)),
     );
     let (message, help) = if !known_region {
         (
@@ -34,10 +29,7 @@ pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -
         )
     } else if zones.is_empty() {
         (
-            format!(
-                "region {region} has no zones, so zone {} is invalid",
-                view.quoted_value()
-            ),
+            format!("region {region} has no zones, so zone {} is invalid", view.quoted_value()),
             "remove the zones".to_owned(),
         )
     } else {

@@ -20,14 +20,9 @@ pub(crate) fn report(
     let catalog = view.catalog()?;
     let version = catalog.version_at(version);
     let constraint = version.version.kubelet_version_constraint;
-    let follows = view
-        .pool()
-        .is_some_and(|worker| worker.kubernetes_version().is_none());
-    let owner = if follows {
-        "the pool inherits the control plane's version,"
-    } else {
-        "the pool has"
-    };
+    let follows = view.pool().is_some_and(|worker| worker.kubernetes_version().is_none());
+    let owner =
+        if follows { "the pool inherits the control plane's version," } else { "the pool has" };
     let message = format!(
         "{} cannot use version {} of image {}: the image requires kubelet {}, but {owner} \
          Kubernetes {}",
@@ -42,9 +37,6 @@ pub(crate) fn report(
         version.image_index,
         "no version of the image is compatible: choose a different image or Kubernetes version",
     );
-    let report = view
-        .report(message)
-        .help(help)
-        .also(span, "the Kubernetes version");
+    let report = view.report(message).help(help).also(span, "the Kubernetes version");
     Some(view.label_in_profile(report, constraint.span, "the constraint"))
 }

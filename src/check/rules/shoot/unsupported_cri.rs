@@ -14,12 +14,7 @@ rule!(
 pub(crate) fn report_cri(view: &ErrorView<'_>, version: usize) -> Option<FindingBuilder> {
     let version = view.catalog()?.version_at(version);
     let available = version.version.cri.iter().map(|cri| *cri.name).collect();
-    Some(report(
-        view,
-        version,
-        "container runtime interface",
-        available,
-    ))
+    Some(report(view, version, "container runtime interface", available))
 }
 
 pub(crate) fn report_runtime(
@@ -28,20 +23,11 @@ pub(crate) fn report_runtime(
     cri: &str,
 ) -> Option<FindingBuilder> {
     let version = view.catalog()?.version_at(version);
-    let entry = version
-        .version
-        .cri
-        .iter()
-        .find(|available| *available.name == cri);
+    let entry = version.version.cri.iter().find(|available| *available.name == cri);
     let runtimes = entry
         .into_iter()
         .flat_map(|cri| cri.container_runtimes.iter().map(|runtime| runtime.value));
-    Some(report(
-        view,
-        version,
-        "container runtime",
-        runtimes.collect(),
-    ))
+    Some(report(view, version, "container runtime", runtimes.collect()))
 }
 
 fn report(

@@ -22,10 +22,7 @@ pub(crate) fn report(
         EnumeratedField::TaintEffect => "a taint effect",
         EnumeratedField::Cri => "a container runtime interface",
     };
-    let message = format!(
-        "{} is not {field} that worker pools support",
-        view.quoted_value()
-    );
+    let message = format!("{} is not {field} that worker pools support", view.quoted_value());
     let intended = match view.value() {
         "x86_64" | "x86-64" | "x64" => Some("amd64"),
         "aarch64" | "arm" => Some("arm64"),
@@ -35,10 +32,7 @@ pub(crate) fn report(
     let near = messages::did_you_mean(intended);
     let values = messages::quoted_list(supported.iter().copied());
     let (help, only) = match supported {
-        [only] => (
-            format!("{near}the only supported value is {values}"),
-            Some(*only),
-        ),
+        [only] => (format!("{near}the only supported value is {values}"), Some(*only)),
         _ => (format!("{near}supported values: {values}"), None),
     };
     view.suggest_value(view.report(message).help(help), intended.or(only))

@@ -33,33 +33,23 @@ pub(in crate::check::rules) fn report_dropped(
     now: Time,
 ) -> FindingBuilder {
     let (version, name) = (entry.version, *entry.version.version);
-    let owner = entry.image.map_or(VersionOwner::Kubernetes, |(_, image)| {
-        VersionOwner::Image(image)
-    });
+    let owner =
+        entry.image.map_or(VersionOwner::Kubernetes, |(_, image)| VersionOwner::Image(image));
     let current = version.classification_at(now).as_str();
     let message = format!(
         "{} {}: {condition}",
         owner.version(name),
         describe_state(current, Some(version), now)
     );
-    FindingBuilder::new(
-        version.version.span,
-        entry.list().index(entry.index),
-        message,
-    )
-    .value(name)
-    .also(
-        version.because(),
-        format!("the version is {current} because of this"),
-    )
+    FindingBuilder::new(version.version.span, entry.list().index(entry.index), message)
+        .value(name)
+        .also(version.because(), format!("the version is {current} because of this"))
 }
 
 /// The Kubernetes versions that can replace a rejected one. An update could also use an expired
 /// version, but maintenance would replace that at once.
 pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<'a>> {
-    let active = view
-        .catalog()
-        .map(|catalog| catalog.active_kubernetes().to_vec());
+    let active = view.catalog().map(|catalog| catalog.active_kubernetes().to_vec());
     let mut versions = active.unwrap_or_default();
     let stored = view.old.filter(|_| view.error.worker.is_none());
     let stored = stored.map(|old| *field_at(old.cursor(), "spec.kubernetes.version").string());
@@ -79,9 +69,7 @@ pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<
 pub(super) fn describe_choices(view: &ErrorView<'_>, supported: &[&str]) -> String {
     let (usable, now) = (list_usable(view), view.settings.now);
     let is_active = |version: &&str| {
-        let entry = view
-            .catalog()
-            .and_then(|catalog| catalog.kubernetes(version));
+        let entry = view.catalog().and_then(|catalog| catalog.kubernetes(version));
         entry.is_some_and(|entry| entry.classification_at(now).is_active())
     };
     let others = supported.iter().copied();
@@ -89,10 +77,9 @@ pub(super) fn describe_choices(view: &ErrorView<'_>, supported: &[&str]) -> Stri
         .filter(|version| usable.iter().all(|entry| *entry.version != *version))
         .partition(is_active);
     let mut parts = vec![describe_available(&usable, now)];
-    for (versions, reason) in [
-        (unreachable, "Not reachable from the current version"),
-        (inactive, INACTIVE_VERSIONS),
-    ] {
+    for (versions, reason) in
+        [(unreachable, "Not reachable from the current version"), (inactive, INACTIVE_VERSIONS)]
+    {
         if !versions.is_empty() {
             parts.push(format!("{reason}: {}", messages::quoted_list(versions)));
         }
@@ -110,15 +97,10 @@ fn describe_available(versions: &[&ExpirableVersion<'_>], now: Time) -> String {
     }
     let shown: Vec<String> = versions
         .iter()
-        .map(
-            |entry| match entry.classification_at(now) == Classification::Preview {
-                true => format!("{} (preview)", *entry.version),
-                false => (*entry.version).to_owned(),
-            },
-        )
+        .map(|entry| match entry.classification_at(now) == Classification::Preview {
+            true => format!("{} (preview)", *entry.version),
+            false => (*entry.version).to_owned(),
+        })
         .collect();
-    format!(
-        "available versions: {}",
-        messages::quoted_list(shown.iter().map(String::as_str))
-    )
+    format!("available versions: {}", messages::quoted_list(shown.iter().map(String::as_str)))
 }

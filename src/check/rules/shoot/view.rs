@@ -76,11 +76,7 @@ impl<'a> ShootView<'a> {
 
     #[must_use]
     pub fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
-        if let ProfileLookup::Known(_, catalog) = self.profile {
-            Some(catalog)
-        } else {
-            None
-        }
+        if let ProfileLookup::Known(_, catalog) = self.profile { Some(catalog) } else { None }
     }
 
     /// Whether the spec or metadata differ from the stored object. The API server skips admission
@@ -101,10 +97,7 @@ impl<'a> ShootView<'a> {
 
     /// Each worker pool, as written and after defaulting.
     pub(super) fn pools(&self) -> impl Iterator<Item = (&'a Worker<'a>, &'a Worker<'a>)> {
-        self.written
-            .workers
-            .iter()
-            .zip(self.judged.shoot.workers.iter())
+        self.written.workers.iter().zip(self.judged.shoot.workers.iter())
     }
 
     /// The catalog, unless the mutator has rejected the Shoot and left its defaults incomplete.
@@ -135,11 +128,7 @@ impl<'a> ShootView<'a> {
         if let Some(error) = fault.error {
             report = report.error(error);
         }
-        if fault.value.is_empty() {
-            report
-        } else {
-            report.value(fault.value)
-        }
+        if fault.value.is_empty() { report } else { report.value(fault.value) }
     }
 
     /// Attaches a fix with the most similar of `names`, if that is unambiguous.
@@ -168,13 +157,7 @@ impl<'a> ShootView<'a> {
                 } else {
                     profile.item
                 };
-                report.also_in(
-                    Place {
-                        file: item.file,
-                        span: span.unmarked(),
-                    },
-                    text,
-                )
+                report.also_in(Place { file: item.file, span: span.unmarked() }, text)
             }
             _ => report,
         }
@@ -188,13 +171,7 @@ impl<'a> ShootView<'a> {
         text: impl Into<String>,
     ) -> FindingBuilder {
         match self.old {
-            Some(item) if !span.is_empty() => report.also_in(
-                Place {
-                    file: item.file,
-                    span,
-                },
-                text,
-            ),
+            Some(item) if !span.is_empty() => report.also_in(Place { file: item.file, span }, text),
             _ => report,
         }
     }

@@ -90,29 +90,16 @@ pub(crate) fn report_violation_as(
         ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation => {
             report.origin(Origin::Provider)
         }
-        ValidationPhase::Warning => report
-            .origin(Origin::Documented)
-            .severity(Severity::Warning),
+        ValidationPhase::Warning => report.origin(Origin::Documented).severity(Severity::Warning),
         ValidationPhase::Upgrade if has_upgrade_target => report.severity(Severity::Error),
         ValidationPhase::Upgrade => report,
     };
     if let Some(related) = violation.related {
-        let file = old
-            .filter(|_| related.in_old_shoot)
-            .map_or(item.file, |old| old.file);
-        report = report.also_in(
-            Place {
-                file,
-                span: related.span,
-            },
-            related.label,
-        );
+        let file = old.filter(|_| related.in_old_shoot).map_or(item.file, |old| old.file);
+        report = report.also_in(Place { file, span: related.span }, related.label);
     }
     if let Some(Remedy::ReplaceValue(value)) = violation.remedy {
-        let written = Spanned::new(
-            violation.value.as_deref().unwrap_or_default(),
-            violation.span,
-        );
+        let written = Spanned::new(violation.value.as_deref().unwrap_or_default(), violation.span);
         report = edit::add_name_fix(report, item.text, written, Some(value));
     } else if let Some((title, edits)) = edit_field(violation, item) {
         // A suggested spelling is a guess, and most removals change how the cluster behaves.
@@ -151,10 +138,9 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
         Remedy::ReplaceValue(_) => return None,
         Remedy::RenameKey(key) => (key, &[]),
         Remedy::UseProfileReference => ("cloudProfile", &[("kind", "CloudProfile")]),
-        Remedy::UseCredentialsReference => (
-            "credentialsRef",
-            &[("apiVersion", "v1"), ("kind", "Secret")],
-        ),
+        Remedy::UseCredentialsReference => {
+            ("credentialsRef", &[("apiVersion", "v1"), ("kind", "Secret")])
+        }
     };
     if let Some(successor) = tree.get(map, key) {
         let successor = tree.get(successor.value, "name").unwrap_or(successor);
@@ -171,13 +157,9 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
 /// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
 fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
     let tree = &item.document.tree;
-    path.parent()?
-        .steps()
-        .iter()
-        .try_fold(item.object.node, |node, step| {
-            step.node(tree, node)
-                .filter(|child| tree.target(*child) == *child)
-        })
+    path.parent()?.steps().iter().try_fold(item.object.node, |node, step| {
+        step.node(tree, node).filter(|child| tree.target(*child) == *child)
+    })
 }
 
 /// Removes a field together with the sections that would become empty.
@@ -190,8 +172,7 @@ fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
     let is_pool_kubelet = |section: &FieldPath| {
         section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
     };
-    let section = path
-        .parent()
-        .filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
+    let section =
+        path.parent().filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
     remove_field(&section, item)
 }

@@ -21,19 +21,14 @@ pub(crate) fn report(
     let required_by = if by_machine_type {
         format!("machine type {}", messages::quoted(*worker.machine_type))
     } else {
-        format!(
-            "volume type {}",
-            messages::quoted(worker.volume_type().map_or("", |name| *name))
-        )
+        format!("volume type {}", messages::quoted(worker.volume_type().map_or("", |name| *name)))
     };
     let message = format!(
         "a root volume of {} is too small: {required_by} needs at least {}",
         view.quoted_value(),
         messages::quoted(minimum)
     );
-    let report = view
-        .report(message)
-        .help(format!("write `size: {minimum}` or more"));
+    let report = view.report(message).help(format!("write `size: {minimum}` or more"));
     let report = view.suggest_value(report, Some(minimum));
     Some(view.label_in_profile(report, span, "minimum size"))
 }

@@ -21,10 +21,7 @@ use crate::gardener::apply::defaults_size;
 pub(crate) fn add_size_budgets(findings: &mut [Finding], snapshot: &Snapshot<'_>, now: Time) {
     let mut uses = None;
     let rules = [near_limit::RULE.name, too_large::RULE.name];
-    for finding in findings
-        .iter_mut()
-        .filter(|finding| rules.contains(&finding.rule))
-    {
+    for finding in findings.iter_mut().filter(|finding| rules.contains(&finding.rule)) {
         let uses = uses.get_or_insert_with(|| snapshot.uses(now));
         let profile = uses.profiles.iter().find(|profile| {
             let item = profile.item;
@@ -37,9 +34,8 @@ pub(crate) fn add_size_budgets(findings: &mut [Finding], snapshot: &Snapshot<'_>
                     .contains(&finding.place.span.range().start)
         });
         let size = finding.value.as_ref().and_then(|value| value.parse().ok());
-        if let Some(budget) = profile
-            .zip(size)
-            .and_then(|(profile, size)| describe_budget(profile, size, now))
+        if let Some(budget) =
+            profile.zip(size).and_then(|(profile, size)| describe_budget(profile, size, now))
         {
             finding.help = Some(format!(
                 "{budget}. To keep a profile small, {}",
@@ -56,18 +52,14 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     let (mut removable, mut freed) = (0, 0);
     let mut tally = |kind, image, version: &ExpirableVersion<'_>, bytes: u64| {
         let is_unused = || {
-            profile
-                .listed(EntryKey {
-                    what: kind,
-                    image,
-                    name: *version.version,
-                })
-                .is_some_and(|entry| {
+            profile.listed(EntryKey { what: kind, image, name: *version.version }).is_some_and(
+                |entry| {
                     entry.users.is_empty()
                         && !entry.may_be_used
                         && !entry.may_be_used_by_child
                         && !entry.is_hidden
-                })
+                },
+            )
         };
         if version.classification_at(now) == Classification::Expired && is_unused() {
             removable += 1;
@@ -99,16 +91,9 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
                 bytes(*version.version()),
             );
         }
-        let latest = image
-            .versions
-            .iter()
-            .max_by_key(|version| Version::parse(*version.version()));
+        let latest = image.versions.iter().max_by_key(|version| Version::parse(*version.version()));
         largest = largest.max(latest.map(|version| {
-            (
-                bytes(*version.version()) + defaults,
-                *image.name,
-                *version.version(),
-            )
+            (bytes(*version.version()) + defaults, *image.name, *version.version())
         }));
     }
     let (version_size, image, version) = largest?;
@@ -146,8 +131,7 @@ fn image_version_sizes<'a>(
 ) -> Option<HashMap<(&'a str, &'a str), u64>> {
     let tree = &item.document.tree;
     let list = |map: NodeId, name: &str| {
-        tree.get(map, name)
-            .map_or(&[][..], |entry| tree.items(entry.value))
+        tree.get(map, name).map_or(&[][..], |entry| tree.items(entry.value))
     };
     let string =
         |map: NodeId, name: &str| match tree.get(map, name).map(|entry| tree.value(entry.value)) {
@@ -161,14 +145,10 @@ fn image_version_sizes<'a>(
         parents.extend(list(config.value, "regions"));
     }
     let mut sizes = HashMap::new();
-    for &image in parents
-        .into_iter()
-        .flat_map(|parent| list(parent, "machineImages"))
-    {
+    for &image in parents.into_iter().flat_map(|parent| list(parent, "machineImages")) {
         for &version in list(image, "versions") {
-            *sizes
-                .entry((string(image, "name"), string(version, "version")))
-                .or_default() += item.size_of(version) + 1;
+            *sizes.entry((string(image, "name"), string(version, "version"))).or_default() +=
+                item.size_of(version) + 1;
         }
     }
     Some(sizes)

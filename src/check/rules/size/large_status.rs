@@ -73,8 +73,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 
 fn provider_config_size(item: &DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
-    let part = tree
-        .get(item.object.node, "spec")
-        .and_then(|spec| tree.get(spec.value, "providerConfig"));
+    let part =
+        tree.get(item.object.node, "spec").and_then(|spec| tree.get(spec.value, "providerConfig"));
     part.map_or(0, |part| tree.json_size(part.value))
 }

@@ -32,25 +32,17 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
     if is_small(item, LIMIT / 10) {
         return None;
     }
-    let defaults = item.body.profile().map_or(0, |profile| {
-        defaults_size(profile, item.object.kind.namespaced())
-    });
+    let defaults = item
+        .body
+        .profile()
+        .map_or(0, |profile| defaults_size(profile, item.object.kind.namespaced()));
     let size = item.size().saturating_add(defaults);
-    let has_managers = item
-        .cursor()
-        .field("metadata")
-        .field("managedFields")
-        .is_set();
-    Some(
-        if view.apply_mode.is_server_side() && !has_managers && item.is_decoded() {
-            (
-                size + managed_fields_size(item.cursor().field("spec")),
-                "defaults and `managedFields`",
-            )
-        } else {
-            (size, "defaults")
-        },
-    )
+    let has_managers = item.cursor().field("metadata").field("managedFields").is_set();
+    Some(if view.apply_mode.is_server_side() && !has_managers && item.is_decoded() {
+        (size + managed_fields_size(item.cursor().field("spec")), "defaults and `managedFields`")
+    } else {
+        (size, "defaults")
+    })
 }
 
 /// The compact JSON size of all flavors in `spec.machineImages`.
@@ -63,12 +55,7 @@ pub(in crate::check::rules) fn flavors_size(item: &DecodedObject<'_>) -> u64 {
             .iter()
             .sum()
     };
-    item.cursor()
-        .field("spec")
-        .field("machineImages")
-        .list(image_size)
-        .iter()
-        .sum()
+    item.cursor().field("spec").field("machineImages").list(image_size).iter().sum()
 }
 
 /// The compact JSON size of a capability's entry, with its comma.
@@ -135,9 +122,8 @@ pub(super) fn report_size(
     if !largest.is_empty() {
         message += &format!(". Largest parts of the manifest: {}", largest.join(", "));
     }
-    let (span, field) = parts
-        .first()
-        .map_or((item.cursor().at(), ""), |part| (part.span, part.field));
+    let (span, field) =
+        parts.first().map_or((item.cursor().at(), ""), |part| (part.span, part.field));
     FindingBuilder::new(span, field, message).value(size)
 }
 

@@ -15,9 +15,5 @@ use crate::check::rules::{FieldDependencies, Rule};
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 
 /// The rules in documentation order.
-pub static RULES: &[&Rule] = &[
-    &too_large::RULE,
-    &near_limit::RULE,
-    &client_side_apply::RULE,
-    &large_status::RULE,
-];
+pub static RULES: &[&Rule] =
+    &[&too_large::RULE, &near_limit::RULE, &client_side_apply::RULE, &large_status::RULE];

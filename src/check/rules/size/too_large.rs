@@ -15,10 +15,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let limit = if view.item.size() > REQUEST_LIMIT {
-        format!(
-            "the API server's request limit of {}",
-            ByteSize(REQUEST_LIMIT)
-        )
+        format!("the API server's request limit of {}", ByteSize(REQUEST_LIMIT))
     } else {
         format!("the etcd limit of {}", ByteSize(LIMIT))
     };

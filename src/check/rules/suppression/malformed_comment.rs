@@ -21,18 +21,15 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
             format!("`{word}` is not a known directive"),
             format!("did you mean `{intended}`? {form}"),
         ),
-        DirectiveError::NoColon => (
-            "the colon after `cpcap` is missing".to_owned(),
-            form.to_owned(),
-        ),
-        DirectiveError::NoBracket => (
-            "the bracketed rule list is missing".to_owned(),
-            form.to_owned(),
-        ),
-        DirectiveError::Open => (
-            "the list of rules has no closing bracket".to_owned(),
-            "close it with `]`".to_owned(),
-        ),
+        DirectiveError::NoColon => {
+            ("the colon after `cpcap` is missing".to_owned(), form.to_owned())
+        }
+        DirectiveError::NoBracket => {
+            ("the bracketed rule list is missing".to_owned(), form.to_owned())
+        }
+        DirectiveError::Open => {
+            ("the list of rules has no closing bracket".to_owned(), "close it with `]`".to_owned())
+        }
         DirectiveError::NoRules
             if matches!(view.silence.reach, SuppressionScope::Object { .. }) =>
         {

@@ -11,12 +11,8 @@ use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
 /// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &unused::RULE,
-    &malformed_comment::RULE,
-    &missing_reason::RULE,
-    &outdated_baseline::RULE,
-];
+pub static RULES: &[&Rule] =
+    &[&unused::RULE, &malformed_comment::RULE, &missing_reason::RULE, &outdated_baseline::RULE];
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Unused, &[&unused::RULE])];

@@ -20,10 +20,8 @@ fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
         None => "no longer reported: this rule does not exist",
     };
     let verb = if view.count == 1 { "is" } else { "are" };
-    let message = format!(
-        "the baseline lists {findings} in `{}` that {verb} {removed}",
-        entry.file
-    );
+    let message =
+        format!("the baseline lists {findings} in `{}` that {verb} {removed}", entry.file);
     reporter.report(
         FindingBuilder::new(view.span, "", message)
             .help("update the baseline with `--write-baseline`, or remove the entry"),

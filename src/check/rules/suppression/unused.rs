@@ -16,15 +16,9 @@ rule!(
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let suppression = view.silence;
     let is_unused = |selector: &&SuppressionSelector| {
-        matches!(
-            selector.state,
-            SelectorState::Unused | SelectorState::Unknown
-        )
+        matches!(selector.state, SelectorState::Unused | SelectorState::Unknown)
     };
-    let are_all_unused = suppression
-        .selectors
-        .iter()
-        .all(|selector| is_unused(&selector));
+    let are_all_unused = suppression.selectors.iter().all(|selector| is_unused(&selector));
     for selector in suppression.selectors.iter().filter(is_unused) {
         let name = &selector.text;
         let report = if selector.state == SelectorState::Unknown {
@@ -66,15 +60,8 @@ fn remove_comment(view: &SuppressionView<'_>) -> Edit {
     let (source, span) = (view.source, view.silence.place.span);
     let line = source.line_index(span.start);
     let line_start = source.line_span(line).start as usize;
-    let before = source
-        .text()
-        .get(line_start..span.start as usize)
-        .unwrap_or_default();
-    let next = source
-        .line_starts()
-        .get(line + 1)
-        .copied()
-        .unwrap_or(span.end);
+    let before = source.text().get(line_start..span.start as usize).unwrap_or_default();
+    let next = source.line_starts().get(line + 1).copied().unwrap_or(span.end);
     let span = match before.trim_start_matches('\u{feff}').trim().is_empty() {
         true => Span::new(
             line_start + if before.starts_with('\u{feff}') { 3 } else { 0 },
@@ -82,8 +69,5 @@ fn remove_comment(view: &SuppressionView<'_>) -> Edit {
         ),
         false => Span::new(line_start + before.trim_end().len(), span.end as usize),
     };
-    Edit {
-        span,
-        text: String::new(),
-    }
+    Edit { span, text: String::new() }
 }

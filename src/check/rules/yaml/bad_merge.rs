@@ -14,11 +14,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     // spiff templates contain many of these, so report only the first.
     let mut spiff = false;
     for problem in select_problems(view, &RULE) {
-        if view
-            .text
-            .get(problem.span.range())
-            .is_some_and(|raw| raw.starts_with("(("))
-        {
+        if view.text.get(problem.span.range()).is_some_and(|raw| raw.starts_with("((")) {
             if !std::mem::replace(&mut spiff, true) {
                 let message = "`(( … ))` is spiff's syntax, so this is an unrendered template \
                  and `<<` has no map to merge";
@@ -37,9 +33,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         .help(
             "point the alias at a map; to reuse any other value, write `key: *alias` without `<<`",
         );
-        reporter.report(report.maybe_also(
-            problem.related.filter(|key| *key != problem.span),
-            "merged here",
-        ));
+        reporter.report(
+            report.maybe_also(problem.related.filter(|key| *key != problem.span), "merged here"),
+        );
     }
 }

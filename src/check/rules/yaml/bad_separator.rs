@@ -26,10 +26,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let dashes = problem.span.start as usize + line.len() - rest.len();
         let content = dashes + rest.len() - rest.trim_start().len();
         if rest.is_empty() {
-            report = report.safe_fix(
-                "write three dashes",
-                edit::replace_span(problem.span, "---"),
-            );
+            report = report.safe_fix("write three dashes", edit::replace_span(problem.span, "---"));
         } else if content > dashes && line.starts_with("--- ") {
             let edits = edit::replace_span(Span::new(dashes, content), detect_newline(view.text));
             report = report.safe_fix("move the content to its own line", edits);

@@ -38,9 +38,5 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
 /// The length of the line ending at an offset.
 fn line_end(text: &str, offset: usize) -> usize {
     let rest = text.get(offset..).unwrap_or_default();
-    if rest.starts_with("\r\n") {
-        2
-    } else {
-        usize::from(rest.starts_with(['\n', '\r']))
-    }
+    if rest.starts_with("\r\n") { 2 } else { usize::from(rest.starts_with(['\n', '\r'])) }
 }

@@ -6,22 +6,12 @@ use crate::base::yaml::ProblemKind;
 use crate::check::rules::yaml::select_problems;
 use crate::check::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/duplicate-key",
-    Input,
-    Error,
-    Document(check),
-    "A map contains a duplicate key.",
-    Part
-);
+rule!("yaml/duplicate-key", Input, Error, Document(check), "A map contains a duplicate key.", Part);
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let manifests = separators::unseparated_manifests(view.document, view.text);
-    let merged: HashSet<Span> = manifests
-        .iter()
-        .flat_map(|manifest| &manifest.repeats)
-        .copied()
-        .collect();
+    let merged: HashSet<Span> =
+        manifests.iter().flat_map(|manifest| &manifest.repeats).copied().collect();
     for problem in select_problems(view, &RULE) {
         let ProblemKind::DuplicateKey { key, random } = &problem.kind else {
             continue;

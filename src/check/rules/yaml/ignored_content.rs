@@ -13,10 +13,7 @@ rule!(
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {
-        let before = view
-            .text
-            .get(..problem.span.start as usize)
-            .unwrap_or_default();
+        let before = view.text.get(..problem.span.start as usize).unwrap_or_default();
         let dots = before.rfind("...").filter(|offset| {
             before[offset + 3..]
                 .lines()
@@ -29,12 +26,12 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
              the next `---` or the end of the file",
         );
         report = match dots {
-            Some(offset) => report
-                .also(Span::new(offset, offset + 3), "the document ends here")
-                .help(
+            Some(offset) => {
+                report.also(Span::new(offset, offset + 3), "the document ends here").help(
                     "a `...` line ends a YAML document. To mark omitted text, write a comment \
                      (`# …`). If another document follows, separate it with `---`",
-                ),
+                )
+            }
             None => report.help(
                 "indent the text if it belongs to the document, or begin a new document with \
                  `---`",

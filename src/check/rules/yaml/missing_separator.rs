@@ -24,10 +24,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let separator = format!("---{}", detect_newline(view.text));
     let edits = starts
         .iter()
-        .map(|manifest| Edit {
-            span: Span::at(manifest.start),
-            text: separator.clone(),
-        })
+        .map(|manifest| Edit { span: Span::at(manifest.start), text: separator.clone() })
         .collect();
     let mut report = FindingBuilder::new(
         first.key,

@@ -85,12 +85,6 @@ fn select_problems<'a>(
     view: &'a DocumentView<'_>,
     rule: &'static Rule,
 ) -> impl Iterator<Item = &'a SyntaxProblem> {
-    let problems = if view.templated {
-        &[]
-    } else {
-        view.document.problems.as_slice()
-    };
-    problems
-        .iter()
-        .filter(move |problem| rule_for(&problem.kind).name == rule.name)
+    let problems = if view.templated { &[] } else { view.document.problems.as_slice() };
+    problems.iter().filter(move |problem| rule_for(&problem.kind).name == rule.name)
 }

@@ -20,10 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             .value(raw)
             .help("quote it if it is a string, or use a finite number");
         if !view.document.json {
-            report = report.unsafe_fix(
-                "quote it",
-                edit::replace_span(problem.span, format!("\"{raw}\"")),
-            );
+            report = report
+                .unsafe_fix("quote it", edit::replace_span(problem.span, format!("\"{raw}\"")));
         }
         reporter.report(report);
     }

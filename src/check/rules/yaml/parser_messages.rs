@@ -60,11 +60,7 @@ const YAML: &[(&str, &str, &str)] = &[
         "a space is missing after `-`",
         "write a space between `-` and the entry, or put the value in quotes",
     ),
-    (
-        "unclosed quote",
-        "this quote is never closed",
-        "close the quote",
-    ),
+    ("unclosed quote", "this quote is never closed", "close the quote"),
     (
         "quoted scalar, found unexpected document indicator",
         "a quote is still open where the document ends",
@@ -80,11 +76,7 @@ const YAML: &[(&str, &str, &str)] = &[
         "text follows the closing quote",
         "write `\\\"` for a quote inside double quotes, or put the whole value in quotes",
     ),
-    (
-        "unclosed bracket",
-        "this bracket is never closed",
-        "close the bracket",
-    ),
+    ("unclosed bracket", "this bracket is never closed", "close the bracket"),
     (
         "mismatched bracket",
         "the closing bracket does not match",
@@ -100,16 +92,8 @@ const YAML: &[(&str, &str, &str)] = &[
         "a comma or the closing bracket is missing",
         "separate the entries by commas, and close the bracket",
     ),
-    (
-        "EOF while parsing a flow",
-        "the text ends before a bracket closes",
-        "close the bracket",
-    ),
-    (
-        "tab",
-        "a tab is used as indentation",
-        "indent with spaces only",
-    ),
+    ("EOF while parsing a flow", "the text ends before a bracket closes", "close the bracket"),
+    ("tab", "a tab is used as indentation", "indent with spaces only"),
     (
         "comments must be separated",
         "a `#` directly follows a value",
@@ -145,11 +129,7 @@ const YAML: &[(&str, &str, &str)] = &[
         "`&` or `*` begins an anchor or alias here, which needs a name",
         "put the value in quotes if it begins with `&` or `*`",
     ),
-    (
-        "tag",
-        "`!` starts a malformed tag",
-        "put the value in quotes if it begins with `!`",
-    ),
+    ("tag", "`!` starts a malformed tag", "put the value in quotes if it begins with `!`"),
     (
         "handle wasn't declared",
         "`!` starts a tag with an undeclared handle",
@@ -188,22 +168,12 @@ pub(crate) fn explain_yaml_error(reason: &str, before: &str, line: &str) -> Synt
              document",
         );
     }
-    if let Some(first) = line
-        .chars()
-        .next()
-        .filter(|_| reason.contains("unexpected character"))
-    {
-        return (
-            format!("a value cannot begin with `{first}`"),
-            "put the value in quotes",
-        );
+    if let Some(first) = line.chars().next().filter(|_| reason.contains("unexpected character")) {
+        return (format!("a value cannot begin with `{first}`"), "put the value in quotes");
     }
     match YAML.iter().find(|(part, ..)| reason.contains(part)) {
         Some((_, clause, help)) => ((*clause).to_owned(), help),
-        None => (
-            reason.to_owned(),
-            "check the surrounding quotes, brackets and indentation",
-        ),
+        None => (reason.to_owned(), "check the surrounding quotes, brackets and indentation"),
     }
 }
 
@@ -214,13 +184,9 @@ const LINES: usize = 3;
 /// Looks for an obvious cause near an error: a C-style comment, a conflict marker or a Unicode
 /// space.
 pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, SyntaxExplanation)> {
-    let first = text.len()
-        - text
-            .trim_start_matches(['\u{feff}', ' ', '\t', '\n', '\r'])
-            .len();
-    if let Some(comment) = ["//", "/*"]
-        .into_iter()
-        .find(|comment| text[first..].starts_with(comment))
+    let first = text.len() - text.trim_start_matches(['\u{feff}', ' ', '\t', '\n', '\r']).len();
+    if let Some(comment) =
+        ["//", "/*"].into_iter().find(|comment| text[first..].starts_with(comment))
     {
         let clause = format!(
             "the file starts with `{comment}`, which is not a comment: JSON has no comments, and \
@@ -228,10 +194,7 @@ pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, S
         );
         return Some((
             Span::new(first, first + comment.len()),
-            (
-                clause,
-                "remove the comment, or write it after `#` if the rest is YAML",
-            ),
+            (clause, "remove the comment, or write it after `#` if the rest is YAML"),
         ));
     }
     let error_line_start = text.get(..position)?.rfind('\n').map_or(0, |end| end + 1);
@@ -257,21 +220,15 @@ pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, S
             continue;
         }
         let indentation = line.len()
-            - line
-                .trim_start_matches(|c: char| c == ' ' || LOOKALIKES.contains(&c))
-                .len();
-        if let Some((offset, character)) = line[..indentation]
-            .char_indices()
-            .find(|(_, c)| LOOKALIKES.contains(c))
+            - line.trim_start_matches(|c: char| c == ' ' || LOOKALIKES.contains(&c)).len();
+        if let Some((offset, character)) =
+            line[..indentation].char_indices().find(|(_, c)| LOOKALIKES.contains(c))
         {
             let clause = format!(
                 "the indentation has the character U+{:04X}, which only looks like a space",
                 u32::from(character)
             );
-            let place = Span::new(
-                line_start + offset,
-                line_start + offset + character.len_utf8(),
-            );
+            let place = Span::new(line_start + offset, line_start + offset + character.len_utf8());
             return Some((
                 place,
                 (
@@ -302,9 +259,7 @@ fn is_ellipsis(before: &str, line: &str) -> bool {
     };
     let mut lines = before.rsplit('\n');
     let begun = lines.next().unwrap_or_default();
-    let previous = lines
-        .find(|line| !line.trim().is_empty())
-        .unwrap_or_default();
+    let previous = lines.find(|line| !line.trim().is_empty()).unwrap_or_default();
     only_dots(&format!("{begun}{line}")) || only_dots(previous)
 }
 
@@ -317,10 +272,9 @@ pub(crate) fn explain_json_error(
 ) -> SyntaxExplanation {
     let last = before.trim_end().chars().next_back();
     match (last, character) {
-        (_, None) => (
-            "the file ends with an unclosed bracket or quote".to_owned(),
-            "complete the text",
-        ),
+        (_, None) => {
+            ("the file ends with an unclosed bracket or quote".to_owned(), "complete the text")
+        }
         (Some(','), Some(close @ ('}' | ']'))) => (
             format!("`{close}` follows a comma"),
             "remove the comma after the last entry: JSON does not allow it",
@@ -333,35 +287,26 @@ pub(crate) fn explain_json_error(
             "unexpected `}` inside an unclosed list".to_owned(),
             "close the list with `]` before it",
         ),
-        (_, Some(']')) if reason.contains("key:value pair") => (
-            "unexpected `]` inside an unclosed map".to_owned(),
-            "close the map with `}` before it",
-        ),
+        (_, Some(']')) if reason.contains("key:value pair") => {
+            ("unexpected `]` inside an unclosed map".to_owned(), "close the map with `}` before it")
+        }
         (_, Some('\'')) => ("JSON has no single quotes".to_owned(), "use double quotes"),
-        (_, Some('/' | '#')) => (
-            "JSON has no comments".to_owned(),
-            "remove the comment, or write YAML",
-        ),
+        (_, Some('/' | '#')) => {
+            ("JSON has no comments".to_owned(), "remove the comment, or write YAML")
+        }
         (_, Some('"' | '{' | '['))
             if reason.contains("key:value pair") || reason.contains("array element") =>
         {
-            (
-                "a comma is missing".to_owned(),
-                "write a comma between the two entries",
-            )
+            ("a comma is missing".to_owned(), "write a comma between the two entries")
         }
-        (Some('{' | ','), Some(_)) if reason.contains("object key") => (
-            "a key without double quotes".to_owned(),
-            "put the key in double quotes",
-        ),
+        (Some('{' | ','), Some(_)) if reason.contains("object key") => {
+            ("a key without double quotes".to_owned(), "put the key in double quotes")
+        }
         (_, Some('\n' | '\r')) => (
             "a line ends inside quotes".to_owned(),
             "close the quote, or write `\\n` for the line end",
         ),
-        _ => (
-            reason.to_owned(),
-            "check the surrounding quotes, commas and brackets",
-        ),
+        _ => (reason.to_owned(), "check the surrounding quotes, commas and brackets"),
     }
 }
 
@@ -391,19 +336,9 @@ mod tests {
         for (reason, before, character, clause) in [
             ("", "{\"a\": 1,", Some('}'), "`}` follows a comma"),
             (after, "{\"a\": 1 ", Some('"'), "a comma is missing"),
-            (
-                "",
-                "{\"a\": 1,",
-                Some(','),
-                "an entry is missing before this comma",
-            ),
+            ("", "{\"a\": 1,", Some(','), "an entry is missing before this comma"),
             ("", "[", Some(','), "an entry is missing before this comma"),
-            (
-                after,
-                "{\"a\": [{\"b\": 1",
-                Some(']'),
-                "unexpected `]` inside an unclosed map",
-            ),
+            (after, "{\"a\": [{\"b\": 1", Some(']'), "unexpected `]` inside an unclosed map"),
             (
                 "invalid character '}' after array element",
                 "[1",
@@ -417,19 +352,10 @@ mod tests {
                 Some('a'),
                 "a key without double quotes",
             ),
-            (
-                "",
-                "{\"a\"",
-                None,
-                "the file ends with an unclosed bracket or quote",
-            ),
+            ("", "{\"a\"", None, "the file ends with an unclosed bracket or quote"),
             ("something else", "{\"a\": ", Some('?'), "something else"),
         ] {
-            assert_eq!(
-                explain_json_error(reason, before, character).0,
-                clause,
-                "{before:?}"
-            );
+            assert_eq!(explain_json_error(reason, before, character).0, clause, "{before:?}");
         }
     }
 }

@@ -33,11 +33,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     let message = format!("{clause} here, too: kubectl rejects the document");
                     reporter.report(FindingBuilder::new(other, "", message).help(help));
                 }
-                if let Some(UnclosedDelimiter {
-                    span,
-                    reason: (clause, help),
-                    end,
-                }) = unclosed::find_in_yaml(reason, view.text, offset)
+                if let Some(UnclosedDelimiter { span, reason: (clause, help), end }) =
+                    unclosed::find_in_yaml(reason, view.text, offset)
                 {
                     let message = format!(
                         "{clause}: kubectl rejects the document, and cpcap read only a part of it"
@@ -78,10 +75,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 if let Some(bracket) = unclosed::find_in_json(reason, view.text, offset) {
                     report = report.also(bracket, "this bracket is open");
                 }
-                if let Some(kept) = before
-                    .trim_end()
-                    .strip_suffix(',')
-                    .filter(|_| line.starts_with(['}', ']']))
+                if let Some(kept) =
+                    before.trim_end().strip_suffix(',').filter(|_| line.starts_with(['}', ']']))
                 {
                     let comma = Span::new(kept.len(), kept.len() + 1);
                     report = report.safe_fix("remove the comma", edit::replace_span(comma, ""));
@@ -128,12 +123,7 @@ fn split_at_offset(text: &str, offset: usize) -> (&str, &str) {
 
 /// Returns where and why parsing stopped, or `None` if the document is complete.
 pub(crate) fn parse_failure(document: &YamlDocument<'_>, text: &str) -> Option<(Span, String)> {
-    let view = DocumentView {
-        document,
-        text,
-        template: None,
-        templated: false,
-    };
+    let view = DocumentView { document, text, template: None, templated: false };
     document.problems.iter().find_map(|problem| {
         let offset = problem.span.start as usize;
         let (before, line) = split_at_offset(text, offset);

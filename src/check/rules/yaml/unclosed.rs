@@ -15,16 +15,10 @@ pub(crate) struct UnclosedDelimiter {
 /// Finds the bracket or quote on an earlier line that caused a YAML error at `position`.
 pub(crate) fn find_in_yaml(reason: &str, text: &str, position: usize) -> Option<UnclosedDelimiter> {
     let open = OpenDelimiters::before(text, position);
-    let above = |opened: usize| {
-        text.get(opened..position)
-            .is_some_and(|between| between.contains('\n'))
-    };
+    let above =
+        |opened: usize| text.get(opened..position).is_some_and(|between| between.contains('\n'));
     if reason.contains("illegal placement of ':'") || reason.contains("expected ',' or") {
-        let opened = open
-            .brackets
-            .last()
-            .copied()
-            .filter(|opened| above(*opened))?;
+        let opened = open.brackets.last().copied().filter(|opened| above(*opened))?;
         let reason = (
             "this bracket is never closed".to_owned(),
             "close the bracket, or separate its entries by commas",
@@ -57,11 +51,8 @@ pub(crate) fn find_in_json(reason: &str, text: &str, position: usize) -> Option<
     let character = text.get(position..)?.chars().next()?;
     let wrong = reason.contains("array element") && character == '}'
         || reason.contains("key:value pair") && character == ']';
-    let opened = OpenDelimiters::before(text, position)
-        .brackets
-        .last()
-        .copied()
-        .filter(|_| wrong)?;
+    let opened =
+        OpenDelimiters::before(text, position).brackets.last().copied().filter(|_| wrong)?;
     Some(Span::new(opened, opened + 1))
 }
 
@@ -115,10 +106,7 @@ impl OpenDelimiters {
                 (None, b'\n' | b',') => fresh = byte == b'\n' || !open.brackets.is_empty(),
                 (None, b' ' | b'\t' | b'\r') => fresh |= matches!(before, b':' | b'-' | b'?'),
                 (None, b':')
-                    if text
-                        .as_bytes()
-                        .get(offset + 1)
-                        .is_some_and(u8::is_ascii_whitespace) => {}
+                    if text.as_bytes().get(offset + 1).is_some_and(u8::is_ascii_whitespace) => {}
                 (None, b':' | b'-') if before == b'"' || fresh => {
                     fresh = byte == b':' && before == b'"';
                 }
@@ -141,10 +129,7 @@ mod tests {
             (open.brackets, open.quote)
         };
         assert_eq!(open("a: [b, {c: d}\ne"), (vec![3], None));
-        assert_eq!(
-            open("a: b[c # {\nd: 'it''s [' # \"\ne: {"),
-            (vec![31], Some(14))
-        );
+        assert_eq!(open("a: b[c # {\nd: 'it''s [' # \"\ne: {"), (vec![31], Some(14)));
         assert_eq!(open("- \"a\\\"[\"\n- x{\n- {y: [z]}\n"), (vec![], Some(2)));
         assert_eq!(open("a: [\n---\nb: {c"), (vec![12], None));
         assert_eq!(open("{\"a\":[{\"b\":1},\n"), (vec![0, 5], Some(7)));

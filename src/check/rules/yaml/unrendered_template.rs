@@ -18,10 +18,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let engine = template.marker.engine;
-    let marker = view
-        .text
-        .get(template.marker.span.range())
-        .unwrap_or_default();
+    let marker = view.text.get(template.marker.span.range()).unwrap_or_default();
     if let Some((message, help)) = explain_generated_value(marker).filter(|_| !template.broken) {
         return reporter.report(
             FindingBuilder::new(template.marker.span, "", message)

@@ -83,13 +83,7 @@ pub(in crate::cli) struct AddArgs {
     #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub force: bool,
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: AddFormat,
     #[command(flatten)]
     pub display: DisplayArgs,

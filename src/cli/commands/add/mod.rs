@@ -52,9 +52,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         may_promote: args.classification != Some(NewClassification::Preview),
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
-    command.run(&request, io, |loaded, edits, io| {
-        add_to_landscape(args, entry, loaded, edits, io)
-    })
+    command.run(&request, io, |loaded, edits, io| add_to_landscape(args, entry, loaded, edits, io))
 }
 
 fn add_to_landscape(
@@ -65,11 +63,8 @@ fn add_to_landscape(
     io: &mut Io<'_>,
 ) -> CliResult {
     let is_incomplete = check_before_editing(AnalysisCommand::Add, loaded, io);
-    let artifacts = args
-        .artifacts
-        .as_deref()
-        .map(|path| read_artifacts(path, args, io))
-        .transpose()?;
+    let artifacts =
+        args.artifacts.as_deref().map(|path| read_artifacts(path, args, io)).transpose()?;
     let options = AddOptions {
         artifacts: artifacts.as_ref(),
         promotes: args.promotes(),
@@ -85,11 +80,8 @@ fn add_to_landscape(
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
     for target in select_targets(args, entry, options, loaded)? {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
-        let edit_inputs = EditInputs {
-            sources: &edits.sources.clone(),
-            inputs: &inputs,
-            asked: primary,
-        };
+        let edit_inputs =
+            EditInputs { sources: &edits.sources.clone(), inputs: &inputs, asked: primary };
         let request = AddRequest {
             entry,
             like: args.like.as_deref().unwrap_or_default(),
@@ -105,17 +97,10 @@ fn add_to_landscape(
         };
         // An earlier edit may have left blanks in the same file.
         let completed = edits.completed.as_ref().and_then(|sources| {
-            let inputs = EditInputs {
-                sources,
-                ..edit_inputs
-            };
-            add_version(
-                inputs,
-                request,
-                options,
-                &loaded.settings,
-                |_, related, _| related.completed_text,
-            )
+            let inputs = EditInputs { sources, ..edit_inputs };
+            add_version(inputs, request, options, &loaded.settings, |_, related, _| {
+                related.completed_text
+            })
             .ok()
         });
         let result = add_version(
@@ -151,10 +136,7 @@ fn add_to_landscape(
             }
             (Err(AddError::Edit(error @ EditError::AlreadyListed { .. })), Some(_)) => {
                 let landscape = loaded.landscape().map(|name| format!("[{name}] "));
-                io.complain(&format!(
-                    "{}skipped: {error}",
-                    landscape.unwrap_or_default()
-                ));
+                io.complain(&format!("{}skipped: {error}", landscape.unwrap_or_default()));
                 continue;
             }
             (Err(_), Some(target)) => io.complain(&format!(
@@ -190,9 +172,7 @@ fn select_targets(
     }
     if let Some(table) = options.artifacts {
         let names: Vec<&str> = targets.iter().map(|target| target.name.as_str()).collect();
-        table
-            .require_known_profiles(&names)
-            .map_err(CliError::operation)?;
+        table.require_known_profiles(&names).map_err(CliError::operation)?;
     }
     Ok(targets.into_iter().map(Some).collect())
 }
@@ -205,9 +185,7 @@ fn print_notes(notes: &[String], io: &mut Io<'_>) {
 
 fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<ArtifactTable> {
     if args.what != AddWhat::Image {
-        return Err(CliError::usage(
-            "--artifacts only applies to `cpcap add image`",
-        ));
+        return Err(CliError::usage("--artifacts only applies to `cpcap add image`"));
     }
     let name = inputs::format_path(path);
     let bytes = inputs::read_path(&io.cwd.join(path), args.inputs.input.max_file_size)
@@ -215,9 +193,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
     let mut sources = Sources::default();
     let input = inputs::add(name.clone(), bytes, false, &mut sources);
     if input.fault.is_some() {
-        return Err(CliError::input(format!(
-            "cannot read {name}: expected UTF-8 or UTF-16 text"
-        )));
+        return Err(CliError::input(format!("cannot read {name}: expected UTF-8 or UTF-16 text")));
     }
     ArtifactTable::parse(sources.get(input.file)).map_err(CliError::operation)
 }
@@ -247,11 +223,7 @@ fn record_edit(
         let completed = edits.completed.get_or_insert_with(|| edits.sources.clone());
         completed.replace(addition.profile.file, related.completed_text.as_str());
     }
-    edits.record(
-        addition.profile.file,
-        addition.text,
-        report.describe_edit(addition, related),
-    );
+    edits.record(addition.profile.file, addition.text, report.describe_edit(addition, related));
     report.remedies().for_each(|remedy| edits.add_hint(remedy));
     if args.deprecate_previous && report.deprecated.is_empty() {
         edits.warn(match related.stays_in_preview {

@@ -123,8 +123,7 @@ impl LoadedChange {
         });
         let config_text = reader.config().map_or("", |config| config.text());
         let is_changed = |path: &&Path| {
-            new.locate(path, &cwd)
-                .is_some_and(|path| !old.is_unchanged(&new, &path))
+            new.locate(path, &cwd).is_some_and(|path| !old.is_unchanged(&new, &path))
         };
         let baseline = baseline::configured_path(&args.settings, reader.config(), &cwd);
         let edits = PolicyEdits {
@@ -162,9 +161,7 @@ fn find_unread_files(
     }
     let landscapes = revisions.landscapes.iter().chain([&revisions.context]);
     let loaded = landscapes.flat_map(|landscape| &landscape.new);
-    let loaded: HashSet<_> = loaded
-        .map(|input| revisions.sources.get(input.file).name())
-        .collect();
+    let loaded: HashSet<_> = loaded.map(|input| revisions.sources.get(input.file).name()).collect();
     let read = |file: &ChangedFile| {
         let path = tree.locate(&file.path, cwd).filter(|path| {
             let absolute = tree.root.join(path);

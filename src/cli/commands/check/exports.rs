@@ -56,22 +56,15 @@ impl<'a> ExportComparison<'a> {
     /// Returns the exports of the base that no longer exist, which must not be taken for manifests.
     pub(super) fn list_deleted(&self) -> Vec<String> {
         let requests = self.list_base_requests();
-        let files = requests
-            .iter()
-            .flat_map(|request| self.list_files(self.base, request));
-        files
-            .filter(|path| !self.head.contains(path))
-            .map(str::to_owned)
-            .collect()
+        let files = requests.iter().flat_map(|request| self.list_files(self.base, request));
+        files.filter(|path| !self.head.contains(path)).map(str::to_owned).collect()
     }
 
     pub(super) fn compare(&self) -> ExportChange {
         let (base, head) = (self.base, self.head);
         let base_requests = self.list_base_requests();
-        let old: BTreeSet<&str> = base_requests
-            .iter()
-            .flat_map(|request| self.list_files(base, request))
-            .collect();
+        let old: BTreeSet<&str> =
+            base_requests.iter().flat_map(|request| self.list_files(base, request)).collect();
         let mut added = BTreeSet::new();
         for request in &self.plan.requests {
             // A pipeline may write a fresh export into the checkout, which is no part of the change.
@@ -83,10 +76,7 @@ impl<'a> ExportComparison<'a> {
             }));
         }
         let mut change = ExportChange::default();
-        for path in old
-            .union(&added)
-            .filter(|path| !base.is_unchanged(head, path))
-        {
+        for path in old.union(&added).filter(|path| !base.is_unchanged(head, path)) {
             let description = match (base.contains(path), head.contains(path)) {
                 (false, _) => "an export of the live objects was added",
                 (_, false) => "a committed export of the live objects was removed",
@@ -99,18 +89,15 @@ impl<'a> ExportComparison<'a> {
         }
         let summarize = |requests: &[ExportRequest]| -> Vec<_> {
             let requests = requests.iter();
-            requests
-                .map(|request| (request.origin.clone(), request.landscape.clone()))
-                .collect()
+            requests.map(|request| (request.origin.clone(), request.landscape.clone())).collect()
         };
         let differs = !change.policy_changes.is_empty()
             || summarize(&base_requests) != summarize(&self.plan.requests);
         let is_repeatable =
             |request: &ExportRequest| matches!(request.origin, ExportOrigin::Path(_));
         if differs && base_requests.iter().all(is_repeatable) {
-            let requests = base_requests
-                .iter()
-                .flat_map(|request| self.read_from_base(request, &added));
+            let requests =
+                base_requests.iter().flat_map(|request| self.read_from_base(request, &added));
             change.base_requests = Some(requests.collect::<Vec<_>>()).filter(|all| !all.is_empty());
         }
         change
@@ -135,15 +122,12 @@ impl<'a> ExportComparison<'a> {
         requests.retain(|request| request.setting.is_none());
         let to_request = |path: &Spanned<String>, landscape: Option<&String>| {
             let path = self.base.root.join(self.base_directory).join(&path.value);
-            Confinement::at(&self.base.root)
-                .require_inside(&path)
-                .ok()?;
+            Confinement::at(&self.base.root).require_inside(&path).ok()?;
             Some(ExportRequest {
                 origin: ExportOrigin::Path(settings::relative_path(self.cwd, &path)),
                 landscape: landscape.cloned(),
-                precedence: landscape.map_or(Precedence::TopLevelSetting, |_| {
-                    Precedence::LandscapeSetting
-                }),
+                precedence: landscape
+                    .map_or(Precedence::TopLevelSetting, |_| Precedence::LandscapeSetting),
                 setting: Some(self.base.label.clone().unwrap_or_default()),
             })
         };
@@ -151,12 +135,7 @@ impl<'a> ExportComparison<'a> {
             let paths = landscape.stored.iter();
             requests.extend(paths.filter_map(|path| to_request(path, Some(&landscape.name))));
         }
-        requests.extend(
-            config
-                .stored
-                .iter()
-                .filter_map(|path| to_request(path, None)),
-        );
+        requests.extend(config.stored.iter().filter_map(|path| to_request(path, None)));
         let with = config.with.iter().filter_map(|path| to_request(path, None));
         requests.extend(with.filter(|request| self.is_export_in_base(request)));
         requests
@@ -166,10 +145,9 @@ impl<'a> ExportComparison<'a> {
     fn is_export_in_base(&self, request: &ExportRequest) -> bool {
         let is_current = |other: &ExportRequest| other.origin == request.origin;
         self.plan.requests.iter().any(is_current)
-            || self.locate(request).is_some_and(|path| {
-                self.read(&path)
-                    .is_some_and(|bytes| has_export_header(&bytes))
-            })
+            || self
+                .locate(request)
+                .is_some_and(|path| self.read(&path).is_some_and(|bytes| has_export_header(&bytes)))
     }
 
     fn locate(&self, request: &ExportRequest) -> Option<String> {
@@ -188,18 +166,11 @@ impl<'a> ExportComparison<'a> {
         if let Some(end) = path.find(['*', '?', '[']).filter(|_| files.is_empty())
             && let Ok(pattern) = Pattern::new(&path)
         {
-            let options = MatchOptions {
-                require_literal_separator: true,
-                ..MatchOptions::new()
-            };
+            let options = MatchOptions { require_literal_separator: true, ..MatchOptions::new() };
             files = tree.files_in(split_path(&path[..end]).0);
             files.retain(|file| {
-                let ends = file
-                    .match_indices('/')
-                    .map(|(end, _)| end)
-                    .chain([file.len()]);
-                ends.map(|end| &file[..end])
-                    .any(|part| pattern.matches_with(part, options))
+                let ends = file.match_indices('/').map(|(end, _)| end).chain([file.len()]);
+                ends.map(|end| &file[..end]).any(|part| pattern.matches_with(part, options))
             });
         }
         files.retain(|file| {
@@ -236,10 +207,7 @@ impl<'a> ExportComparison<'a> {
                 }
             }
         }
-        let with_origin = |origin| ExportRequest {
-            origin,
-            ..request.clone()
-        };
+        let with_origin = |origin| ExportRequest { origin, ..request.clone() };
         origins.into_iter().map(with_origin).collect()
     }
 
@@ -249,10 +217,7 @@ impl<'a> ExportComparison<'a> {
     }
 
     fn display_name(&self, path: &str) -> String {
-        inputs::format_path(&settings::relative_path(
-            self.cwd,
-            &self.head.root.join(path),
-        ))
+        inputs::format_path(&settings::relative_path(self.cwd, &self.head.root.join(path)))
     }
 }
 

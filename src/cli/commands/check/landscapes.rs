@@ -79,9 +79,7 @@ impl LandscapeCheck<'_> {
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&send));
         for ((loaded, duplicates), slips) in landscapes.iter_mut().zip(duplicates).zip(slips) {
             // What a rejected copy would do to the original is only a consequence of that error.
-            loaded
-                .primary
-                .retain(|input| !duplicates.is_rejected(input.file));
+            loaded.primary.retain(|input| !duplicates.is_rejected(input.file));
             let base_gates = configure_base(args, reader, self.base_settings, loaded);
             let sources = &loaded.sources;
             let request = CheckRequest {
@@ -112,12 +110,7 @@ impl LandscapeCheck<'_> {
             }
         }
         let sources = landscapes.swap_remove(0).sources;
-        Ok(CheckResult {
-            report,
-            sources,
-            now,
-            neighbor_paths,
-        })
+        Ok(CheckResult { report, sources, now, neighbor_paths })
     }
 
     /// Runs without warnings, and returns a result that fails. The change may repair an export that
@@ -152,10 +145,7 @@ fn configure_base(
     loaded: &mut LoadedInputs<'_>,
 ) -> Gates {
     let reader = base_config.map_or_else(|| reader.clone(), |config| reader.with_config(config));
-    let (reader, flags) = (
-        reader.for_landscape(loaded.landscape()),
-        &args.settings.gates,
-    );
+    let (reader, flags) = (reader.for_landscape(loaded.landscape()), &args.settings.gates);
     let inputs = [&loaded.old[..], &loaded.context].concat();
     let mut sources = loaded.sources.clone();
     let base = configure_server(flags, reader.config(), &inputs, &mut sources);

@@ -40,23 +40,16 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
             .iter()
             .any(|destination| matches!(destination.format, CheckFormat::Json | CheckFormat::Html)),
     };
-    let repetition = change
-        .base_exports
-        .map(|exports| (exports, revisions.clone()));
+    let repetition = change.base_exports.map(|exports| (exports, revisions.clone()));
     let mut result = check.run(&loader, revisions, io)?;
     // An edited export must not be the reason why the objects of the same change pass.
     if let Some((mut exports, revisions)) = repetition
         && result.report.summary.exit_code() == 0
-        && revisions
-            .landscapes
-            .iter()
-            .any(|landscape| landscape.old != landscape.new)
+        && revisions.landscapes.iter().any(|landscape| landscape.old != landscape.new)
     {
         let landscapes = loader.reader.landscapes();
         let is_known = |name: &String| landscapes.iter().any(|landscape| landscape.name == *name);
-        exports
-            .requests
-            .retain(|request| request.landscape.as_ref().is_none_or(is_known));
+        exports.requests.retain(|request| request.landscape.as_ref().is_none_or(is_known));
         loader.reader.exports_mut().requests = exports.requests;
         if let Some(failed) = check.find_failure(&loader, revisions, io) {
             result = failed;
@@ -71,12 +64,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         }
     }
 
-    let CheckResult {
-        mut report,
-        mut sources,
-        now,
-        neighbor_paths,
-    } = result;
+    let CheckResult { mut report, mut sources, now, neighbor_paths } = result;
     for file in &mut review.files {
         if neighbor_paths.contains(&normalize_path(&io.cwd.join(&file.path))) {
             file.mark_as_neighbor();

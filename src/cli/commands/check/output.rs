@@ -26,9 +26,7 @@ pub(super) fn reject_overwriting_inputs(
     let is_input = |path: String| {
         is_manifest_name(&path) && (base.contains(&path) || !path.ends_with(".json"))
     };
-    reject_overwriting(destinations, cwd, &|file| {
-        base.relative_path(file).is_some_and(is_input)
-    })
+    reject_overwriting(destinations, cwd, &|file| base.relative_path(file).is_some_and(is_input))
 }
 
 /// Fails if an output file is one of the `rendered` paths, or a manifest below one.
@@ -78,14 +76,7 @@ pub(super) fn write_report(
         }
     }
     if args.format.is_empty() && (io.env)("GITHUB_ACTIONS").is_some_and(|value| value == "true") {
-        stdout.extend(format_report(
-            args,
-            CheckFormat::Github,
-            result,
-            now,
-            false,
-            io,
-        )?);
+        stdout.extend(format_report(args, CheckFormat::Github, result, now, false, io)?);
     }
     Ok(io.stdout.write_all(&stdout)?)
 }
@@ -103,18 +94,10 @@ fn format_report(
         CheckFormat::Human => {
             let is_unlimited = args.expand || args.max_impacts == 0;
             let extent = ReportExtent {
-                max_impacts: if is_unlimited {
-                    usize::MAX
-                } else {
-                    args.max_impacts
-                },
+                max_impacts: if is_unlimited { usize::MAX } else { args.max_impacts },
             };
             let options = io.render_options(io.color(is_terminal, args.display.color));
-            let mut text = report
-                .change_report()
-                .document(extent)
-                .quiet(quiet)
-                .text(options);
+            let mut text = report.change_report().document(extent).quiet(quiet).text(options);
             if args.verbose {
                 text += &report.files_text();
             }
@@ -152,12 +135,6 @@ fn format_report(
         quiet,
         ..FindingDisplayOptions::default()
     };
-    findings::write(
-        format,
-        &report.annotations(format, sources),
-        sources,
-        options,
-        &mut bytes,
-    )?;
+    findings::write(format, &report.annotations(format, sources), sources, options, &mut bytes)?;
     Ok(bytes)
 }

@@ -48,10 +48,8 @@ impl BashRequest {
     /// Returns the quoted candidates, separated as the script expects.
     pub(crate) fn complete(self, command: &mut Command, io: &Io<'_>) -> io::Result<String> {
         let (_, open_quote) = remove_quotes(&(io.env)("_CPCAP_LINE").unwrap_or_default());
-        let words = self
-            .words
-            .iter()
-            .map(|word| OsString::from(remove_quotes(&word.to_string_lossy()).0));
+        let words =
+            self.words.iter().map(|word| OsString::from(remove_quotes(&word.to_string_lossy()).0));
         let (prefix, _) = remove_quotes(&self.prefix);
         let quoted: Vec<String> =
             engine::complete(command, words.collect(), self.cursor, Some(&io.cwd))?
@@ -76,11 +74,8 @@ mod tests {
     fn split_words_are_joined() {
         let join = |words: &[&str]| {
             let request = BashRequest::new(words.iter().map(Into::into).collect(), words.len() - 1);
-            let words: Vec<String> = request
-                .words
-                .iter()
-                .map(|word| word.to_string_lossy().into_owned())
-                .collect();
+            let words: Vec<String> =
+                request.words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
             (words.join(" "), request.prefix)
         };
         let is = |words: &str, prefix: &str| (words.to_owned(), prefix.to_owned());
@@ -100,9 +95,6 @@ mod tests {
             join(&["cpcap", "--severity", "=", "a/b", "=", "no"]),
             is("cpcap --severity=a/b=no", "--severity=a/b=")
         );
-        assert_eq!(
-            join(&["cpcap", "--a", "=", "b", "c"]),
-            is("cpcap --a=b c", "")
-        );
+        assert_eq!(join(&["cpcap", "--a", "=", "b", "c"]), is("cpcap --a=b c", ""));
     }
 }

@@ -40,9 +40,7 @@ pub(super) fn attach_candidates(
             already_listed.pop();
             let mut candidates = complete(&line);
             candidates.retain(|candidate| {
-                !already_listed
-                    .iter()
-                    .any(|item| candidate.get_value() == OsStr::new(item))
+                !already_listed.iter().any(|item| candidate.get_value() == OsStr::new(item))
             });
             candidates
         })
@@ -63,21 +61,19 @@ pub(super) fn attach_candidates(
             Some("landscape") => arg.add(from_line(profile_names::complete_landscapes)),
             Some("select" | "ignore") => arg.add(from_line(|_| complete_selectors())),
             Some("severity") => arg.add(ArgValueCompleter::new(complete_severities)),
-            Some("format") if is_lint => arg.add(ArgValueCompleter::new(destination_completer(
-                io.cwd.clone(),
-            ))),
-            Some("provider-rules") => arg.add(ArgValueCandidates::new(complete_providers)),
-            Some("classification") if arg.get_possible_values().is_empty() => {
-                arg.add(fixed_candidates(without_help(
-                    Classification::ALL.map(Classification::as_str),
-                )))
+            Some("format") if is_lint => {
+                arg.add(ArgValueCompleter::new(destination_completer(io.cwd.clone())))
             }
+            Some("provider-rules") => arg.add(ArgValueCandidates::new(complete_providers)),
+            Some("classification") if arg.get_possible_values().is_empty() => arg.add(
+                fixed_candidates(without_help(Classification::ALL.map(Classification::as_str))),
+            ),
             Some("git" | "base") => {
                 arg.add(ArgValueCompleter::new(revision_completer(io.cwd.clone())))
             }
-            Some("deny-impact") => arg.add(fixed_candidates(without_help(
-                DeniedKind::all().map(DeniedKind::code),
-            ))),
+            Some("deny-impact") => {
+                arg.add(fixed_candidates(without_help(DeniedKind::all().map(DeniedKind::code))))
+            }
             Some("gardener-version" | "target-gardener") => {
                 arg.add(ArgValueCandidates::new(complete_gardener_versions))
             }
@@ -102,50 +98,33 @@ fn build_candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate
 fn complete_topics() -> Vec<CompletionCandidate> {
     let mut topics = complete_selectors();
     topics.push(build_candidate("risks", "All risks"));
-    topics.extend(
-        RiskKind::ALL
-            .iter()
-            .map(|kind| build_candidate(kind.code(), kind.summary())),
-    );
+    topics.extend(RiskKind::ALL.iter().map(|kind| build_candidate(kind.code(), kind.summary())));
     topics
 }
 
 fn complete_selectors() -> Vec<CompletionCandidate> {
     let mut groups: Vec<&str> = rules::all().map(rules::Rule::group).collect();
     groups.dedup();
-    let groups = groups
-        .into_iter()
-        .map(|group| build_candidate(group, "All rules in this group"));
-    groups
-        .chain(rules::all().map(|rule| build_candidate(rule.name, rule.summary)))
-        .collect()
+    let groups = groups.into_iter().map(|group| build_candidate(group, "All rules in this group"));
+    groups.chain(rules::all().map(|rule| build_candidate(rule.name, rule.summary))).collect()
 }
 
 /// Returns the name and the summary of a command.
 fn describe_command(command: &Command) -> (String, String) {
     (
         command.get_name().to_owned(),
-        command
-            .get_about()
-            .map(ToString::to_string)
-            .unwrap_or_default(),
+        command.get_about().map(ToString::to_string).unwrap_or_default(),
     )
 }
 
 fn without_help<'w>(words: impl IntoIterator<Item = &'w str>) -> Vec<(String, String)> {
-    words
-        .into_iter()
-        .map(|word| (word.to_owned(), String::new()))
-        .collect()
+    words.into_iter().map(|word| (word.to_owned(), String::new())).collect()
 }
 
 /// Offers a fixed list of words with their descriptions.
 fn fixed_candidates(words: Vec<(String, String)>) -> ArgValueCandidates {
     ArgValueCandidates::new(move || {
-        words
-            .iter()
-            .map(|(word, help)| build_candidate(word.as_str(), help))
-            .collect()
+        words.iter().map(|(word, help)| build_candidate(word.as_str(), help)).collect()
     })
 }
 
@@ -163,10 +142,7 @@ fn complete_severities(current: &OsStr) -> Vec<CompletionCandidate> {
                 name.push("=");
                 CompletionCandidate::new(name).help(rule.get_help().cloned())
             };
-            complete_selectors()
-                .into_iter()
-                .map(append_equals)
-                .collect()
+            complete_selectors().into_iter().map(append_equals).collect()
         }
     };
     filter_by_prefix(candidates, &current)
@@ -195,9 +171,7 @@ fn destination_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandi
         match current.split_once('=') {
             Some((format, file)) => {
                 let files = files.complete(OsStr::new(file)).into_iter();
-                files
-                    .map(|file| file.add_prefix(format!("{format}=")))
-                    .collect()
+                files.map(|file| file.add_prefix(format!("{format}="))).collect()
             }
             None => filter_by_prefix(
                 possible_value_candidates(
@@ -222,25 +196,14 @@ fn filter_by_prefix(
 fn complete_providers() -> Vec<CompletionCandidate> {
     let off = build_candidate("off", "Skip provider validation");
     std::iter::once(off)
-        .chain(
-            provider::ALL
-                .iter()
-                .map(|provider| build_candidate(provider.name, "")),
-        )
+        .chain(provider::ALL.iter().map(|provider| build_candidate(provider.name, "")))
         .collect()
 }
 
 fn complete_gardener_versions() -> Vec<CompletionCandidate> {
     let newest = GardenerRelease::LAST_DESCRIBED.minor();
-    let oldest = GATES
-        .iter()
-        .map(|gate| gate.exists_from)
-        .min()
-        .unwrap_or(newest);
-    (oldest..=newest)
-        .rev()
-        .map(|minor| build_candidate(format!("1.{minor}"), ""))
-        .collect()
+    let oldest = GATES.iter().map(|gate| gate.exists_from).min().unwrap_or(newest);
+    (oldest..=newest).rev().map(|minor| build_candidate(format!("1.{minor}"), "")).collect()
 }
 
 fn complete_feature_gates() -> Vec<CompletionCandidate> {

@@ -44,12 +44,10 @@ impl CommandLine {
         let mut words = words.iter().map(text).enumerate().skip(2);
         while let Some((index, word)) = words.next() {
             if let Some((option, attached)) = find_option(command, &word) {
-                let value = attached
-                    .map(|value| (index, value.to_owned()))
-                    .or_else(|| words.next());
+                let value =
+                    attached.map(|value| (index, value.to_owned())).or_else(|| words.next());
                 if let Some((_, value)) = value.filter(|(index, _)| *index != cursor) {
-                    line.options
-                        .push((option.get_long().unwrap_or_default().to_owned(), value));
+                    line.options.push((option.get_long().unwrap_or_default().to_owned(), value));
                 }
             } else if index != cursor && !word.starts_with('-') {
                 line.positionals.push(word);
@@ -66,23 +64,14 @@ impl CommandLine {
 
     /// Returns the items of the comma-separated list at the cursor. The last one is incomplete.
     pub(crate) fn current_list(&self) -> Vec<&str> {
-        let attached = self
-            .current
-            .strip_prefix("--")
-            .and_then(|option| option.split_once('='));
-        attached
-            .map_or(self.current.as_str(), |(_, value)| value)
-            .split(',')
-            .collect()
+        let attached = self.current.strip_prefix("--").and_then(|option| option.split_once('='));
+        attached.map_or(self.current.as_str(), |(_, value)| value).split(',').collect()
     }
 
     /// Returns the paths to read profiles from: those on the command line, those in `CPCAP_PROFILE`,
     /// or the current directory.
     pub(crate) fn profile_paths(&self, positional_paths: &[String]) -> Vec<PathBuf> {
-        let named = positional_paths
-            .iter()
-            .map(String::as_str)
-            .chain(self.values("profile"));
+        let named = positional_paths.iter().map(String::as_str).chain(self.values("profile"));
         let mut paths: Vec<PathBuf> = named
             .map(|path| self.cwd.join(path))
             .filter(|path| path.is_file() || path.is_dir())
@@ -96,10 +85,7 @@ impl CommandLine {
         if paths.is_empty() {
             paths.push(PathBuf::from("."));
         }
-        let context = self
-            .values("with")
-            .into_iter()
-            .map(|path| self.cwd.join(path));
+        let context = self.values("with").into_iter().map(|path| self.cwd.join(path));
         paths.extend(context.filter(|path| path.is_file()));
         paths
     }
@@ -111,9 +97,8 @@ fn find_option<'a>(command: &'a Command, word: &'a str) -> Option<(&'a Arg, Opti
         .get_arguments()
         .filter(|arg| arg.get_action().takes_values() && !arg.is_require_equals_set());
     if let Some(long) = word.strip_prefix("--") {
-        let (name, value) = long
-            .split_once('=')
-            .map_or((long, None), |(name, value)| (name, Some(value)));
+        let (name, value) =
+            long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
         return Some((options.find(|arg| arg.get_long() == Some(name))?, value));
     }
     let mut rest = word.strip_prefix('-')?.chars();

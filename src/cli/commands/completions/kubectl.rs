@@ -52,10 +52,7 @@ pub(super) fn complete_last_word(
         let value = candidate.get_value().to_string_lossy();
         let value = value.strip_prefix(prefix.as_str()).unwrap_or(&value);
         // kubectl's own scripts process the candidates, and we cannot know how they quote them.
-        if !value
-            .chars()
-            .all(|c| is_plain(c) || c == '~' || c == std::path::MAIN_SEPARATOR)
-        {
+        if !value.chars().all(|c| is_plain(c) || c == '~' || c == std::path::MAIN_SEPARATOR) {
             continue;
         }
         incomplete &= value.ends_with(['=', '/']);
@@ -67,9 +64,6 @@ pub(super) fn complete_last_word(
         }
         reply.push('\n');
     }
-    reply.push_str(&format!(
-        ":{}\n",
-        NO_FILES | if incomplete { NO_SPACE } else { 0 }
-    ));
+    reply.push_str(&format!(":{}\n", NO_FILES | if incomplete { NO_SPACE } else { 0 }));
     Ok(reply)
 }

@@ -38,10 +38,7 @@ const SCRIPT_PATCHES: [(&str, &str); 4] = [
         _CPCAP_LINE=\"${COMP_LINE:0:COMP_POINT}\" \\",
     ),
     // Unlike an array assignment, `read` does not expand globs in the candidates.
-    (
-        "\n    ) )\n",
-        "\n    ) && read -r -a COMPREPLY <<< \"$reply\"\n",
-    ),
+    ("\n    ) )\n", "\n    ) && read -r -a COMPREPLY <<< \"$reply\"\n"),
     // Zsh would append a space to a candidate that ends with `=`.
     (
         "[[ -n $other ]] && _describe",
@@ -59,11 +56,8 @@ pub(in crate::cli) fn run(args: &CompletionsArgs, plugin: bool, io: &mut Io<'_>)
     let Some(shell) = shells.completer(args.shell.name()) else {
         return Ok(Exit::Success);
     };
-    let (names, program): (&[&str], &str) = if plugin {
-        (&["cpcap", "kubectl-cpcap"], "kubectl-cpcap")
-    } else {
-        (&["cpcap"], "cpcap")
-    };
+    let (names, program): (&[&str], &str) =
+        if plugin { (&["cpcap", "kubectl-cpcap"], "kubectl-cpcap") } else { (&["cpcap"], "cpcap") };
     for name in names {
         let mut script = Vec::new();
         shell.write_registration(SHELL_VARIABLE, name, name, program, &mut script)?;
@@ -90,12 +84,7 @@ pub(in crate::cli) fn handle_completion_request(
     }
     let shell = (io.env)(SHELL_VARIABLE).filter(|name| !name.is_empty())?;
     let words = args.iter().skip_while(|word| *word != "--").skip(1);
-    Some(complete_for_shell(
-        &shell,
-        words.cloned().collect(),
-        cli(),
-        io,
-    ))
+    Some(complete_for_shell(&shell, words.cloned().collect(), cli(), io))
 }
 
 fn complete_for_shell(
@@ -119,10 +108,8 @@ fn complete_for_shell(
         let mut command = candidates::attach_candidates(cli, &request.words, request.cursor, io);
         request.complete(&mut command, io)?.into_bytes()
     } else {
-        let (mut command, mut reply) = (
-            candidates::attach_candidates(cli, &words, cursor, io),
-            Vec::new(),
-        );
+        let (mut command, mut reply) =
+            (candidates::attach_candidates(cli, &words, cursor, io), Vec::new());
         shell.write_complete(&mut command, words, Some(&io.cwd), &mut reply)?;
         // Zsh, fish and Elvish quote candidates themselves.
         if shell.name() == "powershell" {

@@ -36,29 +36,17 @@ enum ProfileList {
 
 impl ProfileList {
     fn for_images<'a>(images: impl IntoIterator<Item = &'a str>) -> Self {
-        let names = images
-            .into_iter()
-            .filter_map(|image| image.split(':').next());
-        Self::ImageVersions(
-            names
-                .filter_map(|name| NamePattern::parse(name).ok())
-                .collect(),
-        )
+        let names = images.into_iter().filter_map(|image| image.split(':').next());
+        Self::ImageVersions(names.filter_map(|name| NamePattern::parse(name).ok()).collect())
     }
 
     /// Returns each name with its description.
     fn names<'t>(&self, profile: &CloudProfile<'t>) -> Vec<(&'t str, &'t str)> {
         match self {
-            Self::MachineTypes => profile
-                .machine_types
-                .iter()
-                .map(|machine| (*machine.name, ""))
-                .collect(),
-            Self::Images => profile
-                .machine_images
-                .iter()
-                .map(|image| (*image.name, ""))
-                .collect(),
+            Self::MachineTypes => {
+                profile.machine_types.iter().map(|machine| (*machine.name, "")).collect()
+            }
+            Self::Images => profile.machine_images.iter().map(|image| (*image.name, "")).collect(),
             Self::ImageVersions(patterns) => profile
                 .machine_images
                 .iter()
@@ -67,22 +55,13 @@ impl ProfileList {
                         || patterns.iter().any(|pattern| pattern.matches(*image.name))
                 })
                 .flat_map(|image| {
-                    image
-                        .versions
-                        .iter()
-                        .map(move |version| (*version.version(), *image.name))
+                    image.versions.iter().map(move |version| (*version.version(), *image.name))
                 })
                 .collect(),
-            Self::KubernetesVersions => profile
-                .kubernetes_versions
-                .iter()
-                .map(|entry| (*entry.version, ""))
-                .collect(),
-            Self::Regions => profile
-                .regions
-                .iter()
-                .map(|region| (*region.name, ""))
-                .collect(),
+            Self::KubernetesVersions => {
+                profile.kubernetes_versions.iter().map(|entry| (*entry.version, "")).collect()
+            }
+            Self::Regions => profile.regions.iter().map(|region| (*region.name, "")).collect(),
         }
     }
 }
@@ -101,10 +80,7 @@ pub(super) fn complete_images(line: &CommandLine) -> Vec<CompletionCandidate> {
 
 /// Completes `--version` for the images given with `--image`.
 pub(super) fn complete_image_versions(line: &CommandLine) -> Vec<CompletionCandidate> {
-    let images = line
-        .values("image")
-        .into_iter()
-        .flat_map(|list| list.split(','));
+    let images = line.values("image").into_iter().flat_map(|list| list.split(','));
     load_candidates(line, &line.positionals, &ProfileList::for_images(images))
 }
 
@@ -137,18 +113,11 @@ pub(super) fn complete_existing_versions(line: &CommandLine) -> Vec<CompletionCa
 
 /// Completes `NAME` or `NAME:VERSION`.
 fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<CompletionCandidate> {
-    let Some((image, _)) = line
-        .current_list()
-        .pop()
-        .and_then(|word| word.split_once(':'))
-    else {
+    let Some((image, _)) = line.current_list().pop().and_then(|word| word.split_once(':')) else {
         return load_candidates(line, paths, &ProfileList::Images);
     };
     let versions = load_candidates(line, paths, &ProfileList::for_images([image]));
-    versions
-        .into_iter()
-        .map(|version| version.add_prefix(format!("{image}:")))
-        .collect()
+    versions.into_iter().map(|version| version.add_prefix(format!("{image}:"))).collect()
 }
 
 /// Completes `NAMESPACE/NAME` from the input paths and the exports.
@@ -203,11 +172,7 @@ fn with_reader(
     };
     options.max_file_size = max_file_size;
     options.file.config = line.values("config").last().map(PathBuf::from);
-    options.stored.stored = line
-        .values("stored")
-        .into_iter()
-        .map(PathBuf::from)
-        .collect();
+    options.stored.stored = line.values("stored").into_iter().map(PathBuf::from).collect();
     let mut io = Io {
         stdin: &mut io::empty(),
         stdout: &mut io::sink(),

@@ -13,13 +13,7 @@ use crate::sources::settings::args::SettingsArgs;
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ConfigArgs {
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: ConfigFormat,
     /// Omit the comments.
     #[arg(long, short = 'q', help_heading = "Output")]

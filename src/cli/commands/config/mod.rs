@@ -28,12 +28,8 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     for warning in warnings {
         io.complain(&format!("warning: {warning}"));
     }
-    let mut effective = EffectiveSettings {
-        config,
-        map: Map::new(),
-        origins: Vec::new(),
-        minor: 0,
-    };
+    let mut effective =
+        EffectiveSettings { config, map: Map::new(), origins: Vec::new(), minor: 0 };
     let file = config.map(|config| &config.file);
     let rules = file.map_or_else(RuleChoice::default, |file| file.rules.clone());
     effective.add_selectors(&rules, args);
@@ -114,11 +110,7 @@ impl EffectiveSettings<'_> {
         let file = config.map(|config| &config.file);
         let release = selected_release(&args.gates, config);
         self.minor = release.minor();
-        let flag = args
-            .gates
-            .release
-            .gardener_version
-            .map(|_| "--gardener-version");
+        let flag = args.gates.release.gardener_version.map(|_| "--gardener-version");
         self.add_value(
             "gardener-version",
             json!(release.to_string()),
@@ -135,28 +127,19 @@ impl EffectiveSettings<'_> {
                 .then_some("--feature-gate");
             let setting = file
                 .and_then(|file| {
-                    file.feature_gates
-                        .iter()
-                        .find(|setting| setting.value.0 == gate.name)
+                    file.feature_gates.iter().find(|setting| setting.value.0 == gate.name)
                 })
                 .map(|setting| setting.span);
             self.map["feature-gates"][gate.name] = json!(gates.is_on(gate.name));
-            self.record_origin(
-                vec![key_step("feature-gates"), key_step(gate.name)],
-                flag,
-                setting,
-            );
+            self.record_origin(vec![key_step("feature-gates"), key_step(gate.name)], flag, setting);
         }
         // The gates that affect only single Shoot fields are listed if they are set.
         let configured = file
             .into_iter()
             .flat_map(|file| &file.feature_gates)
             .map(|gate| (&gate.value, None, Some(gate.span)));
-        let flags = args
-            .gates
-            .feature_gates
-            .iter()
-            .map(|gate| (gate, Some("--feature-gate"), None));
+        let flags =
+            args.gates.feature_gates.iter().map(|gate| (gate, Some("--feature-gate"), None));
         let chosen = configured.chain(flags);
         for name in SHOOT_FEATURE_GATES.iter().map(|gate| gate.name) {
             if let Some(((_, enabled), flag, span)) =
@@ -190,14 +173,8 @@ impl EffectiveSettings<'_> {
         self.add_list("with", file.map_or(&[], |file| &file.with), &with);
         self.add_list("exclude", file.map_or(&[], |file| &file.exclude), &[]);
         let baseline = file.and_then(|file| file.baseline.as_ref());
-        let flag = args
-            .baseline
-            .as_ref()
-            .map(|path| path.display().to_string());
-        if let Some(path) = flag
-            .clone()
-            .or_else(|| baseline.map(|path| path.value.clone()))
-        {
+        let flag = args.baseline.as_ref().map(|path| path.display().to_string());
+        if let Some(path) = flag.clone().or_else(|| baseline.map(|path| path.value.clone())) {
             self.add_value(
                 "baseline",
                 json!(path),
@@ -210,15 +187,10 @@ impl EffectiveSettings<'_> {
     /// Records the source of a value. A flag overrides the file, which overrides the default.
     fn record_origin(&mut self, path: Vec<AnnotationStep>, flag: Option<&str>, span: Option<Span>) {
         let origin = match (flag, span, self.config) {
-            (Some(flag), ..) => Origin::Flag {
-                flag: flag.to_owned(),
-            },
+            (Some(flag), ..) => Origin::Flag { flag: flag.to_owned() },
             (None, Some(span), Some(config)) => {
                 let position = config.position(span);
-                Origin::File {
-                    line: position.line,
-                    column: position.column,
-                }
+                Origin::File { line: position.line, column: position.column }
             }
             _ => Origin::Default,
         };
@@ -278,19 +250,11 @@ impl EffectiveSettings<'_> {
             return self.add_value(name, json!([]), None, None);
         }
         let flag = format!("--{name}");
-        let from_file = from_file
-            .iter()
-            .map(|text| (&text.value, None, Some(text.span)));
-        let from_flags = from_flags
-            .iter()
-            .map(|text| (text, Some(flag.as_str()), None));
+        let from_file = from_file.iter().map(|text| (&text.value, None, Some(text.span)));
+        let from_flags = from_flags.iter().map(|text| (text, Some(flag.as_str()), None));
         let mut list = Vec::new();
         for (index, (text, flag, span)) in from_file.chain(from_flags).enumerate() {
-            self.record_origin(
-                vec![key_step(name), AnnotationStep::Item(index)],
-                flag,
-                span,
-            );
+            self.record_origin(vec![key_step(name), AnnotationStep::Item(index)], flag, span);
             list.push(json!(text));
         }
         self.map.insert(name.to_owned(), list.into());
@@ -299,11 +263,7 @@ impl EffectiveSettings<'_> {
     /// Adds `select` and `ignore`. `--select` replaces both lists of the file, and `--ignore` extends.
     fn add_selectors(&mut self, rules: &RuleChoice, args: &SettingsArgs) {
         let no_rules = RuleChoice::default();
-        let rules = if args.select.is_empty() {
-            rules
-        } else {
-            &no_rules
-        };
+        let rules = if args.select.is_empty() { rules } else { &no_rules };
         if rules.select.is_empty() && args.select.is_empty() {
             self.add_value("select", json!(["all"]), None, None);
         } else {
@@ -344,26 +304,19 @@ impl EffectiveSettings<'_> {
     }
 
     fn add_overrides(&mut self) {
-        let Some(config) = self
-            .config
-            .filter(|config| !config.file.overrides.is_empty())
-        else {
+        let Some(config) = self.config.filter(|config| !config.file.overrides.is_empty()) else {
             self.add_value("overrides", json!([]), None, None);
             return;
         };
         let mut list = Vec::new();
         for (index, path_override) in config.file.overrides.iter().enumerate() {
             let texts = |texts: &[Spanned<String>]| {
-                texts
-                    .iter()
-                    .map(|text| text.value.clone())
-                    .collect::<Json>()
+                texts.iter().map(|text| text.value.clone()).collect::<Json>()
             };
             let mut map = Map::from_iter([("paths".to_owned(), texts(&path_override.paths))]);
-            for (name, rules) in [
-                ("select", &path_override.rules.select),
-                ("ignore", &path_override.rules.ignore),
-            ] {
+            for (name, rules) in
+                [("select", &path_override.rules.select), ("ignore", &path_override.rules.ignore)]
+            {
                 if !rules.is_empty() {
                     map.insert(name.to_owned(), texts(rules));
                 }

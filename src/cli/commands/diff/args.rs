@@ -50,13 +50,7 @@ pub(in crate::cli) struct DiffArgs {
     pub apply: ApplyModeArgs,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: DiffFormat,
     /// Do not truncate lists of affected objects.
     ///

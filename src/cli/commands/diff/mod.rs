@@ -33,10 +33,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &[])
     };
     let loader = Loader::new(&request, io)?;
-    let DiffInputs {
-        revisions,
-        selected,
-    } = DiffInputs::load(args, &loader, io)?;
+    let DiffInputs { revisions, selected } = DiffInputs::load(args, &loader, io)?;
     if matches!(args.format, DiffFormat::Json | DiffFormat::Html) {
         let names = revisions.landscapes.iter().map(LandscapeManifests::name);
         require_one_landscape(names, "this output format")?;
@@ -112,9 +109,7 @@ fn print_assessment(
             let objects = &assessment.comparison.diff.objects;
             let calendars = objects.iter().filter_map(|object| {
                 // Inherited changes are already in the parent's calendar.
-                let [old, new] = object
-                    .profiles
-                    .filter(|_| object.state != ChangeState::Same)?;
+                let [old, new] = object.profiles.filter(|_| object.state != ChangeState::Same)?;
                 maintain::compare_calendars(calendar(old), calendar(new))
             });
             pages::render_diff_page(

@@ -50,11 +50,8 @@ impl DiffInputs {
             None => FileTree::from_work_tree(&repository, limit)?,
         };
         loader.ensure_memory_for(&new)?;
-        let revisions = format!(
-            "{} or {}",
-            base.label,
-            new.label.as_deref().unwrap_or("the work tree")
-        );
+        let revisions =
+            format!("{} or {}", base.label, new.label.as_deref().unwrap_or("the work tree"));
         let mut selected = Vec::new();
         for path in paths {
             let name = path.display().to_string();
@@ -68,9 +65,7 @@ impl DiffInputs {
                 } else {
                     String::new()
                 };
-                return Err(CliError::input(format!(
-                    "{name} does not exist in {revisions}{hint}"
-                )));
+                return Err(CliError::input(format!("{name} does not exist in {revisions}{hint}")));
             }
             selected.push(path);
         }
@@ -129,14 +124,8 @@ impl DiffInputs {
             .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
         let mut manifests = LandscapeManifests::default();
         if let Some([old, new]) = &trees {
-            let mut workspace = Workspace::new(
-                Some(old),
-                new,
-                &cwd,
-                reader,
-                &mut self.revisions.sources,
-                io,
-            );
+            let mut workspace =
+                Workspace::new(Some(old), new, &cwd, reader, &mut self.revisions.sources, io);
             if options.landscapes.is_requested() {
                 self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
                 return Ok(());

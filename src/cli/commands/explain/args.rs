@@ -9,10 +9,8 @@ use crate::sources::flags::DisplayArgs;
 /// Explains what the rule reports and why, with an incorrect and a correct example. For a group,
 /// lists its rules. For a risk that `cpcap check` reports, explains how to avoid or accept it.
 #[derive(Debug, Args)]
-#[command(
-    after_help = "Examples:\n  cpcap explain lifecycle/dropped-on-create\n  cpcap explain \
-        yaml/duplicate-key | less\n  cpcap explain forcedUpgrade"
-)]
+#[command(after_help = "Examples:\n  cpcap explain lifecycle/dropped-on-create\n  cpcap explain \
+        yaml/duplicate-key | less\n  cpcap explain forcedUpgrade")]
 #[command(mut_arg("quiet", |arg| arg.help("Print only the summary, or the rule names of a group")))]
 pub(in crate::cli) struct ExplainArgs {
     /// A rule (yaml/duplicate-key), a group (yaml), a risk (forcedUpgrade) or `risks`.

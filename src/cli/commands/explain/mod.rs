@@ -36,15 +36,10 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             return super::rules::run(&group, io);
         }
         let names = rules::all().flat_map(|rule| [rule.name, rule.group()]);
-        let hint = did_you_mean(
-            name,
-            names.chain(RISK_NAMES.iter().copied()).chain(["risks"]),
-        );
+        let hint = did_you_mean(name, names.chain(RISK_NAMES.iter().copied()).chain(["risks"]));
         let hint = hint
             .unwrap_or_else(|| "run `cpcap rules` or `cpcap explain risks` for a list".to_owned());
-        return Err(CliError::usage(format!(
-            "unknown rule, group or risk `{name}`; {hint}"
-        )));
+        return Err(CliError::usage(format!("unknown rule, group or risk `{name}`; {hint}")));
     };
     print_page(args, rule.summary, rule.docs, io)
 }
@@ -69,16 +64,14 @@ fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) ->
             MarkdownBlock::Text(text) if color => {
                 let text = strip_link_targets(&text);
                 let options = TerminalOptions { width, color };
-                io.stdout
-                    .write_all(format_block(&text).text(options).as_bytes())?;
+                io.stdout.write_all(format_block(&text).text(options).as_bytes())?;
             }
             MarkdownBlock::Text(text) => {
                 let text = strip_link_targets(&text);
                 let item = text.starts_with("- ");
                 let rest = width - if item { LIST_INDENT.len() } else { 0 };
-                for (index, line) in wrap_text(&text, width, rest, LongWordPolicy::Overflow)
-                    .iter()
-                    .enumerate()
+                for (index, line) in
+                    wrap_text(&text, width, rest, LongWordPolicy::Overflow).iter().enumerate()
                 {
                     let indent = if item && index > 0 { LIST_INDENT } else { "" };
                     writeln!(io.stdout, "{indent}{line}")?;
@@ -150,10 +143,7 @@ fn parse_inline(text: &str) -> Vec<StyledText> {
             // An unmatched marker is literal text.
             None => (mark, TextStyle::PLAIN, 0),
         };
-        spans.extend([
-            StyledText::new(before, TextStyle::PLAIN),
-            StyledText::new(shown, style),
-        ]);
+        spans.extend([StyledText::new(before, TextStyle::PLAIN), StyledText::new(shown, style)]);
         rest = &inside[next + end.map_or(0, |_| mark.len())..];
     }
     spans.push(StyledText::new(rest, TextStyle::PLAIN));
@@ -213,10 +203,7 @@ mod tests {
                 "- a text of some words `that goes on` below",
                 "- a text of some words \u{1b}[36mthat\u{1b}[0m\n  \u{1b}[36mgoes on\u{1b}[0m below\n",
             ),
-            (
-                "a text of words that simply goes on",
-                "a text of words that simply\ngoes on\n",
-            ),
+            ("a text of words that simply goes on", "a text of words that simply\ngoes on\n"),
         ] {
             assert_eq!(render(text), expected, "{text:?}");
         }

@@ -17,9 +17,7 @@ const TEMPLATE: &str = include_str!("template.yaml");
 
 pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     let exists = || {
-        CliError::usage(format!(
-            "{NAME} already exists; run `cpcap config` to see its settings"
-        ))
+        CliError::usage(format!("{NAME} already exists; run `cpcap config` to see its settings"))
     };
     if io.cwd.join(NAME).symlink_metadata().is_ok() {
         return Err(exists());

@@ -101,24 +101,14 @@ pub(in crate::cli) struct LintArgs {
     ///
     /// Validates against both `--gardener-version` and VERSION, and marks the findings that are new
     /// in VERSION.
-    #[arg(
-        long,
-        value_name = "VERSION",
-        conflicts_with = "fixing",
-        help_heading = "Rules"
-    )]
+    #[arg(long, value_name = "VERSION", conflicts_with = "fixing", help_heading = "Rules")]
     pub target_gardener: Option<GardenerRelease>,
     /// Validate as an update of the objects in PATH.
     ///
     /// Takes a file, a directory or a glob. Objects are paired by kind, namespace and name. If you
     /// compare two files that each contain one object of the same kind, the objects are paired even
     /// if their names differ.
-    #[arg(
-        long,
-        value_name = "PATH",
-        conflicts_with = "operation",
-        help_heading = "Input"
-    )]
+    #[arg(long, value_name = "PATH", conflicts_with = "operation", help_heading = "Input")]
     pub old: Vec<PathBuf>,
     #[command(flatten)]
     pub clock: ClockArgs,

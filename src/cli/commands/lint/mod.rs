@@ -44,9 +44,7 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    runner::run_all(&request, io, |loaded, io| {
-        lint_and_report(args, &destinations, loaded, io)
-    })
+    runner::run_all(&request, io, |loaded, io| lint_and_report(args, &destinations, loaded, io))
 }
 
 fn lint_and_report(
@@ -119,39 +117,18 @@ fn apply_fixes(
         let color = io.color(io.stdout_terminal, args.display.color);
         let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;
         if !args.display.quiet {
-            drop(writeln!(
-                io.stderr,
-                "{}",
-                findings::would_fix(&fixed.outcome.summary)
-            ));
+            drop(writeln!(io.stderr, "{}", findings::would_fix(&fixed.outcome.summary)));
         }
-        return Ok(if has_changes {
-            Exit::Findings
-        } else {
-            exit_without_fixes
-        });
+        return Ok(if has_changes { Exit::Findings } else { exit_without_fixes });
     }
     let written = fixes::write_fixed_files(sources, &mut fixed, loaded.stdin, job, io)?;
     fixed.outcome.trace_rendered(&fixed.sources);
     // When fixing stdin, stdout carries the fixed manifest.
-    let stream = if loaded.stdin.is_some() {
-        FindingsStream::Error
-    } else {
-        FindingsStream::Output
-    };
-    let printed = write_findings(
-        args,
-        deny,
-        destinations,
-        (&fixed.outcome, &fixed.sources),
-        stream,
-        io,
-    )?;
-    Ok(if written && printed {
-        exit_code(&fixed.outcome, deny)
-    } else {
-        Exit::Failure
-    })
+    let stream =
+        if loaded.stdin.is_some() { FindingsStream::Error } else { FindingsStream::Output };
+    let printed =
+        write_findings(args, deny, destinations, (&fixed.outcome, &fixed.sources), stream, io)?;
+    Ok(if written && printed { exit_code(&fixed.outcome, deny) } else { Exit::Failure })
 }
 
 fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
@@ -227,13 +204,7 @@ fn write_baseline(
     let name = path.display().to_string();
     let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
     baseline::save_baseline(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
-        |error| {
-            CliError::operation(disk::describe_write_error(
-                &name,
-                &io.cwd.join(&path),
-                &error,
-            ))
-        },
+        |error| CliError::operation(disk::describe_write_error(&name, &io.cwd.join(&path), &error)),
     )?;
     if !args.display.quiet {
         let count = messages::pluralize(outcome.findings.len(), "finding");
@@ -245,15 +216,10 @@ fn write_baseline(
 /// Only the human and JSON formats can show `--statistics`.
 fn validate_statistics_format(args: &LintArgs, destinations: &[Destination]) -> CliResult<()> {
     let supports_statistics = |destination: &Destination| {
-        matches!(
-            destination.format,
-            FindingFormat::Human | FindingFormat::Json
-        )
+        matches!(destination.format, FindingFormat::Human | FindingFormat::Json)
     };
     if args.statistics && !destinations.iter().all(supports_statistics) {
-        return Err(CliError::Usage(
-            "--statistics requires the human or json format".to_owned(),
-        ));
+        return Err(CliError::Usage("--statistics requires the human or json format".to_owned()));
     }
     Ok(())
 }
@@ -277,23 +243,14 @@ fn reject_overwriting_inputs(
         .chain(&config_path)
         .chain(loaded.reader.exports().paths())
         .collect();
-    let baseline_output = baseline
-        .iter()
-        .filter(|_| args.write_baseline)
-        .map(|file| (file, "--baseline", None));
+    let baseline_output =
+        baseline.iter().filter(|_| args.write_baseline).map(|file| (file, "--baseline", None));
     let flag = |file: &PathBuf| {
-        if args.output.as_ref() == Some(file) {
-            "--output"
-        } else {
-            "--format"
-        }
+        if args.output.as_ref() == Some(file) { "--output" } else { "--format" }
     };
-    let files = destinations
-        .iter()
-        .filter_map(|destination| destination.file.as_ref());
-    for (file, flag, extra_input) in files
-        .map(|file| (file, flag(file), baseline.as_ref()))
-        .chain(baseline_output)
+    let files = destinations.iter().filter_map(|destination| destination.file.as_ref());
+    for (file, flag, extra_input) in
+        files.map(|file| (file, flag(file), baseline.as_ref())).chain(baseline_output)
     {
         if input_paths
             .iter()
@@ -316,10 +273,7 @@ fn reject_overwriting_inputs(
 fn is_loaded_manifest(file: &Path, sources: &Sources, cwd: &Path) -> bool {
     let has_object = |text: &str| {
         yaml::read(text).iter().any(|document| {
-            document
-                .tree
-                .root()
-                .is_some_and(|root| document.tree.get(root, "apiVersion").is_some())
+            document.tree.root().is_some_and(|root| document.tree.get(root, "apiVersion").is_some())
         })
     };
     cwd.join(file).is_file()
@@ -343,20 +297,13 @@ fn write_findings(
     stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
-    let terminal = if stream == FindingsStream::Output {
-        io.stdout_terminal
-    } else {
-        io.stderr_terminal
-    };
+    let terminal =
+        if stream == FindingsStream::Output { io.stdout_terminal } else { io.stderr_terminal };
     let checkout = find_checkout(&io.cwd);
     let build_options = |terminal: bool| FindingDisplayOptions {
         color: io.color(terminal, args.display.color),
         width: io.columns(),
-        max_findings: if args.max_findings == 0 {
-            usize::MAX
-        } else {
-            args.max_findings
-        },
+        max_findings: if args.max_findings == 0 { usize::MAX } else { args.max_findings },
         links: terminal,
         folded: args.summary,
         statistics: args.statistics,
@@ -365,9 +312,7 @@ fn write_findings(
         checkout: checkout.as_ref(),
     };
     let (options, plain) = (build_options(terminal), build_options(false));
-    if destinations
-        .iter()
-        .any(|destination| destination.format == FindingFormat::Sarif)
+    if destinations.iter().any(|destination| destination.format == FindingFormat::Sarif)
         && let Some(warning) = findings::sarif_truncation_warning(outcome)
     {
         io.complain(&warning);
@@ -387,15 +332,9 @@ fn write_findings(
             written = false;
         }
     }
-    let out: &mut dyn Write = if stream == FindingsStream::Output {
-        &mut *io.stdout
-    } else {
-        &mut *io.stderr
-    };
-    for destination in destinations
-        .iter()
-        .filter(|destination| destination.file.is_none())
-    {
+    let out: &mut dyn Write =
+        if stream == FindingsStream::Output { &mut *io.stdout } else { &mut *io.stderr };
+    for destination in destinations.iter().filter(|destination| destination.file.is_none()) {
         findings::write(destination.format, outcome, sources, options, out)?;
     }
     // In GitHub Actions, also annotate the changed lines unless a format was specified.
@@ -413,11 +352,7 @@ fn write_findings(
             destination.format != FindingFormat::Human || destination.file.is_some()
         })
     {
-        drop(writeln!(
-            io.stderr,
-            "{}",
-            findings::summary(&outcome.summary)
-        ));
+        drop(writeln!(io.stderr, "{}", findings::summary(&outcome.summary)));
     }
     Ok(written)
 }

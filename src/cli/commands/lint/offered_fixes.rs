@@ -16,9 +16,7 @@ const MAX_COUNTED_FIXES: usize = 32;
 fn is_trial_cheap(sources: &Sources, outcome: &LintOutcome, job: FixJob<'_>) -> bool {
     let fixes = outcome.findings.iter().flat_map(|finding| &finding.fix);
     let inputs = job.judged.iter().chain(job.context).chain(job.old);
-    let size: usize = inputs
-        .map(|input| sources.get(input.file).text().len())
-        .sum();
+    let size: usize = inputs.map(|input| sources.get(input.file).text().len()).sum();
     size.saturating_mul(fixes.take(MAX_COUNTED_FIXES).count()) <= MAX_TRIAL_BYTES
 }
 

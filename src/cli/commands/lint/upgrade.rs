@@ -36,11 +36,7 @@ pub(super) fn add_upgrade_findings(
         let caused = take_upgrade_findings(&outcome.findings, &mut findings, target);
         outcome.findings.extend(caused);
         let before = (&loaded.sources, settings);
-        stored.extend(find_stored_release_findings(
-            before,
-            (&sources, &upgraded),
-            &inputs,
-        ));
+        stored.extend(find_stored_release_findings(before, (&sources, &upgraded), &inputs));
     } else if stored.is_empty() {
         return Ok(outcome);
     }

@@ -55,12 +55,7 @@ pub(in crate::cli) struct MaintainArgs {
     /// Simulate each date of a timeline separately.
     ///
     /// Every window starts from the versions in the input, as if no earlier window had run.
-    #[arg(
-        long,
-        conflicts_with = "settle",
-        requires = "timeline",
-        help_heading = "Time"
-    )]
+    #[arg(long, conflicts_with = "settle", requires = "timeline", help_heading = "Time")]
     pub per_date: bool,
 
     #[command(flatten)]
@@ -77,13 +72,7 @@ pub(in crate::cli) struct MaintainArgs {
     pub provider: ProviderArgs,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: MaintainFormat,
     /// Group the updates of all Shoots by version and date.
     ///

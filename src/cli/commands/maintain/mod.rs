@@ -43,9 +43,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
             (None, Some(at)) => format!("--at {at}"),
             (None, None) => format!("now, {start}; a timeline of the past needs --from"),
         };
-        return Err(CliError::usage(format!(
-            "--until {until} is before {start}"
-        )));
+        return Err(CliError::usage(format!("--until {until} is before {start}")));
     }
     let gates = args.release.into();
     let subject = select_subject(args, io)?;
@@ -66,26 +64,21 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     let command = (AnalysisCommand::Maintain, Preview::default());
     let may_have_sections = request.per_landscape && args.input.landscapes.landscape.is_none();
     let (mut has_skipped, mut has_forecast) = (false, false);
-    let exit = args
-        .shoots
-        .run(command, &request, io, |loaded, snapshot, problems, io| {
-            loaded.selection.warn_about_shared_file(io);
-            let lists_profiles = !has_shoots || lacks_shoots(args, snapshot.input);
-            if may_have_sections
-                && loaded.landscape().is_some()
-                && args.is_summary()
-                && lists_profiles
-            {
-                has_skipped = true;
-                writeln!(io.stdout, "No Shoots to summarize")?;
-                return Ok(Exit::Success);
-            }
-            has_forecast = true;
-            if has_shoots {
-                warn_about_context_shoots(args, loaded, snapshot.context, io);
-            }
-            forecast_landscape(args, start, lists_profiles, loaded, snapshot, problems, io)
-        })?;
+    let exit = args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
+        loaded.selection.warn_about_shared_file(io);
+        let lists_profiles = !has_shoots || lacks_shoots(args, snapshot.input);
+        if may_have_sections && loaded.landscape().is_some() && args.is_summary() && lists_profiles
+        {
+            has_skipped = true;
+            writeln!(io.stdout, "No Shoots to summarize")?;
+            return Ok(Exit::Success);
+        }
+        has_forecast = true;
+        if has_shoots {
+            warn_about_context_shoots(args, loaded, snapshot.context, io);
+        }
+        forecast_landscape(args, start, lists_profiles, loaded, snapshot, problems, io)
+    })?;
     if has_skipped && !has_forecast {
         io.stdout.flush()?;
         return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
@@ -145,13 +138,8 @@ fn forecast_landscape(
 
     let (landscape, context) = (snapshot.input, snapshot.context);
     let rules = &loaded.settings.provider_rules;
-    let run = MaintainCommand {
-        args,
-        sources,
-        landscapes: [landscape, context],
-        start,
-        now: io.now,
-    };
+    let run =
+        MaintainCommand { args, sources, landscapes: [landscape, context], start, now: io.now };
     if lists_profiles {
         if args.is_summary() {
             return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
@@ -223,15 +211,10 @@ fn warn_about_pending_manifests(landscape: &Landscape<'_>, io: &mut Io<'_>) {
 fn warn_about_retained_auto_update(forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) {
     let uncertain = forecast.shoots.iter().filter(|(item, _)| {
         item.shoot().is_some_and(|shoot| {
-            shoot
-                .auto_update
-                .as_ref()
-                .is_some_and(|settings| settings.kubernetes_version.is_none())
+            shoot.auto_update.as_ref().is_some_and(|settings| settings.kubernetes_version.is_none())
         })
     });
-    let names: Vec<String> = uncertain
-        .map(|(item, _)| messages::describe_object(item))
-        .collect();
+    let names: Vec<String> = uncertain.map(|(item, _)| messages::describe_object(item)).collect();
     if !names.is_empty() {
         io.complain(&format!(
             "note: `autoUpdate` omits `kubernetesVersion` in {}; assuming false, but the stored \
@@ -300,11 +283,7 @@ impl MaintainCommand<'_> {
 
     /// The time range for classification changes.
     fn range(&self) -> (Time, Time) {
-        let from = if self.args.is_timeline() {
-            self.start
-        } else {
-            Time::MIN
-        };
+        let from = if self.args.is_timeline() { self.start } else { Time::MIN };
         (from, self.until().unwrap_or(Time::MAX))
     }
 
@@ -315,9 +294,8 @@ impl MaintainCommand<'_> {
         uses.mark_orphaned_users(self.sources);
         let profiles = &forecast.profiles;
         for profile in &mut uses.profiles {
-            profile.asked = profiles
-                .iter()
-                .any(|effective| effective.item.is_same_object(profile.item));
+            profile.asked =
+                profiles.iter().any(|effective| effective.item.is_same_object(profile.item));
         }
         let calendars = profiles
             .iter()
@@ -335,10 +313,7 @@ impl MaintainCommand<'_> {
 
     fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
         let mut summary = MaintenanceSummary::new(forecast);
-        summary.projects = self
-            .args
-            .group_by
-            .map(|GroupBy::Project| self.projects(forecast));
+        summary.projects = self.args.group_by.map(|GroupBy::Project| self.projects(forecast));
         summary
     }
 
@@ -355,11 +330,9 @@ impl MaintainCommand<'_> {
             MaintainFormat::Table if args.is_summary() => {
                 io.render(summary().document(!args.explain), quiet, color)
             }
-            MaintainFormat::Markdown if args.is_summary() => summary()
-                .document(false)
-                .in_landscape(self.sources)
-                .quiet(quiet)
-                .markdown(),
+            MaintainFormat::Markdown if args.is_summary() => {
+                summary().document(false).in_landscape(self.sources).quiet(quiet).markdown()
+            }
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),

@@ -6,10 +6,8 @@ use crate::sources::flags::IgnoredQuietArgs;
 
 /// Print a man page.
 #[derive(Debug, Args)]
-#[command(
-    after_help = "Examples:\n  cpcap man lint | man -l -\n  cpcap man lint > \
-        /usr/local/share/man/man1/cpcap-lint.1"
-)]
+#[command(after_help = "Examples:\n  cpcap man lint | man -l -\n  cpcap man lint > \
+        /usr/local/share/man/man1/cpcap-lint.1")]
 pub(in crate::cli) struct ManArgs {
     /// Command to document; omit for the overview.
     #[arg(value_name = "COMMAND")]

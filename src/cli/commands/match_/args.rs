@@ -94,13 +94,7 @@ pub(in crate::cli) struct MatchArgs {
     pub clock: ClockArgs,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: MatchFormat,
     /// Show each step of flavor selection.
     ///

@@ -33,11 +33,8 @@ use crate::sources::{input_errors, values};
 use args::{MatchArgs, MatchFormat};
 
 /// The profile fields that determine compatibility.
-const COMPATIBILITY_FIELDS: &[&str] = &[
-    "spec.machineCapabilities",
-    "spec.machineImages",
-    "spec.machineTypes",
-];
+const COMPATIBILITY_FIELDS: &[&str] =
+    &["spec.machineCapabilities", "spec.machineImages", "spec.machineTypes"];
 
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let source = profiles::ProfileSource::new(args, io);
@@ -90,11 +87,7 @@ fn show_matches(
         .collect();
     let query = args.query();
     let resolve_query = |matcher| {
-        if args.bastion {
-            ResolvedQuery::default()
-        } else {
-            query.look_up(matcher)
-        }
+        if args.bastion { ResolvedQuery::default() } else { query.look_up(matcher) }
     };
     let resolved: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
     let missing = find_unknown_names(&resolved);
@@ -105,25 +98,17 @@ fn show_matches(
         return Ok(Exit::Failure);
     }
 
-    let catalogs: Vec<Option<Catalog<'_, '_>>> = selected
-        .iter()
-        .map(|profile| image_catalog(profile, requirements, args.bastion))
-        .collect();
-    let regions: Vec<Vec<&str>> = selected
-        .iter()
-        .map(|profile| requested_regions(&args.regions, profile))
-        .collect();
-    if let Some(unknown) = args
-        .regions
-        .iter()
-        .find(|region| !regions.iter().flatten().any(|known| known == region))
+    let catalogs: Vec<Option<Catalog<'_, '_>>> =
+        selected.iter().map(|profile| image_catalog(profile, requirements, args.bastion)).collect();
+    let regions: Vec<Vec<&str>> =
+        selected.iter().map(|profile| requested_regions(&args.regions, profile)).collect();
+    if let Some(unknown) =
+        args.regions.iter().find(|region| !regions.iter().flatten().any(|known| known == region))
     {
         return Err(CliError::input(describe_unknown_region(unknown, &selected)));
     }
-    let written: Vec<CloudProfile<'_>> = selected
-        .iter()
-        .map(|profile| profile.written(parents, sources))
-        .collect();
+    let written: Vec<CloudProfile<'_>> =
+        selected.iter().map(|profile| profile.written(parents, sources)).collect();
     let mut views = Vec::new();
     for (((resolved, matcher), (profile, written)), (catalog, regions)) in resolved
         .into_iter()
@@ -185,33 +170,18 @@ fn find_unreadable_field<'a>(
     let unreadable_in = |item: &'a DecodedObject<'a>| {
         let provided = parents.provided(item, sources);
         let unread = extension::unreadable_profile_fields(item, provided.as_ref());
-        Some((
-            item,
-            first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS)?,
-        ))
+        Some((item, first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS)?))
     };
     // Even without image references, `spec.regions` determines machine type availability.
     let in_regions = || {
         let by_artifact = artifacts::unreadable_lookup_field(profile).is_some();
-        profile.unsettled(if by_artifact {
-            IMAGE_REFERENCE_FIELDS
-        } else {
-            &["spec.regions"]
-        })
+        profile.unsettled(if by_artifact { IMAGE_REFERENCE_FIELDS } else { &["spec.regions"] })
     };
     std::iter::once(profile.item)
         .chain(profile.parent)
         .find_map(unreadable_in)
-        .or_else(|| {
-            (args.bastion || !args.regions.is_empty())
-                .then(in_regions)
-                .flatten()
-        })
-        .or_else(|| {
-            args.bastion
-                .then(|| profile.unsettled(&["spec.bastion"]))
-                .flatten()
-        })
+        .or_else(|| (args.bastion || !args.regions.is_empty()).then(in_regions).flatten())
+        .or_else(|| args.bastion.then(|| profile.unsettled(&["spec.bastion"])).flatten())
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
@@ -284,19 +254,14 @@ fn describe_unknown_region(region: &str, profiles: &[EffectiveProfile<'_>]) -> S
         .collect();
     names.sort_unstable();
 
-    format!(
-        "unknown region `{region}`{}",
-        values::format_suggestion(region, names.into_iter())
-    )
+    format!("unknown region `{region}`{}", values::format_suggestion(region, names.into_iter()))
 }
 
 /// Returns the requested names that none of the profiles has.
 fn find_unknown_names(resolved: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
     let mut sets = resolved.iter().map(|resolved| resolved.missing.clone());
     let first = sets.next().unwrap_or_default();
-    sets.fold(first, |common, next| {
-        common.intersection(&next).cloned().collect()
-    })
+    sets.fold(first, |common, next| common.intersection(&next).cloned().collect())
 }
 
 fn describe_unknown_name(
@@ -317,16 +282,10 @@ fn describe_unknown_name(
             continue;
         }
         for image in matcher.profile().machine_images.iter() {
-            let versions: Vec<&str> = image
-                .versions
-                .iter()
-                .map(|version| *version.version())
-                .collect();
+            let versions: Vec<&str> =
+                image.versions.iter().map(|version| *version.version()).collect();
             let is_requested = query.images.is_empty()
-                || query
-                    .images
-                    .iter()
-                    .any(|pattern| pattern.matches(*image.name));
+                || query.images.iter().any(|pattern| pattern.matches(*image.name));
             let lacks_version = query.versions.iter().any(|pattern| {
                 pattern.text() == text
                     && pattern.applies_to(*image.name)
@@ -356,10 +315,7 @@ fn select_profiles<'a>(
     io: &mut Io<'_>,
 ) -> CliResult<Vec<EffectiveProfile<'a>>> {
     let (sources, parents) = (snapshot.sources, snapshot.parents());
-    let settings = Settings {
-        preview: args.preview.enabled(),
-        ..Settings::at(io.now)
-    };
+    let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
     let decoded = (snapshot, Landscape::empty());
     let selection = source.select(snapshot.input, parents, sources, &loaded.selection);
     let is_cloud_profile =
@@ -402,11 +358,9 @@ fn select_profiles<'a>(
     }
     // The user did not ask about the other files that an implicit search finds.
     if source.is_implicit() {
-        problems.input.retain(|problem| {
-            problem
-                .place()
-                .is_some_and(|place| files.contains(&place.file))
-        });
+        problems
+            .input
+            .retain(|problem| problem.place().is_some_and(|place| files.contains(&place.file)));
     }
     problems.required_files = Some(files);
     Ok(selected)

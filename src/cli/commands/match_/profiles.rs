@@ -60,9 +60,7 @@ impl ProfileSource {
         let is_complete = |item: &&DecodedObject<'_>| {
             !item.object.meta.name.is_empty()
                 && !item.unread.hides(&"metadata.name".into())
-                && !item
-                    .unread
-                    .hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
+                && !item.unread.hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
         };
         let is_candidate = |item: &DecodedObject<'_>| {
             item.object.kind == ObjectKind::CloudProfile && is_complete(&item)
@@ -125,19 +123,12 @@ pub(super) fn narrow_by_query<'a>(
     io: &mut Io<'_>,
 ) -> CliResult<Vec<EffectiveProfile<'a>>> {
     let (query, total) = (args.query(), profiles.len());
-    let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
-        query
-            .look_up(&Matcher::new(&profile.profile))
-            .missing
-            .is_empty()
-    });
+    let (matching, others): (Vec<_>, Vec<_>) = profiles
+        .into_iter()
+        .partition(|profile| query.look_up(&Matcher::new(&profile.profile)).missing.is_empty());
     if matching.len() > 1 {
         let candidate = |profile: &EffectiveProfile<'_>| {
-            format!(
-                "{} ({})",
-                profile.name().qualified(),
-                profile.item.source.name()
-            )
+            format!("{} ({})", profile.name().qualified(), profile.item.source.name())
         };
         return Err(CliError::Ambiguous {
             message: format!(

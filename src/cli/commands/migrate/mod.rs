@@ -35,9 +35,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         may_promote: false,
         purpose: "Migrate to machine capabilities".to_owned(),
     };
-    command.run(&request, io, |loaded, edits, io| {
-        migrate_landscape(args, loaded, edits, io)
-    })
+    command.run(&request, io, |loaded, edits, io| migrate_landscape(args, loaded, edits, io))
 }
 
 fn migrate_landscape(
@@ -52,11 +50,7 @@ fn migrate_landscape(
 
     // An unreadable NamespacedCloudProfile may need further capability values.
     let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);
-    let migration_inputs = MigrationInputs {
-        sources,
-        inputs,
-        context,
-    };
+    let migration_inputs = MigrationInputs { sources, inputs, context };
     let request = MigrationRequest {
         axes: &args.capability,
         given: &args.set,
@@ -70,11 +64,7 @@ fn migrate_landscape(
         force: args.force,
     };
     let plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
-    let name = |input: usize| {
-        inputs
-            .get(input)
-            .map_or("", |input| sources.get(input.file).name())
-    };
+    let name = |input: usize| inputs.get(input).map_or("", |input| sources.get(input.file).name());
     for (input, rejection) in &plan.refused {
         io.complain(&format!("{}: {}", name(*input), rejection.why));
         for line in &rejection.details {
@@ -89,15 +79,9 @@ fn migrate_landscape(
         return Ok(Exit::Failure);
     }
     let holds = plan.holds();
-    for profile in plan
-        .profiles
-        .iter()
-        .filter(|profile| !args.display.quiet || !profile.holds())
-    {
+    for profile in plan.profiles.iter().filter(|profile| !args.display.quiet || !profile.holds()) {
         io.complain(&format!("{}: {}", name(profile.input), profile.title));
-        view::lines(profile)
-            .iter()
-            .for_each(|line| io.complain(&format!("  {line}")));
+        view::lines(profile).iter().for_each(|line| io.complain(&format!("  {line}")));
     }
     if let Some(pools) = &plan.pools {
         let lines = if args.display.quiet && pools.holds() {
@@ -108,15 +92,9 @@ fn migrate_landscape(
         };
         lines.iter().for_each(|line| io.complain(line));
     }
-    let mut suggestions = plan
-        .profiles
-        .iter()
-        .flat_map(|profile| &profile.suggestions);
+    let mut suggestions = plan.profiles.iter().flat_map(|profile| &profile.suggestions);
     let merges = suggestions.any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
-    let changes = plan
-        .profiles
-        .iter()
-        .any(|profile| profile.migrated.text.is_some());
+    let changes = plan.profiles.iter().any(|profile| profile.migrated.text.is_some());
     if merges && changes && plan.pools.is_none() {
         io.complain(
             "warning: the input has no Shoots, so suffixed versions are removed even if they are \
@@ -134,10 +112,7 @@ fn migrate_landscape(
     } else if !args.edit.diff && !args.edit.write {
         edits.reports.push(select_single_text(&plan)?.to_owned());
     }
-    Ok(shoots::exit_code(
-        !failed && !plan.profiles.is_empty(),
-        !holds,
-    ))
+    Ok(shoots::exit_code(!failed && !plan.profiles.is_empty(), !holds))
 }
 
 /// Returns the positions of the inputs that contain profiles.

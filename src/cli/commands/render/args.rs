@@ -37,22 +37,10 @@ pub(in crate::cli) struct RenderArgs {
     /// Output format.
     ///
     /// Each object is printed as a separate document.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: RenderFormat,
     /// What to print.
-    #[arg(
-        long = "as",
-        value_name = "SHAPE",
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long = "as", value_name = "SHAPE", value_enum, default_value_t, help_heading = "Output")]
     pub shape: ShapeArg,
     /// Annotate each entry with its origin.
     ///
@@ -73,12 +61,7 @@ pub(in crate::cli) struct RenderArgs {
     ///
     /// If the update adds a version that has expired or is not yet available, that version is
     /// dropped.
-    #[arg(
-        long,
-        value_name = "PATH",
-        conflicts_with = "operation",
-        help_heading = "Server"
-    )]
+    #[arg(long, value_name = "PATH", conflicts_with = "operation", help_heading = "Server")]
     pub old: Vec<PathBuf>,
     #[command(flatten)]
     pub clock: ClockArgs,

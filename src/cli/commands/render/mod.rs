@@ -67,19 +67,11 @@ fn render_profiles(
     // A broken context file matters only if it hides a parent, which is reported separately.
     problems.add_old_objects(&stored, loaded);
 
-    let settings = Settings {
-        operation: args.operation.into(),
-        ..loaded.settings.clone()
-    };
+    let settings = Settings { operation: args.operation.into(), ..loaded.settings.clone() };
     let pairs = StoredObjects::new(landscape, &stored);
-    let outcome = LintRequest::new(
-        sources,
-        landscape.files(),
-        snapshot.context.files(),
-        &settings,
-    )
-    .updating(stored.files())
-    .run();
+    let outcome = LintRequest::new(sources, landscape.files(), snapshot.context.files(), &settings)
+        .updating(stored.files())
+        .run();
     let rejection_counts = count_rejections(&outcome);
     let mut has_ambiguous_parent = false;
     let (mut rendered, mut missing_parents) = (Vec::new(), Vec::new());
@@ -121,9 +113,7 @@ fn render_profiles(
         || !unreadable.is_empty();
     // A syntax error in the context may explain a missing parent.
     if !missing_parents.is_empty() {
-        unreadable.extend(input_errors::files_with_syntax_problems(
-            &[snapshot.context],
-        ));
+        unreadable.extend(input_errors::files_with_syntax_problems(&[snapshot.context]));
     }
     problems.explained_files = input_errors::print_decoding_errors(
         (snapshot, &stored),
@@ -132,9 +122,7 @@ fn render_profiles(
         false,
         io,
     );
-    missing_parents
-        .iter()
-        .for_each(|message| io.complain(message));
+    missing_parents.iter().for_each(|message| io.complain(message));
     if rendered.is_empty() && !failed {
         input_errors::print_missing_namespaced_profile(landscape, io);
         failed = true;
@@ -160,9 +148,7 @@ fn count_rejections(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize>
         .filter(|finding| finding.severity == Severity::Error)
         .filter(rejects)
     {
-        *rejection_counts
-            .entry((finding.place.file, (*finding.subject).clone()))
-            .or_default() += 1;
+        *rejection_counts.entry((finding.place.file, (*finding.subject).clone())).or_default() += 1;
     }
     rejection_counts
 }
@@ -233,10 +219,7 @@ fn print_diagnostics(
     args: &RenderArgs,
     io: &mut Io<'_>,
 ) {
-    let (rendered, name) = (
-        &object.rendered,
-        report::name(object.rendered.item, &loaded.sources),
-    );
+    let (rendered, name) = (&object.rendered, report::name(object.rendered.item, &loaded.sources));
     if !args.display.quiet {
         print_notes(rendered, &name, loaded, args.diff, io);
     }
@@ -277,10 +260,7 @@ fn print_notes(
         ));
     }
     if let Some(dropped) = describe_dropped(&rendered.dropped) {
-        io.complain(&format!(
-            "{name}: the API server drops {dropped} at {}",
-            loaded.settings.now
-        ));
+        io.complain(&format!("{name}: the API server drops {dropped} at {}", loaded.settings.now));
     }
 }
 

@@ -26,13 +26,7 @@ pub(in crate::cli) struct ReportArgs {
     /// Output directory.
     ///
     /// Must be new, empty, or contain an earlier report.
-    #[arg(
-        long,
-        short = 'o',
-        value_name = "DIR",
-        required = true,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'o', value_name = "DIR", required = true, help_heading = "Output")]
     pub output: PathBuf,
     /// Omit legends and the summary on stderr.
     #[arg(long, short = 'q', help_heading = "Output")]

@@ -57,23 +57,14 @@ fn write_report(
 ) -> CliResult {
     let sources = &loaded.sources;
     let now = loaded.settings.now;
-    let settings = Settings {
-        operation: args.operation.into(),
-        answers: true,
-        ..loaded.settings.clone()
-    };
+    let settings =
+        Settings { operation: args.operation.into(), answers: true, ..loaded.settings.clone() };
 
     let stored = StoredForms::new(snapshot, &settings);
-    let outcome = stored
-        .apply(snapshot, &settings, &mut progress::set_count)
-        .outcome;
+    let outcome = stored.apply(snapshot, &settings, &mut progress::set_count).outcome;
     let filters = TableFilters::default();
-    let options = ProfilePageOptions {
-        kind: TableKind::Versions,
-        filters: &filters,
-        now,
-        quiet: args.quiet,
-    };
+    let options =
+        ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };
     let uses = snapshot.uses(now);
     let profiles = snapshot
         .input
@@ -82,9 +73,7 @@ fn write_report(
         .filter(|item| item.body.profile().is_some() && loaded.selection.includes(item));
     let mut entries = Vec::new();
     for item in profiles {
-        let profile = snapshot
-            .profile_for(item)
-            .inspect_err(|reason| problems.report(reason));
+        let profile = snapshot.profile_for(item).inspect_err(|reason| problems.report(reason));
         entries.push(build_entry(
             item,
             profile.as_ref().copied(),
@@ -97,11 +86,8 @@ fn write_report(
     for tie in &snapshot.ties().all {
         problems.report(&Uncertainty::AmbiguousProfile(tie));
     }
-    let mut unread: Vec<String> = problems
-        .input
-        .iter()
-        .map(|problem| describe_uncertainty(problem, sources))
-        .collect();
+    let mut unread: Vec<String> =
+        problems.input.iter().map(|problem| describe_uncertainty(problem, sources)).collect();
     if pages == 0 {
         if unread.is_empty() && loaded.failures.is_empty() {
             io.complain(
@@ -112,12 +98,7 @@ fn write_report(
         return Ok(Exit::Failure);
     }
     unread.splice(0..0, loaded.failures.iter().map(ToString::to_string));
-    let contents = SiteContents {
-        entries,
-        outcome: &outcome,
-        uses: &uses,
-        unread: &unread,
-    };
+    let contents = SiteContents { entries, outcome: &outcome, uses: &uses, unread: &unread };
     let files = pages::render_site(contents, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
@@ -129,10 +110,7 @@ fn write_report(
     if !args.quiet {
         let pages = pluralize(pages, "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));
-        drop(writeln!(
-            io.stderr,
-            "wrote a report for {pages}: {name}/index.html"
-        ));
+        drop(writeln!(io.stderr, "wrote a report for {pages}: {name}/index.html"));
     }
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     Ok(super::lint::exit_code(&outcome, deny))
@@ -156,11 +134,8 @@ fn build_entry<'a>(
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
-            let table_options = table::TableOptions {
-                kind: options.kind,
-                expand: false,
-                now: options.now,
-            };
+            let table_options =
+                table::TableOptions { kind: options.kind, expand: false, now: options.now };
             let matrix = table::build_table(profile, subject, options.filters, table_options);
             let page = ProfilePage::new(profile, &written, subject, matrix, options);
             let calendar = build_calendar(profile, options.now, (Time::MIN, Time::MAX), sources);
@@ -179,10 +154,5 @@ fn build_entry<'a>(
             )
         }
     };
-    ReportedProfile {
-        item,
-        page,
-        calendar,
-        unknown: gaps.into_messages(),
-    }
+    ReportedProfile { item, page, calendar, unknown: gaps.into_messages() }
 }

@@ -27,9 +27,7 @@ pub(super) fn write_site(
         )));
     }
     if dir.exists() && !dir.is_dir() {
-        return Err(CliError::usage(format!(
-            "cannot write {name}: not a directory"
-        )));
+        return Err(CliError::usage(format!("cannot write {name}: not a directory")));
     }
     fs::create_dir_all(dir).map_err(|error| CliError::write(name, error))?;
     let generated_files = generated_files(dir).map_err(|error| CliError::write(name, error))?;
@@ -53,10 +51,7 @@ pub(super) fn write_site(
         write_file(dir, file, text)
             .map_err(|error| CliError::write(format!("{name}/{file}"), error))?;
     }
-    for old in generated_files
-        .iter()
-        .filter(|file| !files.contains_key(*file))
-    {
+    for old in generated_files.iter().filter(|file| !files.contains_key(*file)) {
         match fs::remove_file(dir.join(old)) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
                 return Err(CliError::usage(format!(
@@ -67,12 +62,8 @@ pub(super) fn write_site(
             _ => {}
         }
     }
-    write_file(
-        dir,
-        MANIFEST_FILE,
-        &format_manifest(&files.keys().collect()),
-    )
-    .map_err(|error| CliError::write(name, error))?;
+    write_file(dir, MANIFEST_FILE, &format_manifest(&files.keys().collect()))
+        .map_err(|error| CliError::write(name, error))?;
     remove_stale_temporary_files(dir).map_err(|error| CliError::write(name, error))
 }
 

@@ -21,10 +21,7 @@ pub(super) struct ValidationGaps {
 
 impl ValidationGaps {
     pub(super) fn into_messages(self) -> Vec<String> {
-        self.unusable_reason
-            .into_iter()
-            .chain(self.others)
-            .collect()
+        self.unusable_reason.into_iter().chain(self.others).collect()
     }
 }
 
@@ -35,24 +32,11 @@ pub(super) fn find_gaps(
     parents: &ParentIndex<'_>,
     sources: &Sources,
 ) -> ValidationGaps {
-    let unusable = |reason: String| ValidationGaps {
-        unusable_reason: Some(reason),
-        others: Vec::new(),
-    };
-    if let Some(error) = item
-        .document
-        .problems
-        .iter()
-        .find(|problem| problem.kind.rejects())
-    {
-        let place = Place {
-            file: item.file,
-            span: error.span,
-        };
-        return unusable(describe_uncertainty(
-            &Uncertainty::UnreadableDocument(place),
-            sources,
-        ));
+    let unusable =
+        |reason: String| ValidationGaps { unusable_reason: Some(reason), others: Vec::new() };
+    if let Some(error) = item.document.problems.iter().find(|problem| problem.kind.rejects()) {
+        let place = Place { file: item.file, span: error.span };
+        return unusable(describe_uncertainty(&Uncertainty::UnreadableDocument(place), sources));
     }
     let profile = match profile {
         Ok(profile) => profile,
@@ -78,8 +62,5 @@ pub(super) fn find_gaps(
     if !provider_type.is_empty() && extension.and_then(provider::find).is_none() {
         others.push(artifacts::describe_unknown_provider(provider_type));
     }
-    ValidationGaps {
-        unusable_reason,
-        others,
-    }
+    ValidationGaps { unusable_reason, others }
 }

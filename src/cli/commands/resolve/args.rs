@@ -48,23 +48,12 @@ pub(in crate::cli) struct ResolveArgs {
     pub operation: OperationArg,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: ResolveFormat,
     /// Print the defaulted manifests to stdout.
     ///
     /// Comments are preserved. No file is modified.
-    #[arg(
-        long = "print",
-        alias = "write",
-        conflicts_with = "format",
-        help_heading = "Output"
-    )]
+    #[arg(long = "print", alias = "write", conflicts_with = "format", help_heading = "Output")]
     pub write: bool,
     /// Explain how each pool's flavor and provider image are selected.
     ///

@@ -42,10 +42,9 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Resolve, args.preview.enabled());
-    args.shoots
-        .run(command, &request, io, |loaded, snapshot, problems, io| {
-            resolve_landscape(args, loaded, snapshot, problems, io)
-        })
+    args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
+        resolve_landscape(args, loaded, snapshot, problems, io)
+    })
 }
 
 fn resolve_landscape(
@@ -61,10 +60,7 @@ fn resolve_landscape(
         ..loaded.settings.clone()
     };
     resolve_snapshot(snapshot, &settings, |resolved| {
-        let incomplete = resolved
-            .shoots
-            .iter()
-            .filter_map(|shoot| shoot.unread.as_ref());
+        let incomplete = resolved.shoots.iter().filter_map(|shoot| shoot.unread.as_ref());
         for reason in resolved.unanswered.iter().chain(incomplete) {
             problems.report(&reason.clone().into());
         }
@@ -89,21 +85,15 @@ fn report_results(
     }
     shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
-    let selected: Vec<&ResolvedShoot<'_>> = resolved
-        .shoots
-        .iter()
-        .filter(|shoot| !args.write || shoot.unread.is_none())
-        .collect();
+    let selected: Vec<&ResolvedShoot<'_>> =
+        resolved.shoots.iter().filter(|shoot| !args.write || shoot.unread.is_none()).collect();
     let mut is_complete = true;
     let mut manifests = Vec::new();
     for shoot in selected.iter().filter(|_| args.write) {
         match shoot.written() {
             Ok(text) => manifests.push(text),
             Err(reason) => {
-                io.complain(&format!(
-                    "{}: Shoot `{}` {reason}",
-                    shoot.place.file, shoot.name
-                ));
+                io.complain(&format!("{}: Shoot `{}` {reason}", shoot.place.file, shoot.name));
                 is_complete = false;
             }
         }
@@ -123,13 +113,9 @@ fn report_results(
     } else {
         print_shoots(args, &resolved.shoots, (snapshot, now), io)?;
     }
-    is_complete &= !selected
-        .iter()
-        .any(|shoot| matches!(shoot.admitted, AdmissionResult::Unknown(_)));
-    Ok(shoots::exit_code(
-        is_complete,
-        selected.iter().any(|shoot| !shoot.refusals.is_empty()),
-    ))
+    is_complete &=
+        !selected.iter().any(|shoot| matches!(shoot.admitted, AdmissionResult::Unknown(_)));
+    Ok(shoots::exit_code(is_complete, selected.iter().any(|shoot| !shoot.refusals.is_empty())))
 }
 
 fn print_shoots(

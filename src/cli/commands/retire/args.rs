@@ -60,13 +60,7 @@ pub(in crate::cli) struct RetireArgs {
     #[arg(long, requires = "write", conflicts_with_all = ["diff", "format"], help_heading = "Output")]
     pub force: bool,
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: RetireFormat,
     /// Group the affected Shoots.
     ///

@@ -30,16 +30,11 @@ use args::{RetireArgs, RetireFormat, WhatArg};
 
 pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
     if args.group_by.is_some() && args.format == RetireFormat::Json {
-        return Err(CliError::usage(
-            "--group-by does not apply to JSON; use --format csv",
-        ));
+        return Err(CliError::usage("--group-by does not apply to JSON; use --format csv"));
     }
     let (entry, paths) = parse_entry(args, &io.cwd)?;
     let now = TimeArg::or_now(args.clock.now, io.now);
-    let notice = expiration_date(
-        args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)),
-        now,
-    )?;
+    let notice = expiration_date(args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)), now)?;
     if args.notice.is_some() && args.what == WhatArg::MachineType {
         io.complain(
             "warning: the period of --notice is ignored, because a machine type has no expiration \
@@ -82,10 +77,7 @@ fn retire_in_landscape(
     io: &mut Io<'_>,
 ) -> CliResult {
     let is_complete = !check_before_editing(AnalysisCommand::Retire, loaded, io);
-    let profile = args
-        .profile_name
-        .as_deref()
-        .or(loaded.selection.single_name());
+    let profile = args.profile_name.as_deref().or(loaded.selection.single_name());
     let targets = select_targets(args, entry, profile, loaded)?;
     let mut run = RetireRun {
         args,
@@ -98,12 +90,7 @@ fn retire_in_landscape(
     };
     // An unreadable file may contain one of the profiles.
     run.edits.is_blocked = args.all_profiles && !(is_complete && loaded.failures.is_empty());
-    let request = RetireRequest {
-        entry,
-        profile,
-        notice,
-        replaces: args.notice.is_some(),
-    };
+    let request = RetireRequest { entry, profile, notice, replaces: args.notice.is_some() };
     for target in &targets {
         run.retire_from_profile(request, target.as_ref(), io)?;
     }
@@ -113,16 +100,11 @@ fn retire_in_landscape(
         RetireFormat::Csv => edits.reports = vec![run.notifications.csv()],
         _ if args.group_by.is_some() => {
             let projects = render_document(args, run.notifications.document(), io);
-            edits
-                .reports
-                .extend(Some(projects).filter(|text| !text.is_empty()));
+            edits.reports.extend(Some(projects).filter(|text| !text.is_empty()));
         }
         _ => {}
     }
-    Ok(shoots::exit_code(
-        run.is_complete,
-        run.fails || edits.is_blocked,
-    ))
+    Ok(shoots::exit_code(run.is_complete, run.fails || edits.is_blocked))
 }
 
 fn render_document(args: &RetireArgs, document: Document, io: &Io<'_>) -> String {
@@ -155,11 +137,7 @@ impl RetireRun<'_, '_> {
         let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target);
         let requests =
             target.map_or_else(|| vec![request], |target| expand_prefix(request, target));
-        let original = EditInputs {
-            sources: &loaded.sources,
-            inputs: &inputs,
-            asked: primary,
-        };
+        let original = EditInputs { sources: &loaded.sources, inputs: &inputs, asked: primary };
         // While one patch version is in its notice period, the others remain as upgrade targets.
         let needs_notice = |request: &RetireRequest<'_>| {
             let (options, settings) = ((true, None), &loaded.settings);
@@ -171,10 +149,7 @@ impl RetireRun<'_, '_> {
         let allow_removal =
             !request.replaces && (requests.len() == 1 || !requests.iter().any(needs_notice));
         for request in requests {
-            let current = EditInputs {
-                sources: &self.edits.sources.clone(),
-                ..original
-            };
+            let current = EditInputs { sources: &self.edits.sources.clone(), ..original };
             let is_valid = plan_retirement(
                 current,
                 request,
@@ -210,10 +185,7 @@ impl RetireRun<'_, '_> {
         match args.format {
             RetireFormat::Json => edits.reports.push(json::to_pretty_string(&report)?),
             // The table has no place for what could not be determined.
-            RetireFormat::Csv => report
-                .caveats(plan)
-                .iter()
-                .for_each(|line| io.complain(line)),
+            RetireFormat::Csv => report.caveats(plan).iter().for_each(|line| io.complain(line)),
             RetireFormat::Table | RetireFormat::Markdown => {
                 let document = report.document(plan, args.group_by.is_none());
                 edits.reports.push(render_document(args, document, io));
@@ -236,10 +208,7 @@ fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<
     let to_request = |name: &'r str| {
         let current = target.expiration_dates.get(name);
         RetireRequest {
-            entry: EntryKey {
-                name,
-                ..request.entry
-            },
+            entry: EntryKey { name, ..request.entry },
             profile: Some(&target.name),
             notice: current
                 .filter(|_| name != request.entry.name)
@@ -264,9 +233,7 @@ fn select_targets(
     targets.retain(|target| {
         (args.all_profiles && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });
-    let is_exact = targets
-        .iter()
-        .any(|target| target.matching_entries(entry) == [entry.name]);
+    let is_exact = targets.iter().any(|target| target.matching_entries(entry) == [entry.name]);
     if targets.is_empty() || (is_exact && !args.all_profiles) {
         return Ok(vec![None]);
     }
@@ -311,12 +278,8 @@ fn guard_removal(
     if !args.edit.write || plan.removal.is_none() || is_rendered {
         return Ok(());
     }
-    let uses_cwd = paths.is_empty()
-        && args
-            .profile
-            .profiles
-            .iter()
-            .all(|profile| !cwd.join(profile).exists());
+    let uses_cwd =
+        paths.is_empty() && args.profile.profiles.iter().all(|profile| !cwd.join(profile).exists());
     let searched = paths
         .iter()
         .chain(&args.inputs.context.with)
@@ -351,10 +314,7 @@ fn record_edit(
         ));
     }
     if plan.text.is_none() && plan.removal.is_none() {
-        edits.warn(format!(
-            "{name} in {profile} is unchanged: {}",
-            report.explain_no_edit(plan)
-        ));
+        edits.warn(format!("{name} in {profile} is unchanged: {}", report.explain_no_edit(plan)));
         if args.notice.is_some() && !plan.is_before_expiration() {
             edits.add_detail("help: omit --notice to remove an unused entry");
         }

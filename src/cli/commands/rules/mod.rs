@@ -20,10 +20,8 @@ pub(in crate::cli) fn run(args: &RulesArgs, io: &mut Io<'_>) -> CliResult {
     let color = io.color(io.stdout_terminal, args.display.color);
     let text = match args.format {
         RulesFormat::Table if args.display.quiet => views::rules::names(&rules),
-        RulesFormat::Table => views::rules::render_table(&rules).text(TerminalOptions {
-            width: io.width.unwrap_or(140),
-            color,
-        }),
+        RulesFormat::Table => views::rules::render_table(&rules)
+            .text(TerminalOptions { width: io.width.unwrap_or(140), color }),
         RulesFormat::Markdown => views::rules::markdown(&rules),
         RulesFormat::Json => {
             io.print_json(&views::rules::json(&rules))?;

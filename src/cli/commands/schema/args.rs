@@ -32,12 +32,9 @@ To use a schema with the YAML language server, start the manifest with:
 
 /// Builds the parser for schema names.
 fn schema_name_parser() -> PossibleValuesParser {
-    let outputs = OutputSchema::value_variants()
-        .iter()
-        .filter_map(ValueEnum::to_possible_value);
-    let editors = schemas::names()
-        .into_iter()
-        .map(|(name, about)| PossibleValue::new(name).help(about));
+    let outputs = OutputSchema::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+    let editors =
+        schemas::names().into_iter().map(|(name, about)| PossibleValue::new(name).help(about));
     PossibleValuesParser::new(editors.chain(outputs))
 }
 

@@ -24,9 +24,7 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
         return Ok(Exit::Success);
     };
     // Describe the serialised form, in which skipped fields are optional.
-    let generator = SchemaSettings::draft2020_12()
-        .for_serialize()
-        .into_generator();
+    let generator = SchemaSettings::draft2020_12().for_serialize().into_generator();
     let mut schema = match output {
         OutputSchema::Lint => generator.into_root_schema_for::<JsonReport<'static>>(),
         OutputSchema::Match => {
@@ -73,30 +71,22 @@ pub(in crate::cli) fn run(args: &SchemaArgs, io: &mut Io<'_>) -> CliResult {
 /// Removes the line breaks that descriptions inherit from doc comments.
 fn unwrap_description(schema: &mut schemars::Schema) {
     if let Some(serde_json::Value::String(text)) = schema.get_mut("description") {
-        let paragraphs: Vec<String> = text
-            .split("\n\n")
-            .map(|paragraph| paragraph.replace('\n', " "))
-            .collect();
+        let paragraphs: Vec<String> =
+            text.split("\n\n").map(|paragraph| paragraph.replace('\n', " ")).collect();
         *text = paragraphs.join("\n\n");
     }
 }
 
 /// The schema of the configuration file, with the names of all rules and groups.
 fn config_schema() -> schemars::Schema {
-    let mut schema = SchemaSettings::draft2020_12()
-        .into_generator()
-        .into_root_schema_for::<Schema>();
-    let mut names: Vec<&str> = rules::all()
-        .flat_map(|rule| [rule.name, rule.group()])
-        .chain(["all"])
-        .collect();
+    let mut schema =
+        SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Schema>();
+    let mut names: Vec<&str> =
+        rules::all().flat_map(|rule| [rule.name, rule.group()]).chain(["all"]).collect();
     names.sort_unstable();
     names.dedup();
     let selector = serde_json::json!({"enum": names});
-    if let Some(definitions) = schema
-        .get_mut("$defs")
-        .and_then(serde_json::Value::as_object_mut)
-    {
+    if let Some(definitions) = schema.get_mut("$defs").and_then(serde_json::Value::as_object_mut) {
         if let Some(selectors) = definitions.get_mut("Selectors") {
             selectors["anyOf"] = serde_json::json!([{"$ref": "#/$defs/Selector"}, {"type": "array", "items": {"$ref": "#/$defs/Selector"}}]);
         }
@@ -106,9 +96,8 @@ fn config_schema() -> schemars::Schema {
                 serde_json::json!({"$ref": "#/$defs/Selector"});
         }
     }
-    if let Some(severity) = schema
-        .get_mut("properties")
-        .and_then(|properties| properties.get_mut("severity"))
+    if let Some(severity) =
+        schema.get_mut("properties").and_then(|properties| properties.get_mut("severity"))
     {
         severity["propertyNames"] = serde_json::json!({"$ref": "#/$defs/Selector"});
     }

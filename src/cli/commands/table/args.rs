@@ -94,13 +94,7 @@ pub(in crate::cli) struct TableArgs {
     pub usable: bool,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: MatrixFormat,
     /// Use only ASCII symbols and borders.
     #[arg(long, help_heading = "Output")]

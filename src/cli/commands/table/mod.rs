@@ -24,9 +24,7 @@ use args::{MatrixFormat, TableArgs};
 pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
     let filters = args.filters();
     if let Some((flag, reason)) = filters.out_of_place(args.kind()) {
-        return Err(CliError::usage(format!(
-            "{flag} has no effect here: {reason}"
-        )));
+        return Err(CliError::usage(format!("{flag} has no effect here: {reason}")));
     }
     if !args.region.is_empty() && args.availability.is_none() && !args.regions {
         return Err(CliError::usage(
@@ -111,10 +109,8 @@ fn tabulate_landscape(
                 .to_owned(),
         );
     }
-    let written: Vec<CloudProfile<'_>> = profiles
-        .iter()
-        .map(|profile| profile.written(snapshot.parents(), sources))
-        .collect();
+    let written: Vec<CloudProfile<'_>> =
+        profiles.iter().map(|profile| profile.written(snapshot.parents(), sources)).collect();
     let written: Vec<&CloudProfile<'_>> = written.iter().collect();
     let mut unmatched = table::unmatched_patterns(&filters, &written);
     unmatched.extend(describe_unknown_regions(&args.region, &written));
@@ -157,11 +153,7 @@ fn tabulate_landscape(
     for error in errors.iter().chain(&unmatched) {
         io.complain(error);
     }
-    Ok(if shown == 0 || !unmatched.is_empty() {
-        Exit::Failure
-    } else {
-        Exit::Success
-    })
+    Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
 }
 
 /// Describes the values of `--region` that match no region of any profile.
@@ -182,11 +174,8 @@ fn describe_unknown_regions(
 }
 
 /// Each profile after and before defaulting, with its table.
-type ProfileTables<'p, 't> = Vec<(
-    &'p EffectiveProfile<'t>,
-    &'p CloudProfile<'t>,
-    ProfileTable<'t>,
-)>;
+type ProfileTables<'p, 't> =
+    Vec<(&'p EffectiveProfile<'t>, &'p CloudProfile<'t>, ProfileTable<'t>)>;
 
 fn print_tables<'t>(
     args: &TableArgs,
@@ -207,18 +196,13 @@ fn print_tables<'t>(
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.render_options(false).width;
-            let document = view::text(
-                &profile_tables(tables),
-                TableDisplayOptions { width, ascii },
-            );
+            let document =
+                view::text(&profile_tables(tables), TableDisplayOptions { width, ascii });
             io.render(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
             let document = view::markdown(&profile_tables(tables), ascii);
-            document
-                .in_landscape(sources)
-                .quiet(args.display.quiet)
-                .markdown()
+            document.in_landscape(sources).quiet(args.display.quiet).markdown()
         }
         MatrixFormat::Csv => return view::write_csv(&profile_tables(tables), io.stdout),
         MatrixFormat::Json => {

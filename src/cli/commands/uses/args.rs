@@ -40,13 +40,7 @@ pub(in crate::cli) struct UsesArgs {
     pub unused: bool,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: UsesFormat,
     /// Do not truncate long lists.
     ///

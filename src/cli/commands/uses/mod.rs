@@ -34,10 +34,9 @@ pub(in crate::cli) fn run(args: &UsesArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Uses, Preview::default());
-    args.shoots
-        .run(command, &request, io, |loaded, snapshot, problems, io| {
-            show_uses(args, loaded, snapshot, problems, io)
-        })
+    args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
+        show_uses(args, loaded, snapshot, problems, io)
+    })
 }
 
 fn show_uses(
@@ -60,31 +59,22 @@ fn show_uses(
     let is_unambiguous = report_ambiguities(&uses, snapshot, problems, io);
     problems.report_invalid_references(snapshot);
     // An unparsable Shoot is already reported as an input problem.
-    for item in items
-        .iter()
-        .filter(|item| item.document.readable() || item.body.profile().is_some())
+    for item in
+        items.iter().filter(|item| item.document.readable() || item.body.profile().is_some())
     {
         if let Some(path) = first_unreadable_field(item) {
             problems.report(&Uncertainty::UnreadableField(item, path));
         }
     }
     let has_selection = uses.profiles.iter().any(|profile| profile.asked);
-    if items
-        .iter()
-        .any(|item| first_unreadable_field(item).is_some())
-    {
+    if items.iter().any(|item| first_unreadable_field(item).is_some()) {
         drop_incomplete_results(&mut uses, snapshot);
     }
     let has_results = uses.profiles.iter().any(|profile| profile.asked);
     if has_results {
         print_uses(
             args,
-            UsesView {
-                uses: &uses,
-                sources,
-                filter: args.filter(),
-                expand: args.expand,
-            },
+            UsesView { uses: &uses, sources, filter: args.filter(), expand: args.expand },
             io,
         )?;
     } else if loaded.failures.is_empty() && !has_selection {
@@ -94,11 +84,7 @@ fn show_uses(
             "the input has no CloudProfile or NamespacedCloudProfile"
         });
     }
-    Ok(if has_results && is_unambiguous {
-        Exit::Success
-    } else {
-        Exit::Failure
-    })
+    Ok(if has_results && is_unambiguous { Exit::Success } else { Exit::Failure })
 }
 
 /// Hides the profiles that no Shoot uses, and the entries that only other profiles refer to.
@@ -106,9 +92,7 @@ fn keep_shoot_usage(uses: &mut UsageIndex<'_>) {
     for profile in &mut uses.profiles {
         profile.asked &= !profile.shoots.is_empty();
         for entry in &mut profile.entries {
-            entry
-                .users
-                .retain(|user| user.item.body.profile().is_none());
+            entry.users.retain(|user| user.item.body.profile().is_none());
         }
     }
 }
@@ -128,12 +112,7 @@ fn report_ambiguities(
             objects.any(|object| object.object_id() == item.object_id())
         })
     };
-    for tie in snapshot
-        .ties()
-        .all
-        .iter()
-        .filter(|tie| tie.concerns(is_shown))
-    {
+    for tie in snapshot.ties().all.iter().filter(|tie| tie.concerns(is_shown)) {
         problems.report(&Uncertainty::AmbiguousProfile(tie));
     }
     // If the nearer profile is only context, the user probably expects its Shoots to be counted.
@@ -141,14 +120,9 @@ fn report_ambiguities(
         !profile.asked && profile.shoots.iter().any(|shoot| shoot.through.is_none())
     };
     let is_shadowed = |profile: &&ProfileUses<'_>| {
-        let mut others = uses
-            .profiles
-            .iter()
-            .filter(|other| is_context_with_shoots(other));
+        let mut others = uses.profiles.iter().filter(|other| is_context_with_shoots(other));
         others.any(|other| other.item.key() == profile.item.key())
-            && shoots_near(profile.item, snapshot.objects(), snapshot.sources)
-                .next()
-                .is_none()
+            && shoots_near(profile.item, snapshot.objects(), snapshot.sources).next().is_none()
     };
     let warnings: Vec<String> = selected()
         .filter(is_shadowed)
@@ -164,9 +138,8 @@ fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a
         let item = profile.item;
         let parent = snapshot.candidates(item);
         // Missing and unused entries can only be determined from the complete profile.
-        profile.asked &= std::iter::once(item)
-            .chain(parent)
-            .all(|item| first_unreadable_field(item).is_none());
+        profile.asked &=
+            std::iter::once(item).chain(parent).all(|item| first_unreadable_field(item).is_none());
     }
     // An unreadable reference is not necessarily dangling.
     uses.dangling.retain(|user| {
@@ -178,11 +151,9 @@ fn drop_incomplete_results<'a>(uses: &mut UsageIndex<'a>, snapshot: &Snapshot<'a
 fn print_uses(args: &UsesArgs, view: UsesView<'_>, io: &mut Io<'_>) -> io::Result<()> {
     let text = match args.format {
         UsesFormat::Table => io.render(view.text(), args.display.quiet, args.display.color),
-        UsesFormat::Markdown => view
-            .markdown()
-            .in_landscape(view.sources)
-            .quiet(args.display.quiet)
-            .markdown(),
+        UsesFormat::Markdown => {
+            view.markdown().in_landscape(view.sources).quiet(args.display.quiet).markdown()
+        }
         UsesFormat::Csv => uses::csv(view),
         UsesFormat::Json => return io.print_json(&uses::json(view)),
     };

@@ -34,13 +34,7 @@ pub(in crate::cli) struct VerbsArgs {
     pub release: ReleaseArgs,
 
     /// Output format.
-    #[arg(
-        long,
-        short = 'f',
-        value_enum,
-        default_value_t,
-        help_heading = "Output"
-    )]
+    #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: VerbsFormat,
     #[command(flatten)]
     pub display: DisplayArgs,

@@ -77,12 +77,8 @@ fn show_verbs(
         })
         .collect();
     let text = if args.rbac {
-        let subjects: Vec<&RbacSubject> = args
-            .users
-            .iter()
-            .chain(&args.groups)
-            .chain(&args.service_accounts)
-            .collect();
+        let subjects: Vec<&RbacSubject> =
+            args.users.iter().chain(&args.groups).chain(&args.service_accounts).collect();
         table::rbac(&requirements, &args.role_name, &subjects)?
     } else {
         match args.format {
@@ -111,9 +107,5 @@ fn show_verbs(
     } else if args.rbac && !requirements.is_empty() && text.is_empty() {
         io.complain("no custom verbs are required, so there is nothing to grant");
     }
-    Ok(if ambiguous || requirements.is_empty() {
-        Exit::Failure
-    } else {
-        Exit::Success
-    })
+    Ok(if ambiguous || requirements.is_empty() { Exit::Failure } else { Exit::Success })
 }

@@ -86,10 +86,9 @@ impl NoArtifact {
     /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
     fn is_equivalent(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => a
-                .iter()
-                .map(|(_, clashes)| clashes)
-                .eq(b.iter().map(|(_, clashes)| clashes)),
+            (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => {
+                a.iter().map(|(_, clashes)| clashes).eq(b.iter().map(|(_, clashes)| clashes))
+            }
             (Self::Ambiguous(a), Self::Ambiguous(b)) => a.len() == b.len(),
             (Self::NoArchitecture(_), Self::NoArchitecture(_))
             | (Self::Nameless(_), Self::Nameless(_)) => true,
@@ -135,9 +134,7 @@ pub enum AbsentEntry {
 impl<'t> Artifact<'t> {
     /// Iterates over the reference fields and their values.
     pub fn names(&self) -> impl Iterator<Item = (&'static str, &'t str)> + '_ {
-        self.fields
-            .iter()
-            .map(|(field, value)| (*field, value.value))
+        self.fields.iter().map(|(field, value)| (*field, value.value))
     }
 }
 

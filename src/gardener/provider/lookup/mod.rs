@@ -63,11 +63,8 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> Self {
         let defined = Vocabulary::new(&core.machine_capabilities);
         let legacy = defined.is_empty();
-        let vocabulary = if legacy {
-            strategy::builtin_vocabulary(provider.lookup.vocabulary)
-        } else {
-            defined
-        };
+        let vocabulary =
+            if legacy { strategy::builtin_vocabulary(provider.lookup.vocabulary) } else { defined };
         let mut images: BTreeMap<_, Vec<_>> = BTreeMap::new();
         // Region-specific image lists take precedence.
         for image in config.of_regions.iter().chain(config.images.iter()) {
@@ -76,9 +73,7 @@ impl<'a, 't> Catalog<'a, 't> {
         }
         let mut machine_types = BTreeMap::new();
         for machine_type in core.machine_types.iter() {
-            machine_types
-                .entry(*machine_type.name)
-                .or_insert(machine_type);
+            machine_types.entry(*machine_type.name).or_insert(machine_type);
         }
         let layout = BitLayout::new(&vocabulary);
         Self {
@@ -214,9 +209,7 @@ impl<'a, 't> Catalog<'a, 't> {
         if entries.peek().is_none() {
             return AbsentEntry::Version;
         }
-        AbsentEntry::Region {
-            elsewhere: entries.any(|entry| entry.mappings().next().is_some()),
-        }
+        AbsentEntry::Region { elsewhere: entries.any(|entry| entry.mappings().next().is_some()) }
     }
 
     /// Returns a version's entries for each occurrence of the image.
@@ -226,18 +219,13 @@ impl<'a, 't> Catalog<'a, 't> {
         version: &str,
     ) -> impl Iterator<Item = &[&'a ProviderVersion<'t>]> {
         let images = self.images.get(image).map_or(&[][..], Vec::as_slice);
-        images
-            .iter()
-            .filter_map(move |versions| versions.get(version).map(Vec::as_slice))
+        images.iter().filter_map(move |versions| versions.get(version).map(Vec::as_slice))
     }
 
     /// Counts a version's region mappings.
     #[must_use]
     pub fn mappings(&self, image: &str, version: &str) -> usize {
-        self.entries(image, version)
-            .flatten()
-            .map(|entry| entry.mappings().count())
-            .sum()
+        self.entries(image, version).flatten().map(|entry| entry.mappings().count()).sum()
     }
 
     /// Returns the distinct regions in which an image version is mapped.

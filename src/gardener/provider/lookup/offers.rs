@@ -53,26 +53,19 @@ impl<'a, 't> Catalog<'a, 't> {
         for (position, region) in grouped_regions.iter().enumerate() {
             let flavors = match self.lookup_without_flavors(image, version, region, "") {
                 Some(result) => result.map(|flavor| vec![flavor]),
-                None => self
-                    .candidates(image, version, region)
-                    .map_err(NoArtifact::Absent),
+                None => self.candidates(image, version, region).map_err(NoArtifact::Absent),
             };
-            let rows: Vec<usize> = flavors
-                .iter()
-                .flatten()
-                .map(|flavor| flavor.number(&mut row_cache))
-                .collect();
-            let index = *by_rows
-                .entry((flavors.is_ok(), rows))
-                .or_insert_with_key(|(_, rows)| {
-                    alike.push(EquivalentRegions {
-                        regions: Vec::new(),
-                        positions: Vec::new(),
-                        rows: row_cache.of(rows),
-                        flavors: Vec::new(),
-                    });
-                    alike.len() - 1
+            let rows: Vec<usize> =
+                flavors.iter().flatten().map(|flavor| flavor.number(&mut row_cache)).collect();
+            let index = *by_rows.entry((flavors.is_ok(), rows)).or_insert_with_key(|(_, rows)| {
+                alike.push(EquivalentRegions {
+                    regions: Vec::new(),
+                    positions: Vec::new(),
+                    rows: row_cache.of(rows),
+                    flavors: Vec::new(),
                 });
+                alike.len() - 1
+            });
             let group = &mut alike[index];
             group.regions.push(region);
             group.positions.push(position);
@@ -99,23 +92,14 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> Vec<InRegions<'r, 't>> {
         if !self.is_regional() {
             let found = self.for_machine_type(image, version, "", machine_type, architecture);
-            return vec![InRegions {
-                regions: regions.to_vec(),
-                found,
-            }];
+            return vec![InRegions { regions: regions.to_vec(), found }];
         }
         let mut groups: Vec<InRegions<'r, 't>> = Vec::new();
         for region in regions {
             let found = self.for_machine_type(image, version, region, machine_type, architecture);
-            match groups
-                .iter_mut()
-                .find(|group| is_same_result(&group.found, &found))
-            {
+            match groups.iter_mut().find(|group| is_same_result(&group.found, &found)) {
                 Some(group) => group.regions.push(region),
-                None => groups.push(InRegions {
-                    regions: vec![region],
-                    found,
-                }),
+                None => groups.push(InRegions { regions: vec![region], found }),
             }
         }
         groups
@@ -149,10 +133,7 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         for alike in &self.groups {
             let outcome = self.select_flavor(alike, &machine);
             for (position, flavors) in alike.positions.iter().zip(&alike.flavors) {
-                visit(
-                    *position,
-                    self.resolve_outcome(alike, flavors, &machine, &outcome),
-                );
+                visit(*position, self.resolve_outcome(alike, flavors, &machine, &outcome));
             }
         }
     }
@@ -201,9 +182,7 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
     ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
         match flavors {
             Ok(flavors) if self.catalog.is_direct() => flavors.first().ok_or(NoArtifact::Elsewhere),
-            Ok(flavors) => self
-                .catalog
-                .resolve_outcome(flavors, &alike.rows, machine, outcome),
+            Ok(flavors) => self.catalog.resolve_outcome(flavors, &alike.rows, machine, outcome),
             Err(error) => Err(error.clone()),
         }
     }

@@ -54,12 +54,10 @@ pub(crate) fn list_references<'t>(
         |references: &[ImageReference<'t>],
          regions: &[RegionMapping<'t>],
          architecture_in: &dyn Fn(Option<&RegionMapping<'t>>) -> Option<&'t str>| {
-            let global = references
-                .iter()
-                .map(|reference| (Some(reference.field), reference.value, None));
-            let regional = regions
-                .iter()
-                .map(|region| (fields.in_region, region.reference, Some(region)));
+            let global =
+                references.iter().map(|reference| (Some(reference.field), reference.value, None));
+            let regional =
+                regions.iter().map(|region| (fields.in_region, region.reference, Some(region)));
             for (field, artifact, region) in global.chain(regional) {
                 if let Some(field) = field.filter(|_| !artifact.is_empty()) {
                     uses.push(ReferenceUse {
@@ -71,15 +69,11 @@ pub(crate) fn list_references<'t>(
                 }
             }
         };
-    add(
-        &version.references,
-        &version.regions,
-        &|region| match (fields.architecture, region) {
-            (ArchitectureAt::Version, _) => Some(version.architecture()),
-            (ArchitectureAt::Region, Some(region)) => Some(region.architecture()),
-            (ArchitectureAt::Region, None) | (ArchitectureAt::Nowhere, _) => None,
-        },
-    );
+    add(&version.references, &version.regions, &|region| match (fields.architecture, region) {
+        (ArchitectureAt::Version, _) => Some(version.architecture()),
+        (ArchitectureAt::Region, Some(region)) => Some(region.architecture()),
+        (ArchitectureAt::Region, None) | (ArchitectureAt::Nowhere, _) => None,
+    });
     for flavor in version.flavors.iter() {
         let only = find_only_architecture(vocabulary, flavor);
         add(&flavor.references, &flavor.regions, &|_| only);

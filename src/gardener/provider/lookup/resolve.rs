@@ -78,9 +78,7 @@ impl<'a, 't> Catalog<'a, 't> {
             return result.map(|candidate| self.artifact_without_flavors(&candidate));
         }
         let machine = machine_row().ok_or(NoArtifact::UnknownMachineType)?;
-        let candidates = self
-            .candidates(image, version, region)
-            .map_err(NoArtifact::Absent)?;
+        let candidates = self.candidates(image, version, region).map_err(NoArtifact::Absent)?;
         let rows: Vec<_> = candidates.iter().map(|flavor| self.row(flavor)).collect();
         let outcome = choose_flavor(&self.layout, &machine, &rows);
         let selected = self.resolve_outcome(&candidates, &rows, &machine, &outcome)?;
@@ -118,10 +116,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// capabilities.
     #[must_use]
     pub fn artifact_without_flavors(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
-        Artifact {
-            capabilities: Vec::new(),
-            ..self.artifact(candidate)
-        }
+        Artifact { capabilities: Vec::new(), ..self.artifact(candidate) }
     }
 
     /// Encodes a machine type's capabilities, using the pool's architecture as a fallback.
@@ -155,9 +150,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> CapabilityRow<'t> {
         let written = &machine_type.capabilities;
         if !self.provider.lookup.completes_machine_types
-            || written
-                .iter()
-                .any(|capability| *capability.name == ARCHITECTURE)
+            || written.iter().any(|capability| *capability.name == ARCHITECTURE)
         {
             return self.layout.machine_row(written);
         }
@@ -187,9 +180,7 @@ impl<'a, 't> Catalog<'a, 't> {
             SelectionOutcome::Nothing => {
                 let conflicts = rows.iter().map(|row| {
                     let indices = self.layout.clashes(&[machine, row]).into_iter();
-                    indices
-                        .map(|index| self.layout.name(index).to_owned())
-                        .collect()
+                    indices.map(|index| self.layout.name(index).to_owned()).collect()
                 });
                 let spans = candidates.iter().map(|candidate| candidate.at);
                 let flavors = spans.zip(conflicts).collect();
@@ -203,11 +194,7 @@ impl<'a, 't> Catalog<'a, 't> {
         if self.provider.lookup.needs_architecture && !self.is_for_bastion && !has_architecture {
             return Err(NoArtifact::NoArchitecture(selected.at));
         }
-        let has_no_reference = || {
-            self.names(selected)
-                .iter()
-                .all(|(_, value)| value.is_empty())
-        };
+        let has_no_reference = || self.names(selected).iter().all(|(_, value)| value.is_empty());
         if self.provider.lookup.needs_name && has_no_reference() {
             Err(NoArtifact::Nameless(selected.at))
         } else {
@@ -234,9 +221,7 @@ impl<'a, 't> Catalog<'a, 't> {
             }
             _ => {
                 let references = candidate.references.iter();
-                references
-                    .map(|reference| (reference.field, reference.value))
-                    .collect()
+                references.map(|reference| (reference.field, reference.value)).collect()
             }
         }
     }

@@ -20,16 +20,10 @@ pub(crate) static PROVIDER: Provider = Provider {
     title: "metal-stack",
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::METAL_CLOUDPROFILECONFIG),
-    checks: ProviderChecks {
-        update: Some(validate_update),
-        ..ProviderChecks::WEBHOOK
-    },
+    checks: ProviderChecks { update: Some(validate_update), ..ProviderChecks::WEBHOOK },
     validate,
     shoots: Some(shoots::validate_shoot),
-    settings: ProviderSettings {
-        in_text: locate_control_plane,
-        ..ProviderSettings::NONE
-    },
+    settings: ProviderSettings { in_text: locate_control_plane, ..ProviderSettings::NONE },
     ..Provider::BASE
 };
 
@@ -106,14 +100,9 @@ fn validate_controller_versions<'t>(
 ) {
     let mut seen = HashSet::new();
     for entry in versions.list(|entry| entry).iter() {
-        let (version, classification) = (
-            entry.field("version").string(),
-            entry.field("classification").optional_string(),
-        );
-        if let Some(value) = classification
-            .value
-            .filter(|value| !CLASSIFICATIONS.contains(value))
-        {
+        let (version, classification) =
+            (entry.field("version").string(), entry.field("classification").optional_string());
+        if let Some(value) = classification.value.filter(|value| !CLASSIFICATIONS.contains(value)) {
             let kind = WebhookErrorKind::NotKnown {
                 what: "firewall controller version classification",
                 value,
@@ -247,10 +236,7 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, errors: &mut WebhookErr
             }
             for (index, (old, new)) in old.iter().zip(new.iter()).enumerate() {
                 if old.value != new.value {
-                    let kind = WebhookErrorKind::Changed {
-                        old: **old,
-                        new: **new,
-                    };
+                    let kind = WebhookErrorKind::Changed { old: **old, new: **new };
                     errors.add(&path.index(index), new.span, kind);
                 }
             }

@@ -22,38 +22,28 @@ pub(crate) struct Partition<'t> {
 
 impl<'t> Partition<'t> {
     fn list(profile_config: Cursor<'t>) -> Vec<Self> {
-        let planes = profile_config
-            .field("metalControlPlanes")
-            .map(|plane_name, control_plane| {
-                let partitions = control_plane
-                    .field("partitions")
-                    .map(|name, settings| Self {
-                        name: *name,
-                        control_plane_name: *plane_name,
-                        settings,
-                        control_plane,
-                    });
-                partitions.value
+        let planes = profile_config.field("metalControlPlanes").map(|plane_name, control_plane| {
+            let partitions = control_plane.field("partitions").map(|name, settings| Self {
+                name: *name,
+                control_plane_name: *plane_name,
+                settings,
+                control_plane,
             });
+            partitions.value
+        });
         planes.value.into_iter().flatten().collect()
     }
 
     pub(crate) fn find(profile_config: Cursor<'t>, name: &str) -> Option<Self> {
-        Self::list(profile_config)
-            .into_iter()
-            .find(|partition| partition.name == name)
+        Self::list(profile_config).into_iter().find(|partition| partition.name == name)
     }
 
     pub(crate) fn firewall_images(&self) -> Spanned<Vec<&'t str>> {
-        self.control_plane
-            .field("firewallImages")
-            .list(|image| *image.string())
+        self.control_plane.field("firewallImages").list(|image| *image.string())
     }
 
     pub(crate) fn firewall_types(&self) -> Spanned<Vec<&'t str>> {
-        self.settings
-            .field("firewallTypes")
-            .list(|size| *size.string())
+        self.settings.field("firewallTypes").list(|size| *size.string())
     }
 
     pub(crate) fn is_isolated(&self) -> bool {
@@ -134,10 +124,9 @@ fn compare_firewall<'t>(
     let Some((profile_config, infrastructure)) = find_configs(request) else {
         return;
     };
-    let Some(partition) = Partition::find(
-        profile_config,
-        *infrastructure.field("partitionID").string(),
-    ) else {
+    let Some(partition) =
+        Partition::find(profile_config, *infrastructure.field("partitionID").string())
+    else {
         return;
     };
     let firewall = infrastructure.field("firewall");
@@ -179,9 +168,8 @@ pub(crate) fn check_pools<'t>(
     errors: &mut ShootWebhookErrors<'t>,
 ) {
     request.visit_pools(|index, worker, path| {
-        if let Some(image) = worker
-            .image
-            .filter(|image| !image.name.is_empty() && !request.is_merged)
+        if let Some(image) =
+            worker.image.filter(|image| !image.name.is_empty() && !request.is_merged)
             && let Some(version) = image.version.value.filter(|version| !version.is_empty())
         {
             let images = request.profile.machine_images.iter();

@@ -51,9 +51,7 @@ pub(crate) fn validate_pools<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<
 }
 
 fn validate_providers<'t>(constraints: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
-    let providers = constraints
-        .field("loadBalancerProviders")
-        .list(|provider| provider);
+    let providers = constraints.field("loadBalancerProviders").list(|provider| provider);
     errors.require_list(&PROVIDERS, &providers, "loadBalancerProviders");
     let mut seen = BTreeMap::new();
     for (index, provider) in providers.iter().enumerate() {
@@ -119,18 +117,12 @@ fn validate_class<'t>(
     if let Some((_, purpose)) =
         present("purpose").filter(|(_, purpose)| !PURPOSES.contains(&purpose.value))
     {
-        let kind = WebhookErrorKind::NotAllowed {
-            what: "purpose",
-            value: *purpose,
-            allowed: PURPOSES,
-        };
+        let kind =
+            WebhookErrorKind::NotAllowed { what: "purpose", value: *purpose, allowed: PURPOSES };
         errors.add(path, purpose.span, kind);
     }
-    let (by_id, by_name, by_tags) = (
-        present("floatingSubnetID"),
-        present("floatingSubnetName"),
-        present("floatingSubnetTags"),
-    );
+    let (by_id, by_name, by_tags) =
+        (present("floatingSubnetID"), present("floatingSubnetName"), present("floatingSubnetTags"));
     for (field, id) in present("floatingNetworkID").into_iter().chain(by_id) {
         if !is_uuid(*id) {
             errors.add_malformed(&path.field(field), id, ValueFormat::Uuid);
@@ -140,11 +132,7 @@ fn validate_class<'t>(
         validate_class_text(field, text, &path.field(field), errors);
     }
     let fields: &[&str] = match (by_id.is_some(), by_name.is_some(), by_tags.is_some()) {
-        (true, true, true) => &[
-            "floatingSubnetID",
-            "floatingSubnetName",
-            "floatingSubnetTags",
-        ],
+        (true, true, true) => &["floatingSubnetID", "floatingSubnetName", "floatingSubnetTags"],
         (true, true, false) => &["floatingSubnetID", "floatingSubnetName"],
         (true, false, true) => &["floatingSubnetID", "floatingSubnetTags"],
         (false, true, true) => &["floatingSubnetName", "floatingSubnetTags"],

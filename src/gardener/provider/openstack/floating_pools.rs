@@ -23,21 +23,15 @@ impl<'t> FloatingPool<'t> {
             domain: *entry.field("domain").optional_string(),
             is_constraining: *entry.field("nonConstraining").boolean() != Some(true),
         });
-        pools
-            .value
-            .retain(|pool| pool.region.is_none_or(|own| own == region));
+        pools.value.retain(|pool| pool.region.is_none_or(|own| own == region));
         pools
     }
 
     /// The length of the pattern's literal part, if it matches.
     fn score(&self, name: &str) -> Option<usize> {
         let pattern = self.pattern;
-        let prefix = pattern
-            .strip_suffix('*')
-            .filter(|prefix| name.starts_with(prefix));
-        let suffix = pattern
-            .strip_prefix('*')
-            .filter(|suffix| name.ends_with(suffix));
+        let prefix = pattern.strip_suffix('*').filter(|prefix| name.starts_with(prefix));
+        let suffix = pattern.strip_prefix('*').filter(|suffix| name.ends_with(suffix));
         let literal = Some(pattern).filter(|pattern| *pattern == name);
         prefix.or(suffix).or(literal).map(str::len)
     }
@@ -66,14 +60,9 @@ fn rank_groups<'t>(
             group.retain(|pool| !pool.is_constraining);
         }
     }
-    let share_a_name = regional
-        .iter()
-        .filter(|pool| pool.is_constraining)
-        .any(|pool| {
-            of_domain
-                .iter()
-                .any(|other| other.is_constraining && other.pattern == pool.pattern)
-        });
+    let share_a_name = regional.iter().filter(|pool| pool.is_constraining).any(|pool| {
+        of_domain.iter().any(|other| other.is_constraining && other.pattern == pool.pattern)
+    });
     let hides_general = match (constrains(&regional), constrains(&of_domain)) {
         (true, true) => share_a_name,
         (by_region, by_domain) => by_region || by_domain,
@@ -102,16 +91,11 @@ fn list_domains<'t>(pools: &[FloatingPool<'t>]) -> Vec<Option<&'t str>> {
 /// credentials, so it may be any in the profile, or one that the profile does not list.
 pub(super) fn select_pools<'t>(pools: &[FloatingPool<'t>], name: &str) -> Vec<FloatingPool<'t>> {
     let select = |domain| {
-        rank_groups(pools, domain, name)
-            .into_iter()
-            .find_map(|group| {
-                // `max_by_key` prefers the last of equal entries.
-                let scored = group
-                    .into_iter()
-                    .rev()
-                    .filter_map(|pool| Some((pool.score(name)?, pool)));
-                scored.max_by_key(|(score, _)| *score).map(|(_, pool)| pool)
-            })
+        rank_groups(pools, domain, name).into_iter().find_map(|group| {
+            // `max_by_key` prefers the last of equal entries.
+            let scored = group.into_iter().rev().filter_map(|pool| Some((pool.score(name)?, pool)));
+            scored.max_by_key(|(score, _)| *score).map(|(_, pool)| pool)
+        })
     };
     list_domains(pools).into_iter().filter_map(select).collect()
 }
@@ -120,14 +104,7 @@ pub(super) fn select_pools<'t>(pools: &[FloatingPool<'t>], name: &str) -> Vec<Fl
 pub(super) fn list_usable_patterns<'t>(pools: &[FloatingPool<'t>]) -> Vec<&'t str> {
     let is_usable = |pool: &&FloatingPool<'t>| {
         let groups = rank_groups(pools, pool.domain, pool.pattern);
-        groups
-            .iter()
-            .flatten()
-            .any(|usable| usable.pattern == pool.pattern)
+        groups.iter().flatten().any(|usable| usable.pattern == pool.pattern)
     };
-    pools
-        .iter()
-        .filter(is_usable)
-        .map(|pool| pool.pattern)
-        .collect()
+    pools.iter().filter(is_usable).map(|pool| pool.pattern).collect()
 }

@@ -161,9 +161,7 @@ pub(crate) fn add_candidates<'a, 't>(
     }
     let mut architectures = BTreeMap::new();
     for mapping in entry.regions.iter() {
-        architectures
-            .entry(mapping.architecture())
-            .or_insert(mapping.at);
+        architectures.entry(mapping.architecture()).or_insert(mapping.at);
     }
     if entry.regions.is_empty() {
         architectures.insert(DEFAULT_ARCHITECTURE, entry.at);

@@ -19,17 +19,13 @@ pub(super) fn locate_keystone(path: &FieldPath) -> Vec<FieldPath> {
     let steps = path.steps();
     let misspelled = steps.iter().enumerate().find_map(|(index, step)| {
         let suffix = step.name()?.strip_prefix("keyStoneURL")?;
-        Some((
-            FieldPath::of(&steps[..index]),
-            suffix,
-            FieldPath::of(&steps[index + 1..]),
-        ))
+        Some((FieldPath::of(&steps[..index]), suffix, FieldPath::of(&steps[index + 1..])))
     });
     match misspelled {
         // Either field satisfies the requirement.
-        Some((before, "", _)) => ["keystoneURL", "keystoneURLs"]
-            .map(|name| before.clone().field(name))
-            .to_vec(),
+        Some((before, "", _)) => {
+            ["keystoneURL", "keystoneURLs"].map(|name| before.clone().field(name)).to_vec()
+        }
         Some((before, suffix, below)) => {
             vec![before.field(&format!("keystoneURL{suffix}")).join(&below)]
         }

@@ -49,9 +49,7 @@ pub(crate) fn validate_shoot<'t>(
         check_load_balancer_provider(request, (config, old), constraints, errors);
         check_load_balancer_classes(request, (config, old), constraints, errors);
     }
-    let policies = profile_config
-        .field("serverGroupPolicies")
-        .list(|policy| *policy.string());
+    let policies = profile_config.field("serverGroupPolicies").list(|policy| *policy.string());
     request.visit_pools(|index, worker, path| {
         check_server_group(index, worker, path, &policies, errors);
     });
@@ -125,9 +123,7 @@ fn check_load_balancer_provider<'t>(
     else {
         return;
     };
-    let providers = constraints
-        .field("loadBalancerProviders")
-        .list(|provider| provider);
+    let providers = constraints.field("loadBalancerProviders").list(|provider| provider);
     let names_in = |region: &str| -> Vec<&'t str> {
         let providers = providers.iter();
         providers
@@ -211,9 +207,7 @@ fn find_unlisted_classes(classes: &[Cursor<'_>], pool: FloatingPool<'_>) -> Vec<
             })
         })
     };
-    (0..classes.len())
-        .filter(|index| !allowed.is_empty() && !is_listed(classes[*index]))
-        .collect()
+    (0..classes.len()).filter(|index| !allowed.is_empty() && !is_listed(classes[*index])).collect()
 }
 
 fn check_server_group<'t>(
@@ -233,10 +227,7 @@ fn check_server_group<'t>(
     else {
         return;
     };
-    let Some(node) = config
-        .node()
-        .filter(|_| config.field("serverGroup").is_set())
-    else {
+    let Some(node) = config.node().filter(|_| config.field("serverGroup").is_set()) else {
         return;
     };
     if !shape::check_at(config.tree(), node, &schema::OPENSTACK_WORKERCONFIG, path).is_empty() {
@@ -244,10 +235,8 @@ fn check_server_group<'t>(
     }
     let policy = config.field("serverGroup").field("policy").string();
     let (error_type, kind) = if policy.is_empty() {
-        let kind = ShootWebhookErrorKind::NoPolicy {
-            allowed: policies.value.clone(),
-            at: policies.span,
-        };
+        let kind =
+            ShootWebhookErrorKind::NoPolicy { allowed: policies.value.clone(), at: policies.span };
         (ErrorType::Invalid, kind)
     } else if !policies.contains(&*policy) {
         let kind = ShootWebhookErrorKind::NotAllowed {

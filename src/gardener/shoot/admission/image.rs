@@ -78,9 +78,8 @@ impl<'a> PoolAdmission<'_, 'a> {
             causes
         };
         let Some(version) = catalog.version(*image.name, *written) else {
-            let usable_versions = catalog
-                .versions_of(*image.name)
-                .filter(|index| causes(*index).is_empty());
+            let usable_versions =
+                catalog.versions_of(*image.name).filter(|index| causes(*index).is_empty());
             let supported = usable_versions
                 .map(|index| *catalog.version_at(index).version.version())
                 .take(MAX_LISTED)
@@ -90,21 +89,12 @@ impl<'a> PoolAdmission<'_, 'a> {
                 NotSupported,
                 &at_version,
                 written,
-                ShootErrorReason::UnknownImage {
-                    image: *image.name,
-                    known,
-                    supported,
-                },
+                ShootErrorReason::UnknownImage { image: *image.name, known, supported },
             );
         };
         let causes = causes(version);
         if !causes.is_empty() {
-            errors.add(
-                Invalid,
-                &path,
-                written,
-                ShootErrorReason::UnfitImage { version, causes },
-            );
+            errors.add(Invalid, &path, written, ShootErrorReason::UnfitImage { version, causes });
         }
     }
 
@@ -136,11 +126,8 @@ impl<'a> PoolAdmission<'_, 'a> {
         let name = *version.version.version();
         let mut causes = Vec::new();
         let state = catalog.matcher.current(index, catalog.now);
-        let current = self.old.map(|old| {
-            old.image
-                .and_then(|image| *image.version)
-                .unwrap_or_default()
-        });
+        let current =
+            self.old.map(|old| old.image.and_then(|image| *image.version).unwrap_or_default());
         let is_not_lower =
             |current: &str| cmp_normalised(name, Operator::Less, current) != Some(true);
         // An existing pool may be updated to an expired version, but not to an unavailable one.
@@ -208,18 +195,13 @@ impl<'a> PoolAdmission<'_, 'a> {
         errors: &mut ShootErrors<'a>,
     ) {
         if self.has_same_image()
-            && self
-                .old
-                .and_then(|old| old.cri.as_ref())
-                .is_some_and(|old| is_same_cri(cri, old))
+            && self.old.and_then(|old| old.cri.as_ref()).is_some_and(|old| is_same_cri(cri, old))
         {
             return;
         }
         let path = path.field("cri");
         let available = &self.context.catalog.version_at(version).version.cri;
-        let Some(supported) = available
-            .iter()
-            .find(|available| *available.name == *cri.name)
+        let Some(supported) = available.iter().find(|available| *available.name == *cri.name)
         else {
             return errors.add(
                 Invalid,
@@ -231,15 +213,8 @@ impl<'a> PoolAdmission<'_, 'a> {
         let list = path.field("containerRuntimes");
         for (index, runtime) in cri.container_runtimes.iter().enumerate() {
             let name = runtime.runtime_type;
-            if !supported
-                .container_runtimes
-                .iter()
-                .any(|available| available.value == *name)
-            {
-                let reason = ShootErrorReason::UnsupportedRuntime {
-                    version,
-                    cri: *cri.name,
-                };
+            if !supported.container_runtimes.iter().any(|available| available.value == *name) {
+                let reason = ShootErrorReason::UnsupportedRuntime { version, cri: *cri.name };
                 errors.add(Invalid, &list.index(index).field("type"), name, reason);
             }
         }

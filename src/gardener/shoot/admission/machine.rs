@@ -60,22 +60,16 @@ impl<'a> PoolAdmission<'_, 'a> {
 
     /// The pool's architecture. It is unset only if the mutator did not run, which is not an error.
     pub(super) fn architecture(self) -> Spanned<&'a str> {
-        Spanned::new(
-            self.worker.architecture.unwrap_or("amd64"),
-            self.worker.architecture.span,
-        )
+        Spanned::new(self.worker.architecture.unwrap_or("amd64"), self.worker.architecture.span)
     }
 
     pub(super) fn has_same_architecture(self) -> bool {
-        self.old
-            .is_some_and(|old| *old.architecture == *self.worker.architecture)
+        self.old.is_some_and(|old| *old.architecture == *self.worker.architecture)
     }
 
     fn has_same_machine_type(self) -> bool {
         self.has_same_architecture()
-            && self
-                .old
-                .is_some_and(|old| *old.machine_type == *self.worker.machine_type)
+            && self.old.is_some_and(|old| *old.machine_type == *self.worker.machine_type)
     }
 
     fn validate_machine_type(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
@@ -100,12 +94,7 @@ impl<'a> PoolAdmission<'_, 'a> {
             Some(index) => {
                 let causes = self.machine_type_causes(index);
                 if !causes.is_empty() {
-                    errors.add(
-                        Invalid,
-                        &path,
-                        name,
-                        ShootErrorReason::UnfitMachineType(causes),
-                    );
+                    errors.add(Invalid, &path, name, ShootErrorReason::UnfitMachineType(causes));
                 }
             }
         }
@@ -121,9 +110,8 @@ impl<'a> PoolAdmission<'_, 'a> {
                 .capabilities
                 .iter()
                 .find(|capability| *capability.name == ARCHITECTURE);
-            let at = written.map_or(machine_type.architecture.span, |capability| {
-                capability.name.span
-            });
+            let at =
+                written.map_or(machine_type.architecture.span, |capability| capability.name.span);
             causes.push(MachineTypeCause::Architecture {
                 pool,
                 machine_type: machine.architecture,

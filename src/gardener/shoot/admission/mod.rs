@@ -46,9 +46,7 @@ pub(super) fn validate<'a>(
     validate_control_plane_version(shoot, context, errors);
     validate_region(shoot, context, errors);
     if !shoot.control_plane_zones.is_empty()
-        && context
-            .old
-            .is_none_or(|old| old.shoot.control_plane_zones.is_empty())
+        && context.old.is_none_or(|old| old.shoot.control_plane_zones.is_empty())
     {
         let allowed = context.catalog.profile().allow_zone_pinning;
         if allowed.value != Some(true) {
@@ -85,16 +83,9 @@ pub(super) fn validate<'a>(
     errors.worker = None;
     let profile_type = context.catalog.profile().provider_type;
     if *config.provider_type != *profile_type {
-        let reason = ShootErrorReason::ProviderType {
-            profile: *profile_type,
-            at: profile_type.span,
-        };
-        errors.add(
-            Invalid,
-            &PROVIDER.field("type"),
-            config.provider_type,
-            reason,
-        );
+        let reason =
+            ShootErrorReason::ProviderType { profile: *profile_type, at: profile_type.span };
+        errors.add(Invalid, &PROVIDER.field("type"), config.provider_type, reason);
         return Err(PoolSkipReason::ProviderType);
     }
     if Version::parse(*shoot.kubernetes_version).is_none() {
@@ -119,14 +110,8 @@ pub(super) fn validate_pools<'a>(
     for (index, (worker, kubelet)) in PoolKubelet::for_pools(shoot).enumerate() {
         errors.worker = Some(index);
         let old = context.old.and_then(|old| old.worker(*worker.name));
-        PoolAdmission {
-            shoot,
-            worker,
-            old,
-            kubelet,
-            context,
-        }
-        .validate(&WORKERS.index(index), errors);
+        PoolAdmission { shoot, worker, old, kubelet, context }
+            .validate(&WORKERS.index(index), errors);
     }
     errors.worker = None;
 }
@@ -168,11 +153,7 @@ fn validate_kubernetes_version<'a>(
     let reason = ShootErrorReason::KubernetesVersion {
         state: state.zip(entry.map(|entry| entry.version.span)),
         supported: listed.iter().map(|version| *version.version).collect(),
-        preview: listed
-            .iter()
-            .filter(is_preview)
-            .map(|version| *version.version)
-            .collect(),
+        preview: listed.iter().filter(is_preview).map(|version| *version.version).collect(),
         any,
     };
     errors.add(NotSupported, path, version, reason);
@@ -187,53 +168,23 @@ fn validate_region<'a>(
     let (catalog, name) = (context.catalog, shoot.region);
     let entry = catalog.region(*name);
     // On create, an empty region is reported only by static validation.
-    if entry.is_none()
-        && context
-            .old
-            .map_or(!name.is_empty(), |old| *old.shoot.region != *name)
-    {
-        let regions = catalog
-            .profile()
-            .regions
-            .iter()
-            .map(|region| *region.name)
-            .collect();
-        errors.add(
-            NotSupported,
-            &path,
-            name,
-            ShootErrorReason::UnknownRegion(regions),
-        );
+    if entry.is_none() && context.old.map_or(!name.is_empty(), |old| *old.shoot.region != *name) {
+        let regions = catalog.profile().regions.iter().map(|region| *region.name).collect();
+        errors.add(NotSupported, &path, name, ShootErrorReason::UnknownRegion(regions));
     }
     let names = |shoot: &Shoot<'a>| {
-        shoot
-            .access_restrictions
-            .iter()
-            .map(|name| name.value)
-            .collect::<BTreeSet<_>>()
+        shoot.access_restrictions.iter().map(|name| name.value).collect::<BTreeSet<_>>()
     };
-    if context
-        .old
-        .map_or_else(BTreeSet::new, |old| names(&old.shoot))
-        == names(shoot)
-    {
+    if context.old.map_or_else(BTreeSet::new, |old| names(&old.shoot)) == names(shoot) {
         return;
     }
     let Some(region) = entry else {
-        return errors.add(
-            Invalid,
-            &path,
-            name,
-            ShootErrorReason::RestrictionsWithoutRegion,
-        );
+        return errors.add(Invalid, &path, name, ShootErrorReason::RestrictionsWithoutRegion);
     };
     let list = SPEC.field("accessRestrictions");
     for (index, restriction) in shoot.access_restrictions.iter().enumerate() {
         let available = &region.access_restrictions;
-        if !available
-            .iter()
-            .any(|available| available.value == restriction.value)
-        {
+        if !available.iter().any(|available| available.value == restriction.value) {
             let available = available.iter().map(|available| available.value).collect();
             errors.add(
                 NotSupported,
@@ -276,17 +227,10 @@ fn reject_internal_version<'a>(
     errors: &mut ShootErrors<'a>,
 ) {
     let Some(config) = config else { return };
-    let version = config
-        .api_version
-        .rsplit_once('/')
-        .map_or(*config.api_version, |(_, version)| version);
+    let version =
+        config.api_version.rsplit_once('/').map_or(*config.api_version, |(_, version)| version);
     if version == INTERNAL {
-        errors.add(
-            Invalid,
-            path,
-            config.api_version,
-            ShootErrorReason::InternalConfig,
-        );
+        errors.add(Invalid, path, config.api_version, ShootErrorReason::InternalConfig);
     }
 }
 
@@ -302,11 +246,7 @@ fn validate_node_limit<'a>(
             Forbidden,
             &WORKERS,
             shoot.workers.span,
-            ShootErrorReason::NodeLimit {
-                minimum,
-                limit: most,
-                at: limit.span,
-            },
+            ShootErrorReason::NodeLimit { minimum, limit: most, at: limit.span },
         );
     }
 }
@@ -314,14 +254,10 @@ fn validate_node_limit<'a>(
 /// The sum of the pools' minimum sizes.
 #[must_use]
 pub fn minimum_node_count(shoot: &Shoot<'_>) -> i64 {
-    shoot.workers.iter().fold(0, |sum: i64, worker| {
-        sum.saturating_add(worker.minimum.unwrap_or(0))
-    })
+    shoot.workers.iter().fold(0, |sum: i64, worker| sum.saturating_add(worker.minimum.unwrap_or(0)))
 }
 
 /// The pool's Kubernetes version, which defaults to that of the control plane.
 fn kubelet_version<'a>(shoot: &Shoot<'a>, worker: &Worker<'a>) -> Spanned<&'a str> {
-    worker
-        .kubernetes_version()
-        .unwrap_or(shoot.kubernetes_version)
+    worker.kubernetes_version().unwrap_or(shoot.kubernetes_version)
 }

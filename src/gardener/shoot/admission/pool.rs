@@ -26,18 +26,12 @@ impl<'o> PoolKubelet<'o> {
     pub(crate) fn for_pools<'a>(
         shoot: &'o Shoot<'a>,
     ) -> impl Iterator<Item = (&'o Worker<'a>, Self)> {
-        let mut kubelet = Self {
-            settings: shoot.kubelet.as_deref(),
-            is_cluster_wide: true,
-        };
+        let mut kubelet = Self { settings: shoot.kubelet.as_deref(), is_cluster_wide: true };
         shoot.workers.iter().map(move |worker| {
             if let Some(kubernetes) = &worker.kubernetes
                 && let Some(own) = &kubernetes.kubelet
             {
-                kubelet = Self {
-                    settings: Some(own),
-                    is_cluster_wide: false,
-                };
+                kubelet = Self { settings: Some(own), is_cluster_wide: false };
             }
             (worker, kubelet)
         })
@@ -68,11 +62,8 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             return;
         };
         let control_plane = self.context.old.map(|old| *old.shoot.kubernetes_version);
-        let old = self
-            .old
-            .and_then(Worker::kubernetes_version)
-            .map(|version| *version)
-            .or(control_plane);
+        let old =
+            self.old.and_then(Worker::kubernetes_version).map(|version| *version).or(control_plane);
         if old != Some(*own) {
             let path = path.field("kubernetes");
             validate_kubernetes_version(
@@ -99,10 +90,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         let lacking =
             |name: &str| catalog.zones_without_volume_type(region, self.zone_names(), name);
         let entry = catalog.volume_type(*name);
-        let unchanged = self
-            .old
-            .and_then(Worker::volume_type)
-            .is_some_and(|old| *old == *name);
+        let unchanged = self.old.and_then(Worker::volume_type).is_some_and(|old| *old == *name);
         if !unchanged {
             let Some(entry) = entry else {
                 let usable_types = catalog
@@ -136,11 +124,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             .and_then(|machine| machine.machine_type.storage.as_ref())
             .filter(|storage| *storage.storage_type == *name);
         let by_machine = storage.and_then(|storage| {
-            Some((
-                storage.min_size.value.as_ref()?,
-                storage.min_size.span,
-                true,
-            ))
+            Some((storage.min_size.value.as_ref()?, storage.min_size.span, true))
         });
         let by_type = entry
             .and_then(|entry| Some((entry.min_size.value.as_ref()?, entry.min_size.span, false)));
@@ -149,11 +133,8 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             .flatten()
             .find(|(least, ..)| Quantity::parse(*volume.size).is_ok_and(|size| size < **least));
         if let Some((least, at, by_machine_type)) = least {
-            let reason = ShootErrorReason::VolumeTooSmall {
-                least: least.to_string(),
-                at,
-                by_machine_type,
-            };
+            let reason =
+                ShootErrorReason::VolumeTooSmall { least: least.to_string(), at, by_machine_type };
             errors.add(Invalid, &path.field("size"), volume.size, reason);
         }
     }
@@ -169,28 +150,12 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         let path = path.field("kubernetes");
         let path = path.field("kubelet");
         let resources = [
-            (
-                "cpu",
-                "80m",
-                kubelet.map(|kubelet| &kubelet.reserved_cpu),
-                &machine.cpu,
-            ),
-            (
-                "memory",
-                "1Gi",
-                kubelet.map(|kubelet| &kubelet.reserved_memory),
-                &machine.memory,
-            ),
+            ("cpu", "80m", kubelet.map(|kubelet| &kubelet.reserved_cpu), &machine.cpu),
+            ("memory", "1Gi", kubelet.map(|kubelet| &kubelet.reserved_memory), &machine.memory),
         ];
         for (what, default, reserved, capacity) in resources {
-            let default = || {
-                Quantity::parse(default)
-                    .ok()
-                    .filter(|_| self.kubelet.is_cluster_wide)
-            };
-            let value = reserved
-                .and_then(|amount| amount.value.clone())
-                .or_else(default);
+            let default = || Quantity::parse(default).ok().filter(|_| self.kubelet.is_cluster_wide);
+            let value = reserved.and_then(|amount| amount.value.clone()).or_else(default);
             let enough = match (&value, &capacity.value) {
                 (Some(reserved), Some(capacity)) => reserved < capacity,
                 (Some(reserved), None) => reserved.sign() < 0,
@@ -198,10 +163,8 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 (None, None) => false,
             };
             if !enough {
-                let machine = capacity
-                    .value
-                    .as_ref()
-                    .map_or_else(|| "0".to_owned(), Quantity::to_string);
+                let machine =
+                    capacity.value.as_ref().map_or_else(|| "0".to_owned(), Quantity::to_string);
                 let span = reserved
                     .filter(|reserved| reserved.is_some())
                     .map_or(kubernetes.at, |reserved| reserved.span);
@@ -217,16 +180,9 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
     }
 
     fn validate_zones(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
-        let same = |old: &Worker<'_>| {
-            old.zones
-                .iter()
-                .map(|zone| zone.value)
-                .eq(self.zone_names())
-        };
-        let same_region = self
-            .context
-            .old
-            .is_some_and(|old| *old.shoot.region == *self.shoot.region);
+        let same = |old: &Worker<'_>| old.zones.iter().map(|zone| zone.value).eq(self.zone_names());
+        let same_region =
+            self.context.old.is_some_and(|old| *old.shoot.region == *self.shoot.region);
         if same_region && self.old.is_some_and(same) {
             return;
         }
@@ -239,11 +195,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         for (index, zone) in self.worker.zones.iter().enumerate() {
             let path = list.index(index);
             if !available.contains(&zone.value) {
-                let error = if available.is_empty() {
-                    Invalid
-                } else {
-                    NotSupported
-                };
+                let error = if available.is_empty() { Invalid } else { NotSupported };
                 errors.add(
                     error,
                     &path,
@@ -255,12 +207,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
                 );
             }
             if let Some(first) = seen.get(zone.value) {
-                errors.add(
-                    Duplicate,
-                    &path,
-                    *zone,
-                    ShootErrorReason::RepeatedZone(*first),
-                );
+                errors.add(Duplicate, &path, *zone, ShootErrorReason::RepeatedZone(*first));
             } else {
                 seen.insert(zone.value, zone.span);
             }

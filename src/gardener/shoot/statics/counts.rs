@@ -19,16 +19,8 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Sh
         }
     }
     if maximum < minimum {
-        let reason = ShootErrorReason::MaximumBelowMinimum {
-            minimum,
-            at: worker.minimum.span,
-        };
-        errors.add_at(
-            Forbidden,
-            &path.field("maximum"),
-            worker.maximum.span,
-            reason,
-        );
+        let reason = ShootErrorReason::MaximumBelowMinimum { minimum, at: worker.minimum.span };
+        errors.add_at(Forbidden, &path.field("maximum"), worker.maximum.span, reason);
     }
     validate_budgets(worker, path, errors);
 }
@@ -38,11 +30,7 @@ fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
     const UNAVAILABLE: &str = "maxUnavailable";
     let manual = worker.strategy() == Some(UpdateStrategy::ManualInPlace);
     let mut add = |name: &'static str, budget: Spanned<Option<IntOrString<'a>>>, fault| {
-        let text = if let Some(IntOrString::String(text)) = *budget {
-            text
-        } else {
-            ""
-        };
+        let text = if let Some(IntOrString::String(text)) = *budget { text } else { "" };
         errors.add(
             Invalid,
             &path.field(name),
@@ -50,10 +38,7 @@ fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
             ShootErrorReason::Budget(name, fault),
         );
     };
-    for (name, budget) in [
-        (SURGE, worker.max_surge),
-        (UNAVAILABLE, worker.max_unavailable),
-    ] {
+    for (name, budget) in [(SURGE, worker.max_surge), (UNAVAILABLE, worker.max_unavailable)] {
         let Some(value) = *budget else { continue };
         if !is_well_formed(value) {
             add(name, budget, RolloutBudgetError::Malformed);
@@ -66,11 +51,7 @@ fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
         }
     }
     if !manual && is_zero(*worker.max_surge) && is_zero(*worker.max_unavailable) {
-        add(
-            UNAVAILABLE,
-            worker.max_unavailable,
-            RolloutBudgetError::BothZero,
-        );
+        add(UNAVAILABLE, worker.max_unavailable, RolloutBudgetError::BothZero);
     }
 }
 

@@ -43,18 +43,10 @@ pub(super) fn validate<'a>(
     errors: &mut ShootErrors<'a>,
 ) {
     reference::validate(shoot, context.is_update, errors);
-    errors.require(
-        &SPEC.field("region"),
-        shoot.region,
-        MissingShootField::Region,
-    );
+    errors.require(&SPEC.field("region"), shoot.region, MissingShootField::Region);
     if context.is_defaulted {
         let field = MissingShootField::KubernetesVersion;
-        errors.require(
-            &KUBERNETES.field("version"),
-            shoot.kubernetes_version,
-            field,
-        );
+        errors.require(&KUBERNETES.field("version"), shoot.kubernetes_version, field);
     }
     validate_provider(shoot, errors);
     validate_workers(shoot, context, errors);
@@ -77,11 +69,9 @@ fn validate_provider<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
     if !shoot.workers.is_empty() {
         return;
     }
-    let [infrastructure, control_plane] = [
-        &provider.infrastructure_config,
-        &provider.control_plane_config,
-    ]
-    .map(|config| config.as_ref().map(|config| config.at));
+    let [infrastructure, control_plane] =
+        [&provider.infrastructure_config, &provider.control_plane_config]
+            .map(|config| config.as_ref().map(|config| config.at));
     for (name, span) in [
         ("infrastructureConfig", infrastructure),
         ("controlPlaneConfig", control_plane),

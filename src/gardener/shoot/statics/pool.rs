@@ -57,12 +57,7 @@ fn validate_name<'a>(
         errors.add(Invalid, path, name, ShootErrorReason::Name(kind, fault));
     }
     if name.len() > MAX_NAME_LENGTH {
-        errors.add(
-            TooLong,
-            path,
-            name,
-            ShootErrorReason::NameTooLong(kind, MAX_NAME_LENGTH),
-        );
+        errors.add(TooLong, path, name, ShootErrorReason::NameTooLong(kind, MAX_NAME_LENGTH));
     }
 }
 
@@ -73,11 +68,7 @@ fn validate_machine<'a>(
     errors: &mut ShootErrors<'a>,
 ) {
     let path = path.field("machine");
-    errors.require(
-        &path.field("type"),
-        worker.machine_type,
-        MissingShootField::MachineType,
-    );
+    errors.require(&path.field("type"), worker.machine_type, MissingShootField::MachineType);
     if let Some(architecture) = read_if_set(worker.architecture) {
         let (path, field) = (path.field("architecture"), EnumeratedField::Architecture);
         errors.require_one_of(&path, architecture, field, ARCHITECTURES);
@@ -92,11 +83,7 @@ fn validate_machine<'a>(
     };
     let (name, version) = (image.name, read_or_empty(image.version));
     errors.require(&path.field("name"), name, MissingShootField::ImageName);
-    errors.require(
-        &path.field("version"),
-        version,
-        MissingShootField::ImageVersion,
-    );
+    errors.require(&path.field("version"), version, MissingShootField::ImageVersion);
 }
 
 fn validate_strategy<'a>(
@@ -193,12 +180,7 @@ fn validate_volume_name<'a>(name: Spanned<&'a str>, path: &Path<'_>, errors: &mu
 fn validate_volume_size<'a>(volume: &Volume<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let number = volume.size.strip_suffix("Gi").unwrap_or_default();
     if number.is_empty() || !number.bytes().all(|byte| byte.is_ascii_digit()) {
-        errors.add(
-            Invalid,
-            &path.field("size"),
-            volume.size,
-            ShootErrorReason::VolumeSize,
-        );
+        errors.add(Invalid, &path.field("size"), volume.size, ShootErrorReason::VolumeSize);
     }
 }
 

@@ -71,20 +71,10 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
     let labels = path.field("labels");
     for (key, value) in worker.labels.iter() {
         for fault in qualified_name_faults(**key) {
-            errors.add(
-                Invalid,
-                &labels,
-                *key,
-                ShootErrorReason::LabelKey("label", fault),
-            );
+            errors.add(Invalid, &labels, *key, ShootErrorReason::LabelKey("label", fault));
         }
         for fault in label_value_faults(**value) {
-            errors.add(
-                Invalid,
-                &labels,
-                *value,
-                ShootErrorReason::LabelValue(fault),
-            );
+            errors.add(Invalid, &labels, *value, ShootErrorReason::LabelValue(fault));
         }
     }
     let annotations = path.field("annotations");
@@ -98,11 +88,7 @@ fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
             );
         }
     }
-    let bytes: usize = worker
-        .annotations
-        .iter()
-        .map(|(key, value)| key.len() + value.len())
-        .sum();
+    let bytes: usize = worker.annotations.iter().map(|(key, value)| key.len() + value.len()).sum();
     if bytes > MAX_ANNOTATIONS_SIZE {
         errors.add_at(
             TooLong,
@@ -127,12 +113,7 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
             );
         }
         if *taint.key == RESERVED_TAINT {
-            errors.add(
-                Forbidden,
-                &path.field("key"),
-                taint.key,
-                ShootErrorReason::ReservedTaint,
-            );
+            errors.add(Forbidden, &path.field("key"), taint.key, ShootErrorReason::ReservedTaint);
         }
         if let Some(fault) = label_value_faults(*taint.value).into_iter().next() {
             errors.add(
@@ -146,17 +127,9 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
         if taint.effect.is_empty() {
             errors.add_missing(&effect, taint.effect.span, MissingShootField::TaintEffect);
         } else {
-            errors.require_one_of(
-                &effect,
-                taint.effect,
-                EnumeratedField::TaintEffect,
-                &EFFECTS,
-            );
+            errors.require_one_of(&effect, taint.effect, EnumeratedField::TaintEffect, &EFFECTS);
         }
-        let (key, value) = (
-            (*taint.key, *taint.effect),
-            Spanned::new(*taint.key, taint.at),
-        );
+        let (key, value) = ((*taint.key, *taint.effect), Spanned::new(*taint.key, taint.at));
         errors.require_unique(&mut seen, key, &path, value, DuplicateKind::Taint);
     }
 }
@@ -173,10 +146,7 @@ fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
         if key.len() > MAX_SYSCTL_LENGTH {
             fault(TooLong, SysctlError::TooLong);
         }
-        for _ in key
-            .split('.')
-            .filter(|part| part.len() > MAX_SYSCTL_SEGMENT)
-        {
+        for _ in key.split('.').filter(|part| part.len() > MAX_SYSCTL_SEGMENT) {
             fault(Invalid, SysctlError::PartTooLong);
         }
         errors.require(&path, *value, MissingShootField::SysctlValue);
@@ -191,9 +161,7 @@ fn is_sysctl(key: &str) -> bool {
     let last = parts.next_back().unwrap_or_default();
     let before = |part: &[u8]| {
         part == b"*"
-            || part
-                .first()
-                .is_some_and(|first| letter(*first) || *first == b'-')
+            || part.first().is_some_and(|first| letter(*first) || *first == b'-')
                 && part.iter().all(|byte| inside(*byte))
     };
     last.last().is_some_and(|byte| letter(*byte))
@@ -203,14 +171,8 @@ fn is_sysctl(key: &str) -> bool {
 
 fn validate_autoscaler(options: &ClusterAutoscaler, path: &Path<'_>, errors: &mut ShootErrors<'_>) {
     let thresholds = [
-        (
-            "scaleDownUtilizationThreshold",
-            options.utilization_threshold,
-        ),
-        (
-            "scaleDownGpuUtilizationThreshold",
-            options.gpu_utilization_threshold,
-        ),
+        ("scaleDownUtilizationThreshold", options.utilization_threshold),
+        ("scaleDownGpuUtilizationThreshold", options.gpu_utilization_threshold),
     ];
     for (name, threshold) in thresholds {
         if threshold.is_some_and(|share| !(0.0..=1.0).contains(&share)) {
@@ -268,12 +230,7 @@ fn validate_machine_controller<'a>(
             ShootErrorReason::NeedsInPlace(name),
         );
     }
-    validate_preserved_machines(
-        worker,
-        settings.auto_preserve_failed_machine_max,
-        path,
-        errors,
-    );
+    validate_preserved_machines(worker, settings.auto_preserve_failed_machine_max, path, errors);
 }
 
 fn validate_preserved_machines<'a>(
@@ -290,10 +247,7 @@ fn validate_preserved_machines<'a>(
     let range = if number < 0 {
         AllowedRange::NotNegative
     } else if number > limit {
-        AllowedRange::AtMost {
-            most: limit,
-            less_one,
-        }
+        AllowedRange::AtMost { most: limit, less_one }
     } else {
         return;
     };

@@ -35,17 +35,13 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
         i64::try_from(worker.zones.len()).is_ok_and(|zones| worker.maximum.unwrap_or(0) >= zones)
     };
     for pools in groups.values() {
-        if let Some(last) = pools
-            .last()
-            .filter(|_| !pools.iter().any(|pool| enough(&shoot.workers[*pool])))
+        if let Some(last) =
+            pools.last().filter(|_| !pools.iter().any(|pool| enough(&shoot.workers[*pool])))
         {
             let worker = &shoot.workers[*last];
             let reason = ShootErrorReason::TooFewNodes {
                 zones: worker.zones.len(),
-                pools: pools
-                    .iter()
-                    .map(|pool| *shoot.workers[*pool].name)
-                    .collect(),
+                pools: pools.iter().map(|pool| *shoot.workers[*pool].name).collect(),
             };
             errors.worker = Some(*last);
             errors.add_at(

@@ -37,10 +37,8 @@ pub(super) fn validate<'a>(
         step.validate(&KUBERNETES.field("version"), errors);
     }
     if shoot.workers.is_empty() != old.workers.is_empty() {
-        let reason = ShootErrorReason::WorkersComeOrGo {
-            now: !shoot.workers.is_empty(),
-            mutator: false,
-        };
+        let reason =
+            ShootErrorReason::WorkersComeOrGo { now: !shoot.workers.is_empty(), mutator: false };
         return errors.add_at(Forbidden, &WORKERS, shoot.workers.span, reason);
     }
     let provider_type = ("provider.type", shoot.provider.provider_type);
@@ -73,12 +71,7 @@ fn require_unchanged<'a>(
             Invalid,
             path,
             new,
-            ShootErrorReason::Immutable {
-                name,
-                old: (*old).to_owned(),
-                why,
-                old_at: old.span,
-            },
+            ShootErrorReason::Immutable { name, old: (*old).to_owned(), why, old_at: old.span },
         );
     }
 }
@@ -138,10 +131,7 @@ fn validate_in_place_update<'a>(
         );
     }
     let cri = |worker: &Worker<'a>| {
-        worker
-            .cri
-            .as_ref()
-            .map_or(Spanned::new("", worker.at), |cri| cri.name)
+        worker.cri.as_ref().map_or(Spanned::new("", worker.at), |cri| cri.name)
     };
     require_unchanged(
         ("cri.name", cri(worker)),
@@ -150,23 +140,11 @@ fn validate_in_place_update<'a>(
         &path.field("cri").field("name"),
         errors,
     );
-    let values = |volume: &Volume<'a>| {
-        (
-            *volume.name,
-            *volume.volume_type,
-            *volume.size,
-            *volume.encrypted,
-        )
-    };
+    let values =
+        |volume: &Volume<'a>| (*volume.name, *volume.volume_type, *volume.size, *volume.encrypted);
     if worker.volume.as_ref().map(values) != old.volume.as_ref().map(values) {
         let show = |volume: &Volume<'_>| {
-            format!(
-                "{} {}",
-                volume.volume_type.unwrap_or_default(),
-                *volume.size
-            )
-            .trim()
-            .to_owned()
+            format!("{} {}", volume.volume_type.unwrap_or_default(), *volume.size).trim().to_owned()
         };
         let span =
             |worker: &Worker<'_>| worker.volume.as_ref().map_or(worker.at, |volume| volume.at);
@@ -193,23 +171,13 @@ fn reject_image_downgrade<'a>(
     let path = path.field("machine");
     let path = path.field("image");
     let path = path.field("version");
-    match new
-        .zip(old)
-        .and_then(|(new, old)| Some((cmp_normalised(new, Operator::Less, old)?, old)))
+    match new.zip(old).and_then(|(new, old)| Some((cmp_normalised(new, Operator::Less, old)?, old)))
     {
-        Some((true, old)) => errors.add(
-            Forbidden,
-            &path,
-            new_text,
-            ShootErrorReason::ImageStep { old },
-        ),
+        Some((true, old)) => {
+            errors.add(Forbidden, &path, new_text, ShootErrorReason::ImageStep { old })
+        }
         Some((false, _)) => {}
-        None => errors.add(
-            Invalid,
-            &path,
-            new_text,
-            ShootErrorReason::ImageStepUnreadable { old },
-        ),
+        None => errors.add(Invalid, &path, new_text, ShootErrorReason::ImageStepUnreadable { old }),
     }
 }
 
@@ -245,10 +213,7 @@ fn is_complete(version: &str) -> bool {
 
 fn has_complete_image_versions(workers: [&Worker<'_>; 2]) -> bool {
     let version = |worker: &Worker<'_>| {
-        worker
-            .image
-            .and_then(|image| *image.version)
-            .is_some_and(is_complete)
+        worker.image.and_then(|image| *image.version).is_some_and(is_complete)
     };
     workers.into_iter().all(version)
 }
@@ -260,9 +225,7 @@ fn is_step_known(old: &str, new: &str) -> bool {
         Some((version.major, version.minor))
     };
     is_complete(old) && is_complete(new)
-        || minor(old)
-            .zip(minor(new))
-            .is_some_and(|(old, new)| old != new)
+        || minor(old).zip(minor(new)).is_some_and(|(old, new)| old != new)
 }
 
 /// A change of Kubernetes version.

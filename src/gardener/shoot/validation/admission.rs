@@ -52,10 +52,7 @@ fn validate_name_length(context: &ValidationContext<'_, '_>) {
         return;
     }
     let violation = field
-        .invalid(
-            NameTooLong,
-            "and the project name must not exceed 21 characters together",
-        )
+        .invalid(NameTooLong, "and the project name must not exceed 21 characters together")
         .reported_as("name");
     if let Some(project) = project {
         violation.help(format!(
@@ -78,10 +75,7 @@ pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
         && name.len() + project.len() > MAX_NAME_LENGTH
     {
         field
-            .flag(
-                NameTooLong,
-                format!("is too long if the project is called `{project}`"),
-            )
+            .flag(NameTooLong, format!("is too long if the project is called `{project}`"))
             .help("the Shoot name and the project name are limited to 21 characters together");
     }
 }
@@ -97,8 +91,7 @@ fn validate_seed_name(context: &ValidationContext<'_, '_>) {
         } else {
             "cannot be removed"
         };
-        seed.flag(Immutable, predicate)
-            .related(previous, "previous value");
+        seed.flag(Immutable, predicate).related(previous, "previous value");
     }
 }
 
@@ -107,19 +100,17 @@ fn validate_migration(context: &ValidationContext<'_, '_>) {
         return;
     };
     let is_rescheduled = context.is_scheduled()
-        && status
-            .find("seedName")
-            .is_some_and(|seed| seed.differs(context.effective("seedName")));
+        && status.find("seedName").is_some_and(|seed| seed.differs(context.effective("seedName")));
     let is_migrating = match context.status_text("lastOperation.type") {
         "Migrate" => true,
         "Restore" => context.status_text("lastOperation.state") != "Succeeded",
         _ => false,
     };
     if (is_rescheduled || is_migrating) && is_spec_changed(context) {
-        context.new.spec.flag(
-            BlockedUpdate,
-            "cannot change while the Shoot is migrating to a different Seed",
-        );
+        context
+            .new
+            .spec
+            .flag(BlockedUpdate, "cannot change while the Shoot is migrating to a different Seed");
     }
 }
 
@@ -137,10 +128,7 @@ fn validate_hibernation(context: &ValidationContext<'_, '_>) {
         && constraint.get("status").text() != "True"
     {
         enabled
-            .flag(
-                BlockedUpdate,
-                "is blocked by the constraint HibernationPossible",
-            )
+            .flag(BlockedUpdate, "is blocked by the constraint HibernationPossible")
             .related(constraint, "the constraint");
     }
 }
@@ -158,10 +146,7 @@ fn validate_managed_issuer(context: &ValidationContext<'_, '_>) {
         .as_ref()
         .is_some_and(|old| old.annotations.key(ISSUER).text() == "managed")
     {
-        annotations.flag(
-            Immutable,
-            format!("must keep `{ISSUER}: managed` once it is set"),
-        );
+        annotations.flag(Immutable, format!("must keep `{ISSUER}: managed` once it is set"));
     }
 }
 
@@ -178,10 +163,9 @@ fn validate_network_overlap(context: &ValidationContext<'_, '_>) {
     for reserved in RESERVED_RANGES.into_iter().filter_map(Cidr::parse) {
         for range in [&context.nodes, &context.pods, &context.services] {
             if range.cidr.is_some_and(|cidr| cidr.overlaps(reserved)) {
-                range.field.invalid(
-                    Network,
-                    format!("overlaps {reserved}, which Gardener reserves"),
-                );
+                range
+                    .field
+                    .invalid(Network, format!("overlaps {reserved}, which Gardener reserves"));
             }
         }
     }
@@ -191,20 +175,13 @@ fn validate_plugin_secrets(context: &ValidationContext<'_, '_>) {
     let Some(plugins) = context.new.api_server.find("admissionPlugins") else {
         return;
     };
-    let references = context
-        .new
-        .spec
-        .get("resources")
-        .items()
-        .map(|resource| resource.get("resourceRef"));
+    let references =
+        context.new.spec.get("resources").items().map(|resource| resource.get("resourceRef"));
     let secrets: HashSet<_> = references
         .filter(|reference| reference_kind(*reference) == SECRET)
         .map(|reference| reference.get("name").text())
         .collect();
-    for secret in plugins
-        .items()
-        .filter_map(|plugin| plugin.find("kubeconfigSecretName"))
-    {
+    for secret in plugins.items().filter_map(|plugin| plugin.find("kubeconfigSecretName")) {
         if !secrets.contains(secret.text()) {
             secret.invalid(
                 Conflict,
@@ -215,10 +192,7 @@ fn validate_plugin_secrets(context: &ValidationContext<'_, '_>) {
 }
 
 fn validate_seed_selector(context: &ValidationContext<'_, '_>) {
-    if context
-        .old
-        .as_ref()
-        .is_some_and(|old| old.spec.has("seedSelector"))
+    if context.old.as_ref().is_some_and(|old| old.spec.has("seedSelector"))
         && !context.new.spec.has("seedSelector")
         && context.is_scheduled()
     {
@@ -253,10 +227,9 @@ fn validate_finalizer_removal(context: &ValidationContext<'_, '_>) {
         return;
     };
     // `kubectl apply` keeps the stored finalizers if the manifest has none.
-    let (Some(finalizers), Some(operation)) = (
-        context.new.metadata.find("finalizers"),
-        status.find("lastOperation"),
-    ) else {
+    let (Some(finalizers), Some(operation)) =
+        (context.new.metadata.find("finalizers"), status.find("lastOperation"))
+    else {
         return;
     };
     let [has, had] = [finalizers, old.metadata.get("finalizers")]
@@ -265,9 +238,6 @@ fn validate_finalizer_removal(context: &ValidationContext<'_, '_>) {
         && operation.get("state").text() == "Succeeded"
         && operation.get("progress").integer() == Some(100);
     if had && !has && !is_deleted && !status.get("technicalID").is_empty() {
-        finalizers.flag(
-            BlockedUpdate,
-            "must keep `gardener` until the cluster has been deleted",
-        );
+        finalizers.flag(BlockedUpdate, "must keep `gardener` until the cluster has been deleted");
     }
 }

@@ -22,18 +22,14 @@ const RESOURCE: StringFormat =
 const API_GROUP: StringFormat = StringFormat("a lowercase API group", |text| {
     !text.contains(|c: char| c.is_uppercase() || ", #".contains(c))
 });
-const AUDIENCE: StringFormat = StringFormat("a single audience without commas", |text| {
-    !text.contains(',')
-});
+const AUDIENCE: StringFormat =
+    StringFormat("a single audience without commas", |text| !text.contains(','));
 const ENCRYPTED_RESOURCE: StringFormat = StringFormat(
     "a lowercase `resource[.group]` without wildcards, not in `events.k8s.io` or `extensions`",
     |text| {
         !text.contains(|c: char| c.is_uppercase() || c == '*')
             && !text.ends_with('.')
-            && !matches!(
-                text.split_once('.'),
-                Some((_, "events.k8s.io" | "extensions"))
-            )
+            && !matches!(text.split_once('.'), Some((_, "events.k8s.io" | "extensions")))
     },
 );
 
@@ -50,52 +46,26 @@ const API_SERVER: &[CheckRow] = &[
         ],
         Number(AtLeast("0")),
     ),
-    row(
-        &["requests.maxNonMutatingInflight"],
-        Number(Between("0", "5000")),
-    ),
-    row(
-        &["requests.maxMutatingInflight"],
-        Number(Between("0", "2500")),
-    ),
+    row(&["requests.maxNonMutatingInflight"], Number(Between("0", "5000"))),
+    row(&["requests.maxMutatingInflight"], Number(Between("0", "2500"))),
     row(&["eventTTL"], Period(Between("0s", "24h"))),
     row(&["tlsMinVersion"], OneOf(&["VersionTLS12", "VersionTLS13"])),
     row(&["apiAudiences[]"], Unique),
     row(&["apiAudiences[]"], Format(AUDIENCE)),
+    row(&["auditConfig.auditPolicy.configMapRef.name"], Filled(DNS_SUBDOMAIN)).even_if_unset(),
+    row(&["auditConfig.auditPolicy.configMapRef.namespace"], EmptyOr(DNS_LABEL)),
     row(
-        &["auditConfig.auditPolicy.configMapRef.name"],
-        Filled(DNS_SUBDOMAIN),
-    )
-    .even_if_unset(),
-    row(
-        &["auditConfig.auditPolicy.configMapRef.namespace"],
-        EmptyOr(DNS_LABEL),
-    ),
-    row(
-        &[
-            "structuredAuthentication.configMapName",
-            "structuredAuthorization.configMapName",
-        ],
+        &["structuredAuthentication.configMapName", "structuredAuthorization.configMapName"],
         NotEmpty,
     )
     .error_type(Forbidden),
-    row(
-        &["serviceAccountConfig.maxTokenExpiration"],
-        Custom(validate_token_expiration),
-    ),
+    row(&["serviceAccountConfig.maxTokenExpiration"], Custom(validate_token_expiration)),
     row(&["serviceAccountConfig.issuer"], Format(ISSUER_URL)),
-    row(
-        &["encryptionConfig.resources[]"],
-        Format(ENCRYPTED_RESOURCE),
-    ),
+    row(&["encryptionConfig.resources[]"], Format(ENCRYPTED_RESOURCE)),
     row(
         &["encryptionConfig.resources[]"],
         NoneOf(
-            &[
-                "apiserveripinfo",
-                "serviceipallocations",
-                "servicenodeportallocations",
-            ],
+            &["apiserveripinfo", "serviceipallocations", "servicenodeportallocations"],
             "it cannot be encrypted",
         ),
     )
@@ -104,10 +74,7 @@ const API_SERVER: &[CheckRow] = &[
         &["encryptionConfig.resources[]"],
         NoneOf(&["secrets", "secrets."], "Secrets are always encrypted"),
     ),
-    row(
-        &["encryptionConfig.provider.type"],
-        OneOf(&["aescbc", "aesgcm", "secretbox"]),
-    ),
+    row(&["encryptionConfig.provider.type"], OneOf(&["aescbc", "aesgcm", "secretbox"])),
 ];
 
 pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
@@ -117,10 +84,7 @@ pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
             .new
             .kubernetes
             .get("version")
-            .invalid(
-                MalformedVersion,
-                "must be a semantic version such as `1.34.2`",
-            )
+            .invalid(MalformedVersion, "must be a semantic version such as `1.34.2`")
             .reported_as(server.get("admissionPlugins"));
     }
     if !server.is_set() {
@@ -128,65 +92,41 @@ pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
     }
     check_rows(server, API_SERVER);
     if version.before(35) {
-        check_rows(
-            server,
-            &[row(&["watchCacheSizes.default"], Number(AtLeast("0")))],
-        );
+        check_rows(server, &[row(&["watchCacheSizes.default"], Number(AtLeast("0")))]);
     }
     validate_feature_gates(server, version);
-    context.run(&[
-        validate_structured_auth,
-        validate_accepted_issuers,
-        validate_encryption,
-    ]);
+    context.run(&[validate_structured_auth, validate_accepted_issuers, validate_encryption]);
     context
         .collector
         .isolate(|| validate_admission_plugins(server.get("admissionPlugins"), version));
-    validate_runtime_config(
-        server.get("runtimeConfig"),
-        version,
-        context.new.is_workerless(),
-    );
+    validate_runtime_config(server.get("runtimeConfig"), version, context.new.is_workerless());
 }
 
 fn validate_structured_auth(context: &ValidationContext<'_, '_>) {
     let server = context.new.api_server;
     for (section, gate) in [
-        (
-            "structuredAuthentication",
-            "StructuredAuthenticationConfiguration",
-        ),
-        (
-            "structuredAuthorization",
-            "StructuredAuthorizationConfiguration",
-        ),
+        ("structuredAuthentication", "StructuredAuthenticationConfiguration"),
+        ("structuredAuthorization", "StructuredAuthorizationConfiguration"),
     ] {
         if server.has(section) && server.get("featureGates").get(gate).is_false() {
-            server
-                .get(section)
-                .forbidden(Conflict, format!("requires the feature gate {gate}"));
+            server.get(section).forbidden(Conflict, format!("requires the feature gate {gate}"));
         }
     }
     let kubeconfigs = server.get("structuredAuthorization.kubeconfigs");
-    if kubeconfigs.is_empty()
-        && !server
-            .get("structuredAuthorization.configMapName")
-            .is_empty()
-    {
+    if kubeconfigs.is_empty() && !server.get("structuredAuthorization.configMapName").is_empty() {
         kubeconfigs.required("is required when `configMapName` is set");
     }
 }
 
 fn validate_token_expiration(expiration: ShootField<'_>) {
     const HOUR: i64 = 3_600_000_000_000;
-    let value = expiration
-        .read()
-        .duration()
-        .map_or(0, Duration::nanoseconds);
+    let value = expiration.read().duration().map_or(0, Duration::nanoseconds);
     if value != 0 && !(720 * HOUR..=2160 * HOUR).contains(&value) {
-        expiration
-            .invalid(OutOfRange, "must be between 720h and 2160h")
-            .error_type(if value < 0 { Invalid } else { Forbidden });
+        expiration.invalid(OutOfRange, "must be between 720h and 2160h").error_type(if value < 0 {
+            Invalid
+        } else {
+            Forbidden
+        });
     }
 }
 
@@ -196,9 +136,7 @@ fn validate_accepted_issuers(context: &ValidationContext<'_, '_>) {
     if context
         .old
         .as_ref()
-        .map_or(context.request.is_stored, |old| {
-            !accepted.differs(old.api_server.get(PATH))
-        })
+        .map_or(context.request.is_stored, |old| !accepted.differs(old.api_server.get(PATH)))
     {
         return;
     }
@@ -236,9 +174,7 @@ fn validate_encryption(context: &ValidationContext<'_, '_>) {
         context
             .old
             .as_ref()
-            .map_or(context.new.defaulted.profile().is_none(), |old| {
-                old.spec.has(ROTATION)
-            })
+            .map_or(context.new.defaulted.profile().is_none(), |old| old.spec.has(ROTATION))
     };
     if is_disabled {
         config

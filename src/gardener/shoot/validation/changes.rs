@@ -76,10 +76,7 @@ pub(super) fn is_spec_changed(context: &ValidationContext<'_, '_>) -> bool {
     context.old.as_ref().is_some_and(|old: &ShootSections<'_>| {
         is_section_changed(new.spec, old.spec)
             || *new.defaulted.kubernetes_version != *old.defaulted.kubernetes_version
-            || new
-                .pools()
-                .zip(old.pools())
-                .any(|(new, old)| completed_fields_differ(new.1, old.1))
+            || new.pools().zip(old.pools()).any(|(new, old)| completed_fields_differ(new.1, old.1))
     })
 }
 
@@ -109,21 +106,15 @@ fn is_value_changed(path: &str, new: &Json, old: &Json) -> bool {
     match (new, old) {
         (Json::Object(_) | Json::Null, Json::Object(_) | Json::Null) => {
             let new_keys = new.as_object().into_iter().flatten();
-            let removed_keys = old
-                .as_object()
-                .into_iter()
-                .flatten()
-                .filter(|(key, _)| new.get(key).is_none());
+            let removed_keys =
+                old.as_object().into_iter().flatten().filter(|(key, _)| new.get(key).is_none());
             new_keys
                 .chain(removed_keys)
                 .any(|(key, _)| is_value_changed(&format!("{path}.{key}"), &new[key], &old[key]))
         }
         (Json::Array(new), Json::Array(old)) => {
             new.len() != old.len()
-                || new
-                    .iter()
-                    .zip(old)
-                    .any(|(new, old)| is_value_changed(path, new, old))
+                || new.iter().zip(old).any(|(new, old)| is_value_changed(path, new, old))
         }
         (Json::Null, value) | (value, Json::Null) => {
             let value = value.to_string();

@@ -16,9 +16,8 @@ pub(crate) struct Cidr {
 
 impl Cidr {
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        let (address, prefix) = text
-            .split_once('/')
-            .filter(|(_, prefix)| !prefix.starts_with('+'))?;
+        let (address, prefix) =
+            text.split_once('/').filter(|(_, prefix)| !prefix.starts_with('+'))?;
         let prefix = u32::from(prefix.parse::<u8>().ok()?);
         let (address, prefix) = match address.parse().ok()? {
             IpAddr::V4(address) => (address.to_ipv6_mapped().to_bits(), prefix + 96),
@@ -60,9 +59,7 @@ impl Cidr {
 
 impl fmt::Display for Cidr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let address = self
-            .ipv4()
-            .map_or(IpAddr::V6(Ipv6Addr::from_bits(self.first)), IpAddr::V4);
+        let address = self.ipv4().map_or(IpAddr::V6(Ipv6Addr::from_bits(self.first)), IpAddr::V4);
         write!(f, "{address}/{}", self.prefix_length())
     }
 }
@@ -76,17 +73,13 @@ pub(super) struct CidrField<'a> {
 
 impl<'a> CidrField<'a> {
     pub(crate) fn new(field: ShootField<'a>) -> Self {
-        let cidr = field
-            .collector
-            .isolate(|| field.optional_text().and_then(Cidr::parse));
+        let cidr = field.collector.isolate(|| field.optional_text().and_then(Cidr::parse));
         Self { field, cidr }
     }
 
     pub(crate) fn require_valid(&self) {
         self.field.collector.isolate(|| match self.cidr {
-            None => self
-                .field
-                .invalid(Malformed, "must be a CIDR such as `10.250.0.0/16`"),
+            None => self.field.invalid(Malformed, "must be a CIDR such as `10.250.0.0/16`"),
             Some(cidr) if cidr.has_host_bits => self
                 .field
                 .invalid(Malformed, "must not have host bits set")
@@ -96,9 +89,7 @@ impl<'a> CidrField<'a> {
     }
 
     pub(crate) fn require_within(&self, outer: &CidrField<'_>) -> ViolationHandle<'a> {
-        self.compare(outer, "is not contained in", |inner, outer| {
-            !outer.contains(inner)
-        })
+        self.compare(outer, "is not contained in", |inner, outer| !outer.contains(inner))
     }
 
     pub(crate) fn require_disjoint(&self, other: &CidrField<'_>) -> ViolationHandle<'a> {
@@ -107,9 +98,7 @@ impl<'a> CidrField<'a> {
 
     /// Requires that an update at most enlarges the range.
     pub(crate) fn require_superset_of(&self, old: &CidrField<'_>) -> ViolationHandle<'a> {
-        self.compare(old, "must contain the previous", |new, old| {
-            !new.contains(old)
-        })
+        self.compare(old, "must contain the previous", |new, old| !new.contains(old))
     }
 
     fn compare(
@@ -121,9 +110,7 @@ impl<'a> CidrField<'a> {
         match self.cidr.zip(other.cidr) {
             Some((left, right)) if fails(left, right) => {
                 let predicate = format!("({left}) {relation} {} ({right})", other.field.label());
-                self.field
-                    .invalid(Network, predicate)
-                    .related(other.field, "the other range")
+                self.field.invalid(Network, predicate).related(other.field, "the other range")
             }
             _ => ViolationHandle::default(),
         }
@@ -146,10 +133,7 @@ impl<'a> DisjointRanges<'a> {
             .0
             .partition_point(|(other, _)| (other.is_ipv4(), other.first) <= (family, cidr.last));
         if let Some(&(earlier, field)) = self.0[start..end].first() {
-            subnet.require_disjoint(&CidrField {
-                field,
-                cidr: Some(earlier),
-            });
+            subnet.require_disjoint(&CidrField { field, cidr: Some(earlier) });
             if earlier.contains(cidr) {
                 return;
             }

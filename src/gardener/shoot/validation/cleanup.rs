@@ -15,18 +15,12 @@ use crate::base::release::Behavior;
 
 /// The fields that are removed from each Kubernetes minor version on.
 const REMOVED_FIELDS: &[(u64, &str)] = &[
-    (
-        33,
-        "spec.kubernetes.kubeControllerManager.podEvictionTimeout",
-    ),
+    (33, "spec.kubernetes.kubeControllerManager.podEvictionTimeout"),
     (33, "spec.kubernetes.clusterAutoscaler.maxEmptyBulkDelete"),
     (34, "spec.secretBindingName"),
     (35, "spec.addons"),
     (35, "spec.kubernetes.kubeScheduler.kubeMaxPDVols"),
-    (
-        35,
-        "spec.kubernetes.kubeAPIServer.enableAnonymousAuthentication",
-    ),
+    (35, "spec.kubernetes.kubeAPIServer.enableAnonymousAuthentication"),
     (35, "spec.kubernetes.kubeAPIServer.watchCacheSizes.default"),
 ];
 
@@ -84,9 +78,7 @@ pub(crate) fn plan_cleanup(
     }
     let pools = field("spec.provider.workers").list(|pool| follow_path(pool, POOL_GATES));
     for (index, (gates, worker)) in pools.iter().zip(updated.workers.iter()).enumerate() {
-        let own_minor = worker
-            .kubernetes_version()
-            .and_then(|version| parse_minor(*version));
+        let own_minor = worker.kubernetes_version().and_then(|version| parse_minor(*version));
         for name in list_unavailable_gates(*gates, own_minor.unwrap_or(minor)) {
             let pool = FieldPath::from("spec.provider.workers").index(index);
             edits.push((pool.join(&POOL_GATES.into()).field(name), None));

@@ -35,10 +35,7 @@ const WORKERLESS: &[CheckRow] = &[
 
 const CONTROLLER_MANAGER: &[CheckRow] = &[
     row(
-        &[
-            "nodeMonitorGracePeriod",
-            "horizontalPodAutoscaler.initialReadinessDelay",
-        ],
+        &["nodeMonitorGracePeriod", "horizontalPodAutoscaler.initialReadinessDelay"],
         Period(Above("0s")),
     ),
     row(
@@ -53,19 +50,12 @@ const CONTROLLER_MANAGER: &[CheckRow] = &[
 ];
 
 const SCHEDULER: &[CheckRow] = &[row(&["profile"], OneOf(&["balanced", "bin-packing"]))];
-const POSITIVE_INTEGER: StringFormat = StringFormat("a positive integer", |text| {
-    text.parse::<i64>().is_ok_and(|number| number > 0)
-});
+const POSITIVE_INTEGER: StringFormat =
+    StringFormat("a positive integer", |text| text.parse::<i64>().is_ok_and(|number| number > 0));
 const PROXY: &[CheckRow] = &[row(&["mode"], OneOf(&["IPTables", "NFTables", "IPVS"]))];
 
 const TAINTS: &[&str] = &["ignoreTaints[]", "startupTaints[]", "statusTaints[]"];
-const EXPANDERS: &[&str] = &[
-    "least-waste",
-    "most-pods",
-    "priority",
-    "random",
-    "least-nodes",
-];
+const EXPANDERS: &[&str] = &["least-waste", "most-pods", "priority", "random", "least-nodes"];
 const CLUSTER_AUTOSCALER: &[CheckRow] = &[
     row(
         &[
@@ -93,10 +83,7 @@ const CLUSTER_AUTOSCALER: &[CheckRow] = &[
         ],
         Number(AtLeast("0")),
     ),
-    row(
-        &["scaleDownUtilizationThreshold"],
-        Number(Between("0", "1")),
-    ),
+    row(&["scaleDownUtilizationThreshold"], Number(Between("0", "1"))),
     row(&["expander"], Custom(validate_expander)),
     row(TAINTS, Format(QUALIFIED_NAME)),
     row(
@@ -122,15 +109,9 @@ const VERTICAL_POD_AUTOSCALER: &[CheckRow] = &[
         ],
         Period(AtLeast("0s")),
     ),
-    row(
-        &["evictionRateBurst", "memoryAggregationIntervalCount"],
-        Number(AtLeast("0")),
-    ),
+    row(&["evictionRateBurst", "memoryAggregationIntervalCount"], Number(AtLeast("0"))),
     row(&["recommenderUpdateWorkerCount"], Number(AtLeast("1"))),
-    row(
-        &["evictionTolerance", "recommendationMarginFraction"],
-        Number(HalfOpen("0", "1")),
-    ),
+    row(&["evictionTolerance", "recommendationMarginFraction"], Number(HalfOpen("0", "1"))),
     row(
         &[
             "targetCPUPercentile",
@@ -155,10 +136,7 @@ pub(super) const MINIMUM_RESOURCES: &[&str] = &[
 
 const WHOLE_AMOUNTS: &[CheckRow] = &[
     row(MINIMUM_RESOURCES, Custom(warn_about_fractions)),
-    row(
-        &["verticalPodAutoscaler.maxAllowed"],
-        Custom(warn_about_fractions),
-    ),
+    row(&["verticalPodAutoscaler.maxAllowed"], Custom(warn_about_fractions)),
 ];
 
 pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
@@ -179,27 +157,16 @@ pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
     }
     check_section(manager, CONTROLLER_MANAGER);
     if version.before(33) {
-        check_section(
-            manager,
-            &[row(&["podEvictionTimeout"], Period(Above("0s")))],
-        );
+        check_section(manager, &[row(&["podEvictionTimeout"], Period(Above("0s")))]);
     }
     let scheduler = kubernetes.get("kubeScheduler");
     check_section(scheduler, SCHEDULER);
     validate_feature_gates(scheduler, version);
     if version.before(35) {
-        check_section(
-            scheduler,
-            &[row(&["kubeMaxPDVols"], Format(POSITIVE_INTEGER))],
-        );
+        check_section(scheduler, &[row(&["kubeMaxPDVols"], Format(POSITIVE_INTEGER))]);
     }
-    check_section(
-        kubernetes.get("verticalPodAutoscaler"),
-        VERTICAL_POD_AUTOSCALER,
-    );
-    context
-        .collector
-        .isolate(|| validate_proxy(kubernetes.get("kubeProxy"), version));
+    check_section(kubernetes.get("verticalPodAutoscaler"), VERTICAL_POD_AUTOSCALER);
+    context.collector.isolate(|| validate_proxy(kubernetes.get("kubeProxy"), version));
     if let Some(autoscaler) = kubernetes.find("clusterAutoscaler") {
         validate_cluster_autoscaler(autoscaler, version);
     }
@@ -217,10 +184,7 @@ fn validate_autoscaling(component: ShootField<'_>, cpu: &'static str, memory: &'
 
 fn validate_resource_list(resources: ShootField<'_>) {
     check_rows(resources, &[row(&["*"], Amount(AtLeast("0")))]);
-    for (_, amount) in resources
-        .entries()
-        .filter(|(name, _)| !matches!(*name, "cpu" | "memory"))
-    {
+    for (_, amount) in resources.entries().filter(|(name, _)| !matches!(*name, "cpu" | "memory")) {
         amount
             .unsupported("is not a supported resource")
             .at_key(amount)
@@ -230,10 +194,9 @@ fn validate_resource_list(resources: ShootField<'_>) {
 
 /// Calls `visit` with each amount that is not whole, and with its unit.
 pub(super) fn visit_fractions(resources: ShootField<'_>, visit: fn(ShootField<'_>, &str)) {
-    for (name, unit, nano_units) in [
-        ("cpu", "millicores", 1_000_000),
-        ("memory", "bytes", 1_000_000_000),
-    ] {
+    for (name, unit, nano_units) in
+        [("cpu", "millicores", 1_000_000), ("memory", "bytes", 1_000_000_000)]
+    {
         let field = resources.get(name);
         resources.collector.isolate(|| {
             let amount = field.read().quantity().value;
@@ -260,10 +223,7 @@ fn validate_proxy(proxy: ShootField<'_>, version: VersionGuard) {
     validate_feature_gates(proxy, version);
     let mode = proxy.get("mode");
     if mode.text() == "NFTables" && proxy.get("featureGates.NFTablesProxyMode").is_false() {
-        mode.invalid(
-            Conflict,
-            "can be `NFTables` only with the feature gate NFTablesProxyMode",
-        );
+        mode.invalid(Conflict, "can be `NFTables` only with the feature gate NFTablesProxyMode");
     }
 }
 
@@ -308,11 +268,7 @@ fn validate_cluster_autoscaler(autoscaler: ShootField<'_>, version: VersionGuard
 }
 
 fn validate_expander(expander: ShootField<'_>) {
-    if let Some(unknown) = expander
-        .text()
-        .split(',')
-        .find(|name| !EXPANDERS.contains(name))
-    {
+    if let Some(unknown) = expander.text().split(',').find(|name| !EXPANDERS.contains(name)) {
         expander
             .unsupported(format!("does not support the value `{unknown}`"))
             .help(format!("supported values: {}", EXPANDERS.join(", ")));
@@ -320,17 +276,12 @@ fn validate_expander(expander: ShootField<'_>) {
 }
 
 fn validate_vpa_feature_gates(gates: ShootField<'_>) {
-    for (_, gate) in gates
-        .entries()
-        .filter(|(name, _)| !VPA_FEATURE_GATES.contains(name))
-    {
+    for (_, gate) in gates.entries().filter(|(name, _)| !VPA_FEATURE_GATES.contains(name)) {
         let predicate = "is not a known vertical pod autoscaler feature gate";
         let violation = match gate.collector.is_newer_release() {
             true => gate.warn(UnknownFeature, predicate),
             false => gate.invalid(UnknownFeature, predicate),
         };
-        violation
-            .at_key(gate)
-            .help(format!("known gates: {}", VPA_FEATURE_GATES.join(", ")));
+        violation.at_key(gate).help(format!("known gates: {}", VPA_FEATURE_GATES.join(", ")));
     }
 }

@@ -50,10 +50,8 @@ impl<'a> ValidationRequest<'a> {
             release: self.deployment.release,
             evidence: &self.deployment.field_evidence,
         };
-        let unknown = Revisions {
-            old: self.old.and_then(|old| old.unknown),
-            new: self.new.unknown,
-        };
+        let unknown =
+            Revisions { old: self.old.and_then(|old| old.unknown), new: self.new.unknown };
         ViolationCollector::new(unknown, fields)
     }
 }
@@ -152,11 +150,9 @@ impl<'a> ShootSections<'a> {
         pool: ShootField<'_>,
         defaulted: &Worker<'_>,
     ) -> VersionGuard {
-        defaulted
-            .kubernetes_version()
-            .map_or(self.version, |version| {
-                VersionGuard::new(pool.get("kubernetes.version"), *version)
-            })
+        defaulted.kubernetes_version().map_or(self.version, |version| {
+            VersionGuard::new(pool.get("kubernetes.version"), *version)
+        })
     }
 
     /// The pool that runs the control plane of a self-hosted Shoot.
@@ -204,10 +200,7 @@ impl<'a> ShootSections<'a> {
     }
 
     pub(crate) fn is_annotation_true(&self, key: &'static str) -> bool {
-        matches!(
-            self.annotations.key(key).text(),
-            "1" | "t" | "T" | "true" | "True" | "TRUE"
-        )
+        matches!(self.annotations.key(key).text(), "1" | "t" | "T" | "true" | "True" | "TRUE")
     }
 
     pub(crate) fn encrypted_resources(&self) -> HashSet<&'a str> {
@@ -215,18 +208,13 @@ impl<'a> ShootSections<'a> {
     }
 
     pub(crate) fn encryption_provider(&self) -> &'a str {
-        self.api_server
-            .get("encryptionConfig.provider.type")
-            .optional_text()
-            .unwrap_or("aescbc")
+        self.api_server.get("encryptionConfig.provider.type").optional_text().unwrap_or("aescbc")
     }
 }
 
 /// Normalizes `resource.group`, where an empty group may be written with or without the dot.
 pub(super) fn group_resource(text: &str) -> &str {
-    text.strip_suffix('.')
-        .filter(|resource| !resource.contains('.'))
-        .unwrap_or(text)
+    text.strip_suffix('.').filter(|resource| !resource.contains('.')).unwrap_or(text)
 }
 
 fn resource_set(list: ShootField<'_>) -> HashSet<&str> {
@@ -259,10 +247,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         collector: &'a ViolationCollector<'a>,
     ) -> Self {
         let sections = |revision: ShootRevision<'a>, is_old| {
-            ShootSections::new(
-                collector.root(revision.manifest, is_old),
-                revision.defaulted,
-            )
+            ShootSections::new(collector.root(revision.manifest, is_old), revision.defaulted)
         };
         let mut new = sections(request.new, false);
         new.version.target = request
@@ -270,10 +255,8 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
             .target_kubernetes
             .or(new.version.minor.map(|minor| minor.saturating_add(1)));
         let old = request.old.map(|old| sections(old, true));
-        let status = old
-            .as_ref()
-            .map(|old| old.root.get("status"))
-            .filter(|status| !status.is_empty());
+        let status =
+            old.as_ref().map(|old| old.root.get("status")).filter(|status| !status.is_empty());
         let [nodes, pods, services] =
             ["nodes", "pods", "services"].map(|name| CidrField::new(new.networking.get(name)));
         let mut context = Self {
@@ -358,9 +341,7 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
     }
 
     pub(crate) fn is_deleting(&self) -> bool {
-        self.old
-            .as_ref()
-            .is_some_and(|old| old.metadata.has("deletionTimestamp"))
+        self.old.as_ref().is_some_and(|old| old.metadata.has("deletionTimestamp"))
     }
 
     /// Whether the status is known. That of a new Shoot is known to be empty.
@@ -376,32 +357,20 @@ impl<'a, 'p> ValidationContext<'a, 'p> {
         self.new.wants_hibernation()
             || match self.status {
                 Some(status) => status.get("hibernated").is_true(),
-                None => self
-                    .old
-                    .as_ref()
-                    .is_some_and(ShootSections::wants_hibernation),
+                None => self.old.as_ref().is_some_and(ShootSections::wants_hibernation),
             }
     }
 
     pub(crate) fn is_ready(&self) -> bool {
-        let operation = (
-            self.status_text("lastOperation.type"),
-            self.status_text("lastOperation.state"),
-        );
+        let operation =
+            (self.status_text("lastOperation.type"), self.status_text("lastOperation.state"));
         !self.is_status_known()
-            || matches!(
-                operation,
-                ("Reconcile", _) | ("Create" | "Restore", "Succeeded")
-            )
+            || matches!(operation, ("Reconcile", _) | ("Create" | "Restore", "Succeeded"))
     }
 
     pub(crate) fn rotation_phase(&self, credential: &'static str) -> &'a str {
         self.status.map_or("", |status| {
-            status
-                .get("credentials.rotation")
-                .get(credential)
-                .get("phase")
-                .text()
+            status.get("credentials.rotation").get(credential).get("phase").text()
         })
     }
 

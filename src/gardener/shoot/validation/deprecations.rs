@@ -25,10 +25,7 @@ struct RemovedField {
 }
 
 fn is_filled(shoot: &ShootSections<'_>, name: &'static str) -> bool {
-    shoot
-        .spec
-        .find_present(name)
-        .is_some_and(|field| !field.is_empty())
+    shoot.spec.find_present(name).is_some_and(|field| !field.is_empty())
 }
 
 /// Relative to `spec`.
@@ -136,11 +133,9 @@ fn for_each_removed_field(
             removed.since.is_none_or(|behavior| release.has(behavior))
                 || has_target && shoot.version.will_reach(removed.minor)
         }) {
-            section.collector.isolate(|| {
-                section
-                    .find_present(removed.path)
-                    .map(|field| check(field, removed))
-            });
+            section
+                .collector
+                .isolate(|| section.find_present(removed.path).map(|field| check(field, removed)));
         }
     };
     visit(shoot.spec, IN_SPEC);
@@ -189,10 +184,7 @@ pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
     let operation = shoot.annotations.key(OPERATION);
     if TWO_PHASE_ETCD_ROTATION.contains(&operation.text()) {
         operation
-            .flag(
-                Deprecated,
-                "requests an operation that is forbidden from Kubernetes 1.34",
-            )
+            .flag(Deprecated, "requests an operation that is forbidden from Kubernetes 1.34")
             .help("use `rotate-etcd-encryption-key`")
             .reported_as(shoot.annotations.subscript_path(OPERATION));
     }
@@ -210,10 +202,7 @@ pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
 /// Reports the worker pools that cannot run under, or follow, the upgraded control plane.
 pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
-    let Some(target) = shoot
-        .version
-        .target
-        .filter(|target| shoot.version.will_reach(*target))
+    let Some(target) = shoot.version.target.filter(|target| shoot.version.will_reach(*target))
     else {
         return;
     };
@@ -227,10 +216,8 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
                     format!("must be at least 1.{oldest} under a 1.{target} control plane"),
                 );
             }
-        } else if let Some((profile, image)) = context
-            .profile
-            .filter(|profile| profile.has_constraints())
-            .zip(defaulted.image)
+        } else if let Some((profile, image)) =
+            context.profile.filter(|profile| profile.has_constraints()).zip(defaulted.image)
             && let Some(index) = profile.version(*image.name, image.version.unwrap_or_default())
             && let Some(Some(constraint)) = profile.constraint(index)
             && Version::parse(*shoot.defaulted.kubernetes_version)
@@ -239,18 +226,12 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
             && !list_patch_versions(context, target).any(|version| constraint.check(&version))
         {
             pool.get("machine.image")
-                .flag(
-                    UpgradeBlocker,
-                    format!("does not support Kubernetes 1.{target}"),
-                )
+                .flag(UpgradeBlocker, format!("does not support Kubernetes 1.{target}"))
                 .help("use an image version whose `kubeletVersionConstraint` allows it");
         }
     }
     // An upgrade cannot skip a minor version.
-    if let Some(current) = shoot
-        .version
-        .minor
-        .filter(|_| is_explicit && context.profile.is_some())
+    if let Some(current) = shoot.version.minor.filter(|_| is_explicit && context.profile.is_some())
         && let Some(missing) = (current + 1..=target)
             .find(|minor| list_patch_versions(context, *minor).next().is_none())
     {
@@ -265,9 +246,8 @@ fn list_patch_versions<'p>(
     context: &ValidationContext<'_, 'p>,
     minor: u64,
 ) -> impl Iterator<Item = Version<'p>> + use<'p> {
-    let versions = context.profile.map_or(&[][..], |catalog| {
-        &catalog.profile().kubernetes_versions.value[..]
-    });
+    let versions =
+        context.profile.map_or(&[][..], |catalog| &catalog.profile().kubernetes_versions.value[..]);
     versions
         .iter()
         .filter_map(|entry| Version::parse(*entry.version))

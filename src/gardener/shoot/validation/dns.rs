@@ -43,9 +43,8 @@ fn default_providers<'a>(
                 new.provider_type == old.provider_type && new.credentials == old.credentials
             })
         });
-        if let Some(provider) = previous
-            .or(has_custom_domain.then_some(0))
-            .and_then(|index| providers.get_mut(index))
+        if let Some(provider) =
+            previous.or(has_custom_domain.then_some(0)).and_then(|index| providers.get_mut(index))
         {
             provider.is_primary = true;
         }
@@ -64,40 +63,28 @@ fn has_generated_domain(shoot: &ShootSections<'_>) -> bool {
     }
     let [name, namespace] = ["name", "namespace"].map(|key| shoot.metadata.get(key).text());
     let project = namespace.strip_prefix("garden-").unwrap_or(namespace);
-    shoot
-        .spec
-        .get("dns.domain")
-        .text()
-        .starts_with(&format!("{name}.{project}."))
+    shoot.spec.get("dns.domain").text().starts_with(&format!("{name}.{project}."))
 }
 
 fn old_primary<'a>(context: &ValidationContext<'a, '_>) -> Option<DnsProvider<'a>> {
     let old = context.old.as_ref()?;
     let has_custom_domain =
         old.spec.has("seedName") && old.spec.has("dns.domain") && !has_generated_domain(old);
-    default_providers(old, None, has_custom_domain)
-        .into_iter()
-        .find(|provider| provider.is_primary)
+    default_providers(old, None, has_custom_domain).into_iter().find(|provider| provider.is_primary)
 }
 
 fn new_providers<'a>(context: &ValidationContext<'a, '_>) -> Vec<DnsProvider<'a>> {
     let has_custom_domain = context.is_scheduled()
         && context.seed_default("dns.domain").is_set()
         && !has_generated_domain(context.old.as_ref().unwrap_or(&context.new));
-    default_providers(
-        &context.new,
-        old_primary(context).as_ref(),
-        has_custom_domain,
-    )
+    default_providers(&context.new, old_primary(context).as_ref(), has_custom_domain)
 }
 
 pub(super) fn validate_dns(context: &ValidationContext<'_, '_>) {
     let Some(dns) = context.new.spec.find("dns") else {
         return;
     };
-    context
-        .collector
-        .isolate(|| dns.find("domain").map(|domain| DNS_SUBDOMAIN.check(domain)));
+    context.collector.isolate(|| dns.find("domain").map(|domain| DNS_SUBDOMAIN.check(domain)));
     let providers = new_providers(context);
     let mut seen = HashMap::new();
     let mut has_primary = false;
@@ -110,9 +97,7 @@ pub(super) fn validate_dns(context: &ValidationContext<'_, '_>) {
         {
             field.duplicate_of(first).error_type(Invalid);
         } else if provider.is_primary && std::mem::replace(&mut has_primary, true) {
-            field
-                .get("primary")
-                .forbidden(Conflict, "can be true for only one DNS provider");
+            field.get("primary").forbidden(Conflict, "can be true for only one DNS provider");
         } else if provider.credentials.is_none() {
             if !provider.is_primary {
                 reference.required("is required for a DNS provider that is not primary");
@@ -122,9 +107,7 @@ pub(super) fn validate_dns(context: &ValidationContext<'_, '_>) {
                 .invalid(Conflict, "is `unmanaged` and must not have credentials")
                 .reported_as(reference);
         } else if provider.provider_type.is_none() {
-            field
-                .get("type")
-                .required("is required for a DNS provider with credentials");
+            field.get("type").required("is required for a DNS provider with credentials");
         }
     }
     let primary_type = providers
@@ -136,8 +119,7 @@ pub(super) fn validate_dns(context: &ValidationContext<'_, '_>) {
         && !context.seed_default("dns.domain").is_set()
         && !context.is_scheduled()
     {
-        dns.get("domain")
-            .required("is required when there is a primary DNS provider");
+        dns.get("domain").required("is required when there is a primary DNS provider");
     }
 }
 
@@ -145,18 +127,14 @@ fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
     let Some((kind, name)) = provider.credentials else {
         return;
     };
-    let (secret, reference) = (
-        provider.field.get("secretName"),
-        provider.field.get("credentialsRef"),
-    );
+    let (secret, reference) =
+        (provider.field.get("secretName"), provider.field.get("credentialsRef"));
     let reference_name = reference.get("name");
     if !reference.is_set() {
         // The server copies `secretName` into a reference and validates that.
         DNS_SUBDOMAIN.check(secret).reported_as(reference_name);
         if name.is_empty() {
-            secret
-                .required("must not be empty")
-                .reported_as(reference_name);
+            secret.required("must not be empty").reported_as(reference_name);
         }
         return;
     }
@@ -165,10 +143,7 @@ fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
     let expected = if kind == SECRET { name } else { "" };
     if secret.is_set() && secret.text() != expected && !shoot.version.at_least(35) {
         secret
-            .forbidden(
-                Conflict,
-                "must refer to the same Secret as `credentialsRef`",
-            )
+            .forbidden(Conflict, "must refer to the same Secret as `credentialsRef`")
             .help("remove `secretName`");
     }
 }
@@ -179,8 +154,7 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
     };
     let dns = context.new.spec.get("dns");
     if !dns.is_set() && !context.is_scheduled() {
-        dns.invalid(Immutable, "cannot be removed")
-            .related(old, "previous value");
+        dns.invalid(Immutable, "cannot be removed").related(old, "previous value");
         return;
     }
     if let Some(domain) = old.find("domain")
@@ -191,9 +165,7 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
     let Some(previous) = old_primary(context).filter(|_| context.is_scheduled()) else {
         return;
     };
-    let primary = new_providers(context)
-        .into_iter()
-        .find(|provider| provider.is_primary);
+    let primary = new_providers(context).into_iter().find(|provider| provider.is_primary);
     if primary.is_none_or(|new| {
         previous.provider_type.is_some() && new.provider_type != previous.provider_type
     }) {

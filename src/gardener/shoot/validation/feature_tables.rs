@@ -87,13 +87,7 @@ pub(super) struct KubernetesFeature {
 }
 
 const fn feature(name: &'static str) -> KubernetesFeature {
-    KubernetesFeature {
-        name,
-        added: 0,
-        removed: None,
-        locked: None,
-        flags: 0,
-    }
+    KubernetesFeature { name, added: 0, removed: None, locked: None, flags: 0 }
 }
 
 impl KubernetesFeature {

@@ -32,17 +32,10 @@ fn find_available_feature<'a>(
         return (None, ViolationHandle::default());
     }
     if version.is_malformed {
-        return (
-            None,
-            field.invalid(UnknownFeature, "requires a valid Kubernetes version"),
-        );
+        return (None, field.invalid(UnknownFeature, "requires a valid Kubernetes version"));
     }
     let Ok(index) = table.binary_search_by_key(&name, |feature| feature.name) else {
-        let candidates = if field.collector.count() < MAX_SUGGESTIONS {
-            table
-        } else {
-            &[]
-        };
+        let candidates = if field.collector.count() < MAX_SUGGESTIONS { table } else { &[] };
         let is_incomplete = version.at_least(NEWEST_KUBERNETES_MINOR + 1);
         let help = match near(name, candidates.iter().map(|feature| feature.name)) {
             Some(suggestion) => format!("did you mean `{suggestion}`?"),
@@ -52,16 +45,9 @@ fn find_available_feature<'a>(
             ),
             None => format!("Gardener 1.{NEWEST_MINOR} does not know it; a newer release may"),
         };
-        let report = || {
-            field
-                .invalid(UnknownFeature, format!("is not a known {noun}"))
-                .help(help)
-        };
+        let report = || field.invalid(UnknownFeature, format!("is not a known {noun}")).help(help);
         return match is_incomplete || field.collector.is_newer_release() {
-            true => (
-                None,
-                field.collector.report_in(ValidationPhase::Warning, report),
-            ),
+            true => (None, field.collector.report_in(ValidationPhase::Warning, report)),
             false => (None, report()),
         };
     };
@@ -138,10 +124,7 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
                 format!("disables {}, which Gardener requires", feature.name),
             );
         }
-        for (setting, flag) in [
-            ("config", CONFIGURABLE),
-            ("kubeconfigSecretName", KUBECONFIG),
-        ] {
+        for (setting, flag) in [("config", CONFIGURABLE), ("kubeconfigSecretName", KUBECONFIG)] {
             if let Some(setting) = plugin.find(setting).filter(|_| feature.flags & flag == 0) {
                 setting.forbidden(Disallowed, format!("is not supported by {}", feature.name));
             }
@@ -183,24 +166,17 @@ fn is_pod_security_configuration(config: ShootField<'_>) -> bool {
         matches!(field.read().value(), NodeValue::Null | NodeValue::Sequence)
             && field.items().all(is_string)
     };
-    let version = config
-        .get("apiVersion")
-        .text()
-        .strip_prefix("pod-security.admission.config.k8s.io/");
+    let version =
+        config.get("apiVersion").text().strip_prefix("pod-security.admission.config.k8s.io/");
     let (defaults, exemptions) = (config.get("defaults"), config.get("exemptions"));
     let is_mode = |key: &str| {
-        matches!(
-            key.strip_suffix("-version").unwrap_or(key),
-            "enforce" | "audit" | "warn"
-        )
+        matches!(key.strip_suffix("-version").unwrap_or(key), "enforce" | "audit" | "warn")
     };
     config.get("kind").text() == "PodSecurityConfiguration"
         && matches!(version, Some("v1" | "v1beta1" | "v1alpha1"))
         && is_map(defaults)
         && is_map(exemptions)
-        && defaults
-            .entries()
-            .all(|(key, value)| !is_mode(key) || is_string(value))
+        && defaults.entries().all(|(key, value)| !is_mode(key) || is_string(value))
         && ["usernames", "namespaces", "runtimeClasses"]
             .iter()
             .all(|name| is_string_list(exemptions.get(name)))
@@ -211,15 +187,9 @@ pub(super) fn validate_runtime_config(
     version: VersionGuard,
     is_workerless: bool,
 ) {
-    let flag = if is_workerless {
-        REQUIRED_WORKERLESS
-    } else {
-        REQUIRED
-    };
+    let flag = if is_workerless { REQUIRED_WORKERLESS } else { REQUIRED };
     let includes = |outer: &str, inner: &str| {
-        inner
-            .strip_prefix(outer)
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        inner.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
     for (name, enabled) in config.entries() {
         let (api, violation) = find_available_feature(APIS, "API", name, enabled, version);

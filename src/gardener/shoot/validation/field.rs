@@ -78,13 +78,7 @@ impl<'a> ViolationCollector<'a> {
     }
 
     pub(crate) fn root(&'a self, cursor: Cursor<'a>, is_old: bool) -> ShootField<'a> {
-        ShootField {
-            collector: self,
-            cursor,
-            step: ROOT,
-            is_old,
-            is_unknown: false,
-        }
+        ShootField { collector: self, cursor, step: ROOT, is_old, is_unknown: false }
     }
 
     pub(crate) fn begin(&self, phase: ValidationPhase) {
@@ -190,11 +184,7 @@ impl<'a> ShootField<'a> {
     #[inline(always)]
     fn child(&self, cursor: Cursor<'a>, step: TrailStep) -> Self {
         let mut trail = self.collector.trail.borrow_mut();
-        let mut child = Self {
-            cursor,
-            step: trail.len(),
-            ..*self
-        };
+        let mut child = Self { cursor, step: trail.len(), ..*self };
         trail.push((self.step, step));
         drop(trail);
         if let Some(unknown) = self.unknown_values() {
@@ -245,24 +235,17 @@ impl<'a> ShootField<'a> {
 
     /// Looks up a map key, which may contain dots.
     pub(crate) fn key(&self, key: &'static str) -> Self {
-        match self
-            .cursor
-            .node()
-            .and_then(|node| self.cursor.tree().get(node, key))
-        {
-            Some(entry) => self.child(
-                self.cursor.entry(entry.key, entry.value),
-                TrailStep::Key(entry.key),
-            ),
+        match self.cursor.node().and_then(|node| self.cursor.tree().get(node, key)) {
+            Some(entry) => {
+                self.child(self.cursor.entry(entry.key, entry.value), TrailStep::Key(entry.key))
+            }
             None => self.child(self.cursor.field(key), TrailStep::Names(key)),
         }
     }
 
     pub(crate) fn items(self) -> impl ExactSizeIterator<Item = Self> {
         let cursor = self.read();
-        let nodes = cursor
-            .node()
-            .map_or(&[][..], |node| cursor.tree().items(node));
+        let nodes = cursor.node().map_or(&[][..], |node| cursor.tree().items(node));
         nodes
             .iter()
             .enumerate()
@@ -272,17 +255,10 @@ impl<'a> ShootField<'a> {
     pub(crate) fn entries(self) -> impl Iterator<Item = (&'a str, Self)> {
         let cursor = self.read();
         let tree = cursor.tree();
-        cursor
-            .node()
-            .into_iter()
-            .flat_map(|node| tree.entries(node))
-            .map(move |entry| {
-                let value = cursor.entry(entry.key, entry.value);
-                (
-                    tree.key(entry.key),
-                    self.child(value, TrailStep::Key(entry.key)),
-                )
-            })
+        cursor.node().into_iter().flat_map(|node| tree.entries(node)).map(move |entry| {
+            let value = cursor.entry(entry.key, entry.value);
+            (tree.key(entry.key), self.child(value, TrailStep::Key(entry.key)))
+        })
     }
 
     pub(crate) fn texts(self) -> impl Iterator<Item = &'a str> {
@@ -311,8 +287,7 @@ impl<'a> ShootField<'a> {
 
     /// Whether the value at a path from the root of the same Shoot is unknown.
     pub(crate) fn is_unknown_at(&self, path: &FieldPath) -> bool {
-        self.unknown_values()
-            .is_some_and(|unknown| unknown.covers(path))
+        self.unknown_values().is_some_and(|unknown| unknown.covers(path))
     }
 
     pub(crate) fn is_set(&self) -> bool {
@@ -351,15 +326,10 @@ impl<'a> ShootField<'a> {
     }
 
     pub(crate) fn to_json(self) -> Json {
-        if self
-            .unknown_values()
-            .is_some_and(|unknown| unknown.touches(&self.path()))
-        {
+        if self.unknown_values().is_some_and(|unknown| unknown.touches(&self.path())) {
             self.collector.uncertain.set(true);
         }
-        self.cursor
-            .node()
-            .map_or(Json::Null, |node| self.cursor.tree().to_json(node))
+        self.cursor.node().map_or(Json::Null, |node| self.cursor.tree().to_json(node))
     }
 
     /// Compares decoded values, in which an omitted field equals its zero value.
@@ -375,22 +345,17 @@ impl<'a> ShootField<'a> {
         let trail = self.collector.trail.borrow();
         let steps: Vec<_> =
             std::iter::successors(trail.get(self.step), |(parent, _)| trail.get(*parent)).collect();
-        steps
-            .iter()
-            .rev()
-            .fold(FieldPath::ROOT, |path, (_, step)| match *step {
-                TrailStep::Names(names) => path.join(&names.into()),
-                TrailStep::Index(index) => path.index(index),
-                TrailStep::Key(key) => path.field(self.cursor.tree().key(key)),
-            })
+        steps.iter().rev().fold(FieldPath::ROOT, |path, (_, step)| match *step {
+            TrailStep::Names(names) => path.join(&names.into()),
+            TrailStep::Index(index) => path.index(index),
+            TrailStep::Key(key) => path.field(self.cursor.tree().key(key)),
+        })
     }
 
     /// The path of a map entry in the `map[key]` notation.
     pub(crate) fn subscript_path(&self, key: &str) -> FieldPath {
         let path = self.path();
-        path.parent()
-            .unwrap_or_default()
-            .field(&format!("{}[{key}]", path.last_name()))
+        path.parent().unwrap_or_default().field(&format!("{}[{key}]", path.last_name()))
     }
 
     /// The quoted end of the path, which is enough to identify the field in a message.
@@ -424,21 +389,14 @@ impl<'a> ShootField<'a> {
             collector.phase_failed.set(true);
             collector.phase.get()
         };
-        let is_collection = matches!(
-            self.cursor.value(),
-            NodeValue::Mapping | NodeValue::Sequence
-        );
+        let is_collection = matches!(self.cursor.value(), NodeValue::Mapping | NodeValue::Sequence);
         collector.violations.borrow_mut().push(Violation {
             kind,
             phase,
             error_type,
             reported_path: self.path(),
             manifest_path: self.path(),
-            span: if is_collection {
-                self.cursor.at()
-            } else {
-                self.cursor.span()
-            },
+            span: if is_collection { self.cursor.at() } else { self.cursor.span() },
             value: value.filter(|text| !text.is_empty()).map(str::to_owned),
             message: format!("{} {predicate}", self.label()),
             help: None,
@@ -456,8 +414,7 @@ impl<'a> ShootField<'a> {
 
     /// Records a warning in any phase.
     pub(crate) fn warn(&self, kind: ViolationKind, predicate: impl Display) -> ViolationHandle<'a> {
-        self.collector
-            .report_in(ValidationPhase::Warning, || self.flag(kind, predicate))
+        self.collector.report_in(ValidationPhase::Warning, || self.flag(kind, predicate))
     }
 
     pub(crate) fn invalid(
@@ -477,29 +434,17 @@ impl<'a> ShootField<'a> {
     }
 
     pub(crate) fn required(&self, predicate: impl Display) -> ViolationHandle<'a> {
-        self.report(
-            ViolationKind::Missing,
-            Some(ErrorType::Required),
-            &predicate,
-        )
+        self.report(ViolationKind::Missing, Some(ErrorType::Required), &predicate)
     }
 
     pub(crate) fn unsupported(&self, predicate: impl Display) -> ViolationHandle<'a> {
-        self.report(
-            ViolationKind::Unsupported,
-            Some(ErrorType::NotSupported),
-            &predicate,
-        )
+        self.report(ViolationKind::Unsupported, Some(ErrorType::NotSupported), &predicate)
     }
 
     pub(crate) fn duplicate_of(&self, first: ShootField<'_>) -> ViolationHandle<'a> {
         let predicate = format!("duplicates {}", first.label());
-        self.report(
-            ViolationKind::Duplicate,
-            Some(ErrorType::Duplicate),
-            &predicate,
-        )
-        .related(first, "first defined here")
+        self.report(ViolationKind::Duplicate, Some(ErrorType::Duplicate), &predicate)
+            .related(first, "first defined here")
     }
 
     pub(crate) fn require_one_of(&self, supported: &[&'static str]) -> ViolationHandle<'a> {
@@ -535,8 +480,7 @@ impl<'a> ShootField<'a> {
     pub(crate) fn require_unchanged(&self, old: ShootField<'_>, paths: &[&'static str]) {
         for path in paths {
             let (new, old) = (self.get(path), old.get(path));
-            self.collector
-                .isolate(|| new.differs(old).then(|| new.immutable(old)));
+            self.collector.isolate(|| new.differs(old).then(|| new.immutable(old)));
         }
     }
 
@@ -601,8 +545,7 @@ impl<'a> SeenValues<'a> {
         key: &'a str,
         field: ShootField<'a>,
     ) -> ViolationHandle<'a> {
-        self.insert(key, field)
-            .map_or(ViolationHandle(None), |first| field.duplicate_of(first))
+        self.insert(key, field).map_or(ViolationHandle(None), |first| field.duplicate_of(first))
     }
 }
 
@@ -651,11 +594,7 @@ impl ViolationHandle<'_> {
             let cursor = field.cursor;
             let is_scalar = cursor.optional_string().is_some();
             violation.related = cursor.is_set().then(|| RelatedField {
-                span: if is_scalar {
-                    cursor.span()
-                } else {
-                    cursor.at()
-                },
+                span: if is_scalar { cursor.span() } else { cursor.at() },
                 in_old_shoot: field.is_old,
                 label,
             });

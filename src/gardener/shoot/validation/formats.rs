@@ -28,18 +28,14 @@ impl StringFormat {
 
     /// Like [`check`](Self::check), but reports an empty value as missing.
     pub(crate) fn require(self, field: ShootField<'_>) -> ViolationHandle<'_> {
-        if field.is_empty() {
-            field.required("must not be empty")
-        } else {
-            self.check(field)
-        }
+        if field.is_empty() { field.required("must not be empty") } else { self.check(field) }
     }
 }
 
-pub(super) const DNS_LABEL: StringFormat = StringFormat(
-    "a DNS label (up to 63 lowercase letters, digits and inner hyphens)",
-    |text| name::label_faults(text).is_empty(),
-);
+pub(super) const DNS_LABEL: StringFormat =
+    StringFormat("a DNS label (up to 63 lowercase letters, digits and inner hyphens)", |text| {
+        name::label_faults(text).is_empty()
+    });
 pub(super) const DNS_SUBDOMAIN: StringFormat =
     StringFormat("a lowercase DNS name of up to 253 characters", |text| {
         name::subdomain_faults(text).is_empty()
@@ -49,18 +45,18 @@ pub(super) const HOST: StringFormat =
         text.parse::<IpAddr>().is_ok() || DNS_SUBDOMAIN.accepts(text)
     });
 pub(super) const UUID: StringFormat = StringFormat("a UUID", is_uuid);
-pub(super) const QUALIFIED_NAME: StringFormat = StringFormat(
-    "a qualified name such as `my-key` or `example.com/my-key`",
-    |text| name::qualified_name_faults(text).is_empty(),
-);
-pub(super) const LABEL_VALUE: StringFormat = StringFormat(
-    "a label value (up to 63 letters, digits and inner `-`, `_` or `.`)",
-    |text| name::label_value_faults(text).is_empty(),
-);
-pub(super) const CIDR: StringFormat = StringFormat(
-    "a CIDR such as `192.0.2.0/24`, or `192.0.2.1/32` for one address",
-    |text| Cidr::parse(text).is_some(),
-);
+pub(super) const QUALIFIED_NAME: StringFormat =
+    StringFormat("a qualified name such as `my-key` or `example.com/my-key`", |text| {
+        name::qualified_name_faults(text).is_empty()
+    });
+pub(super) const LABEL_VALUE: StringFormat =
+    StringFormat("a label value (up to 63 letters, digits and inner `-`, `_` or `.`)", |text| {
+        name::label_value_faults(text).is_empty()
+    });
+pub(super) const CIDR: StringFormat =
+    StringFormat("a CIDR such as `192.0.2.0/24`, or `192.0.2.1/32` for one address", |text| {
+        Cidr::parse(text).is_some()
+    });
 pub(super) const CANONICAL_CIDR: StringFormat =
     StringFormat("a CIDR in canonical form, such as `192.0.2.0/24`", |text| {
         Cidr::parse(text).is_some_and(|cidr| cidr.to_string() == text)
@@ -74,23 +70,21 @@ pub(super) const MAINTENANCE_TIME: StringFormat =
         parse_maintenance_time(text).is_some()
     });
 pub(super) const EMAIL_ADDRESS: StringFormat = StringFormat("an email address", is_email_address);
-pub(super) const CRON: StringFormat = StringFormat(
-    "a cron expression such as `0 18 * * 1-5` (Sunday is 0, not 7)",
-    |text| CronExpression::parse(text).is_some(),
-);
-pub(super) const ISSUER_URL: StringFormat = StringFormat(
-    "an `https` URL without user information, query or fragment",
-    is_issuer_url,
-);
-pub(super) const EVICTION_THRESHOLD: StringFormat = StringFormat(
-    "a non-negative quantity or a whole percentage up to `100%`",
-    |text| match text.strip_suffix('%') {
-        Some(percent) => {
-            is_digits(percent) && percent.parse::<u8>().is_ok_and(|percent| percent <= 100)
+pub(super) const CRON: StringFormat =
+    StringFormat("a cron expression such as `0 18 * * 1-5` (Sunday is 0, not 7)", |text| {
+        CronExpression::parse(text).is_some()
+    });
+pub(super) const ISSUER_URL: StringFormat =
+    StringFormat("an `https` URL without user information, query or fragment", is_issuer_url);
+pub(super) const EVICTION_THRESHOLD: StringFormat =
+    StringFormat("a non-negative quantity or a whole percentage up to `100%`", |text| {
+        match text.strip_suffix('%') {
+            Some(percent) => {
+                is_digits(percent) && percent.parse::<u8>().is_ok_and(|percent| percent <= 100)
+            }
+            None => Quantity::parse(text).is_ok_and(|quantity| quantity.sign() >= 0),
         }
-        None => Quantity::parse(text).is_ok_and(|quantity| quantity.sign() >= 0),
-    },
-);
+    });
 pub(super) const IMAGE_PATTERN: StringFormat = StringFormat(
     "an image name without tag or digest, or a prefix followed by `/*`",
     is_image_pattern,
@@ -124,20 +118,14 @@ pub(super) fn parse_maintenance_time(text: &str) -> Option<i64> {
     let part = |digits: &str, max: i64| digits.parse::<i64>().ok().filter(|number| *number <= max);
     let local = part(&time[..2], 23)? * 3600 + part(&time[2..4], 59)? * 60 + part(&time[4..], 59)?;
     let offset = part(&offset[..2], 24)? * 3600 + part(&offset[2..], 60)? * 60;
-    Some(if text.contains('+') {
-        local - offset
-    } else {
-        local + offset
-    })
+    Some(if text.contains('+') { local - offset } else { local + offset })
 }
 
 fn is_email_address(text: &str) -> bool {
     let (user, domain) = text.split_once('@').unwrap_or_default();
     let (labels, top_level) = domain.rsplit_once('.').unwrap_or_default();
     !user.is_empty()
-        && labels
-            .split('.')
-            .all(|label| is_alphanumeric_or(label, "-"))
+        && labels.split('.').all(|label| is_alphanumeric_or(label, "-"))
         && top_level.len() >= 2
         && top_level.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
@@ -184,14 +172,9 @@ fn is_image_pattern(text: &str) -> bool {
 }
 
 fn is_registry_host(text: &str) -> bool {
-    let host = text
-        .rsplit_once(':')
-        .filter(|(_, port)| is_digits(port))
-        .map_or(text, |(host, _)| host);
-    match host
-        .strip_prefix('[')
-        .and_then(|host| host.strip_suffix(']'))
-    {
+    let host =
+        text.rsplit_once(':').filter(|(_, port)| is_digits(port)).map_or(text, |(host, _)| host);
+    match host.strip_prefix('[').and_then(|host| host.strip_suffix(']')) {
         Some(address) => is_alphanumeric_or(address, ":"),
         None => host
             .split('.')

@@ -29,11 +29,7 @@ pub(super) const CHECKS: &[ShootCheck] = &[
 
 const GENERAL: &[CheckRow] = &[
     row(&["purpose"], OneOf(SHOOT_PURPOSES)),
-    row(
-        &["seedName"],
-        NoneOf(&[""], "omit it to let the scheduler choose"),
-    )
-    .error_type(Invalid),
+    row(&["seedName"], NoneOf(&[""], "omit it to let the scheduler choose")).error_type(Invalid),
     row(&["exposureClassName"], Format(DNS_SUBDOMAIN)),
     row(&["schedulerName"], Format(DNS_LABEL)),
     row(&["seedSelector"], Custom(validate_seed_selector)),
@@ -41,16 +37,9 @@ const GENERAL: &[CheckRow] = &[
     row(&["resources"], Custom(validate_resources)),
     row(&["controlPlane"], Custom(validate_control_plane)),
     row(&["extensions[].type"], Filled(DNS_LABEL)).even_if_unset(),
-    row(
-        &["extensions[].type", "monitoring.alerting.emailReceivers[]"],
-        Unique,
-    )
-    .even_if_unset(),
+    row(&["extensions[].type", "monitoring.alerting.emailReceivers[]"], Unique).even_if_unset(),
     row(&["extensions[]"], Custom(validate_extension_updates)),
-    row(
-        &["monitoring.alerting.emailReceivers[]"],
-        Format(EMAIL_ADDRESS),
-    ),
+    row(&["monitoring.alerting.emailReceivers[]"], Format(EMAIL_ADDRESS)),
 ];
 
 const EXTENSION_UPDATES: &[CheckRow] = &[
@@ -68,12 +57,9 @@ const EXTENSION_UPDATES: &[CheckRow] = &[
 ];
 
 const MAINTENANCE: &[CheckRow] = &[
-    row(
-        &["timeWindow.begin", "timeWindow.end"],
-        Format(MAINTENANCE_TIME),
-    )
-    .even_if_unset()
-    .reported_as("timeWindow.begin/end"),
+    row(&["timeWindow.begin", "timeWindow.end"], Format(MAINTENANCE_TIME))
+        .even_if_unset()
+        .reported_as("timeWindow.begin/end"),
     row(&["timeWindow"], Custom(validate_window_length)),
     row(
         &[
@@ -89,10 +75,7 @@ const WITH_WORKERS: &[CheckRow] = &[
         &["maintenance.autoRotation.credentials.sshKeypair.rotationPeriod"],
         Period(ZeroOrBetween("30m", "2160h")),
     ),
-    row(
-        &["systemComponents.coreDNS.rewriting.commonSuffixes"],
-        Custom(validate_dns_suffixes),
-    ),
+    row(&["systemComponents.coreDNS.rewriting.commonSuffixes"], Custom(validate_dns_suffixes)),
 ];
 
 const WORKERLESS: &[CheckRow] = &[row(
@@ -113,12 +96,9 @@ const WORKERLESS: &[CheckRow] = &[row(
 
 const MATCH_EXPRESSION: &[CheckRow] = &[
     row(&["key"], Format(QUALIFIED_NAME)).even_if_unset(),
-    row(
-        &["operator"],
-        OneOf(&["In", "NotIn", "Exists", "DoesNotExist"]),
-    )
-    .even_if_unset()
-    .error_type(Invalid),
+    row(&["operator"], OneOf(&["In", "NotIn", "Exists", "DoesNotExist"]))
+        .even_if_unset()
+        .error_type(Invalid),
     row(&["values[]"], Format(LABEL_VALUE)),
 ];
 
@@ -134,14 +114,7 @@ fn validate_sections(context: &ValidationContext<'_, '_>) {
     let spec = context.new.spec;
     check_section(spec, GENERAL);
     check_section(spec.get("maintenance"), MAINTENANCE);
-    check_section(
-        spec,
-        if context.new.is_workerless() {
-            WORKERLESS
-        } else {
-            WITH_WORKERS
-        },
-    );
+    check_section(spec, if context.new.is_workerless() { WORKERLESS } else { WITH_WORKERS });
 }
 
 fn validate_purpose(context: &ValidationContext<'_, '_>) {
@@ -157,10 +130,7 @@ fn validate_seed_selector(selector: ShootField<'_>) {
     let labels = selector.get("matchLabels");
     for (key, value) in labels.entries() {
         if !QUALIFIED_NAME.accepts(key) {
-            value
-                .invalid(Malformed, "is not a valid label key")
-                .at_key(value)
-                .reported_as(labels);
+            value.invalid(Malformed, "is not a valid label key").at_key(value).reported_as(labels);
         }
         LABEL_VALUE.check(value).reported_as(labels);
     }
@@ -170,10 +140,7 @@ fn validate_seed_selector(selector: ShootField<'_>) {
         if matches!(operator, "In" | "NotIn") && values.is_empty() {
             values.required(format!("is required for the operator `{operator}`"));
         } else if matches!(operator, "Exists" | "DoesNotExist") && !values.is_empty() {
-            values.forbidden(
-                Conflict,
-                format!("must be empty for the operator `{operator}`"),
-            );
+            values.forbidden(Conflict, format!("must be empty for the operator `{operator}`"));
         }
     }
 }
@@ -185,10 +152,7 @@ fn validate_tolerations(tolerations: ShootField<'_>) {
         QUALIFIED_NAME.require(key);
         LABEL_VALUE.check(value);
         let identity = (key.text(), value.optional_text());
-        if let Some(first) = seen
-            .get(&identity)
-            .or_else(|| seen.get(&(key.text(), None)))
-        {
+        if let Some(first) = seen.get(&identity).or_else(|| seen.get(&(key.text(), None))) {
             toleration.duplicate_of(*first);
         }
         seen.entry(identity).or_insert(toleration);
@@ -213,9 +177,7 @@ fn validate_resources(resources: ShootField<'_>) {
 }
 
 fn validate_extension_updates(extension: ShootField<'_>) {
-    extension
-        .collector
-        .report_untyped(|| check_rows(extension, EXTENSION_UPDATES));
+    extension.collector.report_untyped(|| check_rows(extension, EXTENSION_UPDATES));
 }
 
 fn validate_extension_component(component: ShootField<'_>) {
@@ -237,14 +199,8 @@ fn validate_control_plane(control_plane: ShootField<'_>) {
     }
     let zones = control_plane.get("zones");
     let (expected, predicate) = match tolerance.text() {
-        "zone" => (
-            3,
-            "must list three distinct zones for the failure tolerance `zone`",
-        ),
-        _ => (
-            1,
-            "must list one zone unless the failure tolerance is `zone`",
-        ),
+        "zone" => (3, "must list three distinct zones for the failure tolerance `zone`"),
+        _ => (1, "must list one zone unless the failure tolerance is `zone`"),
     };
     if !zones.is_empty() && zones.texts().collect::<HashSet<_>>().len() != expected {
         zones.invalid(Conflict, predicate);
@@ -253,10 +209,8 @@ fn validate_control_plane(control_plane: ShootField<'_>) {
 
 fn validate_bindings(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
-    let (secret, credentials) = (
-        shoot.spec.get("secretBindingName"),
-        shoot.spec.get("credentialsBindingName"),
-    );
+    let (secret, credentials) =
+        (shoot.spec.get("secretBindingName"), shoot.spec.get("credentialsBindingName"));
     if secret.is_empty() != credentials.is_empty()
         || shoot.is_workerless()
         || shoot.control_plane_pool().is_some()
@@ -270,10 +224,7 @@ fn validate_bindings(context: &ValidationContext<'_, '_>) {
             .help("set it to the name of a CredentialsBinding in the project");
     } else {
         secret
-            .forbidden(
-                Conflict,
-                "must not be set together with `credentialsBindingName`",
-            )
+            .forbidden(Conflict, "must not be set together with `credentialsBindingName`")
             .help("remove `secretBindingName`");
     }
 }
@@ -295,25 +246,15 @@ fn validate_hibernation(context: &ValidationContext<'_, '_>) {
     let mut seen = SeenValues::default();
     for schedule in schedules.items() {
         let times = [schedule.get("start"), schedule.get("end")];
-        if times
-            .iter()
-            .all(|time| !time.is_unknown() && !time.is_set())
-        {
-            schedule
-                .required("must set `start` or `end`")
-                .reported_as(schedule.get("start/end"));
+        if times.iter().all(|time| !time.is_unknown() && !time.is_set()) {
+            schedule.required("must set `start` or `end`").reported_as(schedule.get("start/end"));
         }
-        for time in times
-            .into_iter()
-            .filter(|time| !time.is_unknown() && time.is_set())
-        {
+        for time in times.into_iter().filter(|time| !time.is_unknown() && time.is_set()) {
             if !CRON.check(time).is_reported() {
                 seen.require_unique(time.text(), time);
             }
         }
-        context
-            .collector
-            .isolate(|| TIME_ZONE.check(schedule.get("location")));
+        context.collector.isolate(|| TIME_ZONE.check(schedule.get("location")));
     }
 }
 
@@ -326,10 +267,7 @@ fn validate_addons(context: &ValidationContext<'_, '_>) {
         return;
     }
     let mut any_enabled = false;
-    for (name, rows) in [
-        ("nginxIngress", NGINX_INGRESS),
-        ("kubernetesDashboard", DASHBOARD),
-    ] {
+    for (name, rows) in [("nginxIngress", NGINX_INGRESS), ("kubernetesDashboard", DASHBOARD)] {
         if addons.get(name).get("enabled").is_true() {
             any_enabled = true;
             check_rows(addons.get(name), rows);
@@ -338,28 +276,19 @@ fn validate_addons(context: &ValidationContext<'_, '_>) {
     let purpose = shoot.spec.get("purpose");
     if any_enabled && !matches!(purpose.optional_text(), None | Some("evaluation")) {
         addons
-            .forbidden(
-                Conflict,
-                "can be enabled only if the purpose is `evaluation`",
-            )
+            .forbidden(Conflict, "can be enabled only if the purpose is `evaluation`")
             .related(purpose, "the purpose");
     }
     let nginx = addons.get("nginxIngress.enabled");
-    let is_new = context
-        .old
-        .as_ref()
-        .map_or(context.request.is_create, |old| {
-            !old.spec.get("addons.nginxIngress.enabled").is_true()
-        });
+    let is_new = context.old.as_ref().map_or(context.request.is_create, |old| {
+        !old.spec.get("addons.nginxIngress.enabled").is_true()
+    });
     if context.request.deployment.disable_nginx_ingress
         && context.has_behavior(Behavior::NginxIngressGate)
         && nginx.is_true()
         && is_new
     {
-        nginx.forbidden(
-            Disallowed,
-            "is forbidden by the feature gate DisableNginxIngressInShoot",
-        );
+        nginx.forbidden(Disallowed, "is forbidden by the feature gate DisableNginxIngressInShoot");
     }
 }
 
@@ -373,15 +302,8 @@ fn validate_nginx_config(config: ShootField<'_>) {
                 .reported_as(config.subscript_path(key));
         }
     }
-    if config
-        .entries()
-        .map(|(_, value)| value.text().len())
-        .sum::<usize>()
-        > 1 << 20
-    {
-        config
-            .invalid(OutOfRange, "must not exceed 1 MiB")
-            .error_type(TooLong);
+    if config.entries().map(|(_, value)| value.text().len()).sum::<usize>() > 1 << 20 {
+        config.invalid(OutOfRange, "must not exceed 1 MiB").error_type(TooLong);
     }
 }
 
@@ -392,10 +314,7 @@ fn validate_dns_suffixes(suffixes: ShootField<'_>) {
         if !suffix.contains('.')
             || !DNS_SUBDOMAIN.accepts(suffix.strip_suffix('.').unwrap_or(suffix))
         {
-            field.invalid(
-                Malformed,
-                "must be a DNS name with a dot, such as `example.com`",
-            );
+            field.invalid(Malformed, "must be a DNS name with a dot, such as `example.com`");
         }
         seen.require_unique(suffix, field);
     }

@@ -17,46 +17,24 @@ const ALLOWLIST_POLICY: &str = "NeverVerifyAllowlistedImages";
 const KUBELET: &[CheckRow] = &[
     row(&["cpuManagerPolicy"], OneOf(&["none", "static"])),
     row(
-        &[
-            "maxPods",
-            "evictionMaxPodGracePeriod",
-            "registryPullQPS",
-            "registryBurst",
-        ],
+        &["maxPods", "evictionMaxPodGracePeriod", "registryPullQPS", "registryBurst"],
         Number(AtLeast("0")),
     ),
-    row(
-        &["containerLogMaxSize", "kubeReserved.*"],
-        Amount(AtLeast("0")),
-    ),
+    row(&["containerLogMaxSize", "kubeReserved.*"], Amount(AtLeast("0"))),
     row(&["podPidsLimit"], Number(AtLeast("100"))).reported_as("podPIDsLimit"),
     row(&["containerLogMaxFiles"], Number(AtLeast("2"))),
     row(&["evictionPressureTransitionPeriod"], Period(AtLeast("0s"))),
-    row(
-        &["imageMinimumGCAge", "imageMaximumGCAge"],
-        Period(Above("-1s")),
-    ),
+    row(&["imageMinimumGCAge", "imageMaximumGCAge"], Period(Above("-1s"))),
     row(
         &["imageGCHighThresholdPercent", "imageGCLowThresholdPercent"],
         Number(Between("0", "100")),
     ),
-    row(
-        &["streamingConnectionIdleTimeout"],
-        Period(Between("30s", "4h")),
-    ),
-    row(
-        &["memorySwap.swapBehavior"],
-        OneOf(&["NoSwap", "LimitedSwap"]),
-    ),
+    row(&["streamingConnectionIdleTimeout"], Period(Between("30s", "4h"))),
+    row(&["memorySwap.swapBehavior"], OneOf(&["NoSwap", "LimitedSwap"])),
     row(&["maxParallelImagePulls"], Number(AtLeast("1"))),
     row(
         &["imagePullCredentialsVerificationPolicy"],
-        OneOf(&[
-            "NeverVerify",
-            "NeverVerifyPreloadedImages",
-            ALLOWLIST_POLICY,
-            "AlwaysVerify",
-        ]),
+        OneOf(&["NeverVerify", "NeverVerifyPreloadedImages", ALLOWLIST_POLICY, "AlwaysVerify"]),
     ),
 ];
 
@@ -64,10 +42,7 @@ const EVICTION: &[(&str, [CheckRow; 4])] = &[
     ("evictionHard", signal_rows(Format(EVICTION_THRESHOLD))),
     ("evictionSoft", signal_rows(Format(EVICTION_THRESHOLD))),
     ("evictionMinimumReclaim", signal_rows(Amount(AtLeast("0")))),
-    (
-        "evictionSoftGracePeriod",
-        signal_rows(Period(AtLeast("0s"))),
-    ),
+    ("evictionSoftGracePeriod", signal_rows(Period(AtLeast("0s")))),
 ];
 
 /// The server never checks the fifth signal, `nodeFSInodesFree`.
@@ -82,20 +57,12 @@ const fn signal_rows(requirement: FieldRequirement) -> [CheckRow; 4] {
 
 pub(super) fn validate_cluster_kubelet(context: &ValidationContext<'_, '_>) {
     if !context.new.is_workerless() {
-        validate_kubelet(
-            context.new.kubernetes.get("kubelet"),
-            context.new.version,
-            true,
-        );
+        validate_kubelet(context.new.kubernetes.get("kubelet"), context.new.version, true);
     }
 }
 
 pub(super) fn validate_pool_kubelets(context: &ValidationContext<'_, '_>) {
-    for (pool, defaulted) in context
-        .new
-        .pools()
-        .filter(|(_, pool)| pool.kubernetes.is_some())
-    {
+    for (pool, defaulted) in context.new.pools().filter(|(_, pool)| pool.kubernetes.is_some()) {
         let version = context.new.pool_version(pool, defaulted);
         let own = pool.get("kubernetes.kubelet");
         if own.is_set() {
@@ -103,10 +70,7 @@ pub(super) fn validate_pool_kubelets(context: &ValidationContext<'_, '_>) {
         } else {
             // The server checks the inherited settings again, against the pool's version.
             let inherited = context.new.kubernetes.get("kubelet");
-            let version = VersionGuard {
-                target: None,
-                ..version
-            };
+            let version = VersionGuard { target: None, ..version };
             context.collector.report_under(inherited, own, || {
                 validate_kubelet(inherited, version, true);
             });
@@ -123,40 +87,25 @@ fn validate_kubelet(kubelet: ShootField<'_>, version: VersionGuard, is_cluster_w
         check_section(kubelet.get(section), rows);
     }
     validate_feature_gates(kubelet, version);
-    kubelet
-        .collector
-        .isolate(|| validate_image_gc(kubelet, is_cluster_wide));
+    kubelet.collector.isolate(|| validate_image_gc(kubelet, is_cluster_wide));
     kubelet.collector.isolate(|| validate_swap(kubelet));
-    kubelet
-        .collector
-        .isolate(|| validate_image_pulls(kubelet, version));
+    kubelet.collector.isolate(|| validate_image_pulls(kubelet, version));
 }
 
 /// The thresholds have defaults only in the cluster-wide settings.
 fn validate_image_gc(kubelet: ShootField<'_>, is_cluster_wide: bool) {
-    let (low, high) = (
-        kubelet.get("imageGCLowThresholdPercent"),
-        kubelet.get("imageGCHighThresholdPercent"),
-    );
-    if let Some(low_value) = low
-        .integer()
-        .or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_LOW))
-        && let Some(high_value) = high
-            .integer()
-            .or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_HIGH))
+    let (low, high) =
+        (kubelet.get("imageGCLowThresholdPercent"), kubelet.get("imageGCHighThresholdPercent"));
+    if let Some(low_value) = low.integer().or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_LOW))
+        && let Some(high_value) =
+            high.integer().or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_HIGH))
         && low_value >= high_value
     {
         if low.is_set() {
-            low.forbidden(
-                Conflict,
-                format!("must be less than {} ({high_value})", high.label()),
-            );
+            low.forbidden(Conflict, format!("must be less than {} ({high_value})", high.label()));
         } else {
-            high.forbidden(
-                Conflict,
-                format!("must be greater than {} ({low_value})", low.label()),
-            )
-            .reported_as(low);
+            high.forbidden(Conflict, format!("must be greater than {} ({low_value})", low.label()))
+                .reported_as(low);
         }
     }
 }
@@ -168,10 +117,7 @@ fn validate_swap(kubelet: ShootField<'_>) {
     if !kubelet.get("failSwapOn").is_false() {
         swap.forbidden(Conflict, "requires `failSwapOn: false`");
     } else if swap.has("swapBehavior") && !kubelet.get("featureGates.NodeSwap").is_true() {
-        swap.forbidden(
-            Conflict,
-            "requires an explicit `featureGates.NodeSwap: true`",
-        );
+        swap.forbidden(Conflict, "requires an explicit `featureGates.NodeSwap: true`");
     }
 }
 
@@ -183,14 +129,8 @@ fn validate_image_pulls(kubelet: ShootField<'_>, version: VersionGuard) {
     let policy = kubelet.get("imagePullCredentialsVerificationPolicy");
     if policy.is_set() {
         version.require_at_least(35, policy);
-        if kubelet
-            .get("featureGates.KubeletEnsureSecretPulledImages")
-            .is_false()
-        {
-            policy.forbidden(
-                Conflict,
-                "requires the feature gate KubeletEnsureSecretPulledImages",
-            );
+        if kubelet.get("featureGates.KubeletEnsureSecretPulledImages").is_false() {
+            policy.forbidden(Conflict, "requires the feature gate KubeletEnsureSecretPulledImages");
         }
     }
     let allowlist = kubelet.get("preloadedImagesVerificationAllowlist");
@@ -199,9 +139,6 @@ fn validate_image_pulls(kubelet: ShootField<'_>, version: VersionGuard) {
             IMAGE_PATTERN.check(pattern);
         }
     } else if allowlist.is_set() {
-        allowlist.forbidden(
-            Conflict,
-            format!("requires the policy `{ALLOWLIST_POLICY}`"),
-        );
+        allowlist.forbidden(Conflict, format!("requires the policy `{ALLOWLIST_POLICY}`"));
     }
 }

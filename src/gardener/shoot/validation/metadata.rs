@@ -10,12 +10,8 @@ use super::violation::ViolationKind::{
     BlockedUpdate, Conflict, Disallowed, Immutable, MalformedName, Missing, Operation,
 };
 
-pub(super) const CHECKS: &[ShootCheck] = &[
-    validate_name,
-    validate_extension_labels,
-    validate_finalizers,
-    validate_force_deletion,
-];
+pub(super) const CHECKS: &[ShootCheck] =
+    &[validate_name, validate_extension_labels, validate_finalizers, validate_force_deletion];
 
 const FORCE_DELETION: &str = "confirmation.gardener.cloud/force-deletion";
 const FORCE_DELETION_CODES: &[&str] = &[
@@ -30,9 +26,7 @@ const FORCE_DELETION_CODES: &[&str] = &[
 pub(super) fn effective_name(metadata: ShootField<'_>) -> (ShootField<'_>, Cow<'_, str>) {
     let name = metadata.get("name");
     if name.is_empty()
-        && let Some(prefix) = metadata
-            .find("generateName")
-            .filter(|prefix| !prefix.is_empty())
+        && let Some(prefix) = metadata.find("generateName").filter(|prefix| !prefix.is_empty())
     {
         return (prefix, format!("{:.58}xxxxx", prefix.text()).into());
     }
@@ -70,10 +64,7 @@ fn validate_extension_labels(context: &ValidationContext<'_, '_>) {
             return;
         }
         let violation = match field.text() {
-            "" => field.invalid(
-                Missing,
-                "is required because it becomes part of a label key",
-            ),
+            "" => field.invalid(Missing, "is required because it becomes part of a label key"),
             text if LABEL_VALUE.accepts(text) => return,
             _ => field
                 .invalid(MalformedName, "is not valid as part of a label key")
@@ -90,23 +81,15 @@ fn validate_extension_labels(context: &ValidationContext<'_, '_>) {
         for runtime in pool.get("cri.containerRuntimes").items() {
             check(runtime.get("type"));
         }
-        pool.find("controlPlane.exposure.extension.type")
-            .into_iter()
-            .for_each(check);
+        pool.find("controlPlane.exposure.extension.type").into_iter().for_each(check);
     }
     for extension in shoot.spec.get("extensions").items() {
         if !extension.get("disabled").is_true() {
             check(extension.get("type"));
         }
     }
-    let typed = shoot
-        .spec
-        .get("dns.providers")
-        .items()
-        .chain([shoot.networking]);
-    typed
-        .filter_map(|section| section.find("type"))
-        .for_each(check);
+    let typed = shoot.spec.get("dns.providers").items().chain([shoot.networking]);
+    typed.filter_map(|section| section.find("type")).for_each(check);
 }
 
 fn validate_finalizers(context: &ValidationContext<'_, '_>) {
@@ -115,46 +98,29 @@ fn validate_finalizers(context: &ValidationContext<'_, '_>) {
     };
     let has = |name: &str| finalizers.texts().any(|finalizer| finalizer == name);
     if has("orphan") && has("foregroundDeletion") {
-        finalizers.invalid(
-            Conflict,
-            "must not contain both `orphan` and `foregroundDeletion`",
-        );
+        finalizers.invalid(Conflict, "must not contain both `orphan` and `foregroundDeletion`");
     }
     for finalizer in finalizers.items().filter(|_| context.request.is_create) {
-        if matches!(
-            finalizer.text(),
-            "gardener" | "gardener.cloud/reference-protection"
-        ) {
-            finalizer.forbidden(
-                Disallowed,
-                "is added by Gardener and must not be set on a new Shoot",
-            );
+        if matches!(finalizer.text(), "gardener" | "gardener.cloud/reference-protection") {
+            finalizer
+                .forbidden(Disallowed, "is added by Gardener and must not be set on a new Shoot");
         }
     }
     if let Some(old) = context.old.as_ref().filter(|_| context.is_deleting()) {
         let existing: HashSet<_> = old.metadata.get("finalizers").texts().collect();
         if finalizers.texts().any(|name| !existing.contains(name)) {
-            finalizers.forbidden(
-                BlockedUpdate,
-                "cannot be added while the Shoot is being deleted",
-            );
+            finalizers.forbidden(BlockedUpdate, "cannot be added while the Shoot is being deleted");
         }
     }
 }
 
 fn validate_force_deletion(context: &ValidationContext<'_, '_>) {
     let annotations = context.new.annotations;
-    let was_forced = context
-        .old
-        .as_ref()
-        .is_some_and(|old| old.is_annotation_true(FORCE_DELETION));
+    let was_forced = context.old.as_ref().is_some_and(|old| old.is_annotation_true(FORCE_DELETION));
     if context.new.is_annotation_true(FORCE_DELETION) == was_forced {
         return;
     }
-    let errors = context
-        .status
-        .into_iter()
-        .flat_map(|status| status.get("lastErrors").items());
+    let errors = context.status.into_iter().flat_map(|status| status.get("lastErrors").items());
     let has_code = errors
         .flat_map(|error| error.get("codes").texts())
         .any(|code| FORCE_DELETION_CODES.contains(&code));
@@ -165,10 +131,7 @@ fn validate_force_deletion(context: &ValidationContext<'_, '_>) {
         context.is_deleting() || context.old.is_none()
     };
     let violation = if was_forced {
-        annotations.forbidden(
-            Immutable,
-            format!("must keep `{FORCE_DELETION}` once it is true"),
-        )
+        annotations.forbidden(Immutable, format!("must keep `{FORCE_DELETION}` once it is true"))
     } else if !is_allowed {
         let help = format!(
             "the deletion must have failed with one of {}",

@@ -76,11 +76,8 @@ pub fn validate_shoot(
     request: ValidationRequest<'_>,
     profile: Option<&ProfileCatalog<'_>>,
 ) -> ValidationOutcome {
-    let ValidationResult {
-        mut outcome,
-        uncertain,
-        ..
-    } = validate_in_environment(request, profile, ShootEnvironment::default());
+    let ValidationResult { mut outcome, uncertain, .. } =
+        validate_in_environment(request, profile, ShootEnvironment::default());
     let warnings = uncertain.into_iter().map(|uncertain| uncertain.warning);
     outcome.violations.extend(warnings);
     outcome
@@ -123,16 +120,8 @@ pub(super) fn validate_in_environment(
             ))
     });
     let uncertain = uncertain::take_uncertain(&context, &mut violations);
-    let outcome = ValidationOutcome {
-        violations,
-        skips_update_rules,
-        provider_stopped_early,
-    };
-    ValidationResult {
-        outcome,
-        uncertain,
-        hazards: hazards::find_hazards(&context),
-    }
+    let outcome = ValidationOutcome { violations, skips_update_rules, provider_stopped_early };
+    ValidationResult { outcome, uncertain, hazards: hazards::find_hazards(&context) }
 }
 
 fn validate_statically(context: &ValidationContext<'_, '_>) {

@@ -15,10 +15,8 @@ const MASK: &str = "kubernetes.kubeControllerManager.nodeCIDRMaskSize";
 const IPV6_MASK: &str = "kubernetes.kubeControllerManager.nodeCIDRMaskSizeIPv6";
 const DEFAULT_MAX_PODS: i64 = 110;
 const SMALLEST_MASK_SIZE: i64 = 16;
-const IP_FAMILIES: &[CheckRow] = &[
-    row(&["ipFamilies[]"], OneOf(&["IPv4", "IPv6"])),
-    row(&["ipFamilies[]"], Unique),
-];
+const IP_FAMILIES: &[CheckRow] =
+    &[row(&["ipFamilies[]"], OneOf(&["IPv4", "IPv6"])), row(&["ipFamilies[]"], Unique)];
 
 /// Whether the provider's mutator supplies `networking.type`, with a value that is not known.
 fn is_type_defaulted(context: &ValidationContext<'_, '_>, shoot: &ShootSections<'_>) -> bool {
@@ -53,10 +51,9 @@ fn validate_ranges(context: &ValidationContext<'_, '_>) {
         if let Some((cidr, family)) = range.cidr.zip(family)
             && cidr.is_ipv4() != (family == "IPv4")
         {
-            range.field.invalid(
-                Network,
-                format!("must be an {family} range to match `ipFamilies`"),
-            );
+            range
+                .field
+                .invalid(Network, format!("must be an {family} range to match `ipFamilies`"));
         }
     }
 }
@@ -68,9 +65,7 @@ fn largest_max_pods<'a>(shoot: &ShootSections<'a>) -> Option<(i64, ShootField<'a
         .items()
         .chain([shoot.spec])
         .map(|owner| owner.get("kubernetes.kubelet.maxPods"));
-    settings
-        .filter_map(|field| Some((field.integer()?, field)))
-        .max_by_key(|(pods, _)| *pods)
+    settings.filter_map(|field| Some((field.integer()?, field))).max_by_key(|(pods, _)| *pods)
 }
 
 fn mask_size(shoot: &ShootSections<'_>, has_ipv6_mask: bool) -> Option<i64> {
@@ -81,18 +76,10 @@ fn mask_size(shoot: &ShootSections<'_>, has_ipv6_mask: bool) -> Option<i64> {
     if shoot.single_ip_family() == Some("IPv6") {
         return (!has_ipv6_mask).then_some(64);
     }
-    let cluster = shoot
-        .kubernetes
-        .get("kubelet.maxPods")
-        .integer()
-        .unwrap_or(DEFAULT_MAX_PODS);
+    let cluster = shoot.kubernetes.get("kubelet.maxPods").integer().unwrap_or(DEFAULT_MAX_PODS);
     let pods = largest_max_pods(shoot).map_or(cluster, |(pods, _)| pods.max(cluster));
     // Room for twice as many addresses as pods. The server's result for zero pods is invalid too.
-    let bits = pods
-        .saturating_mul(2)
-        .saturating_sub(1)
-        .checked_ilog2()
-        .map_or(0, |bits| bits + 1);
+    let bits = pods.saturating_mul(2).saturating_sub(1).checked_ilog2().map_or(0, |bits| bits + 1);
     Some(32 - i64::from(bits))
 }
 
@@ -134,19 +121,12 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
     let is_ipv6 = family == Some("IPv6");
     let has_workers = !shoot.is_workerless();
     if let Some(size) = size {
-        let (bits, min, max) = if is_ipv6 {
-            (128_i64, 64, 124)
-        } else {
-            (32, SMALLEST_MASK_SIZE, 28)
-        };
+        let (bits, min, max) =
+            if is_ipv6 { (128_i64, 64, 124) } else { (32, SMALLEST_MASK_SIZE, 28) };
         let capacity = (1_i64 << bits.saturating_sub(size).clamp(0, 62)) - 2;
-        let pods = max_pods
-            .map(|(pods, _)| pods)
-            .filter(|pods| *pods > 0)
-            .unwrap_or(DEFAULT_MAX_PODS);
-        let cause = max_pods
-            .filter(|_| !mask.is_set())
-            .map_or(mask, |(_, field)| field);
+        let pods =
+            max_pods.map(|(pods, _)| pods).filter(|pods| *pods > 0).unwrap_or(DEFAULT_MAX_PODS);
+        let cause = max_pods.filter(|_| !mask.is_set()).map_or(mask, |(_, field)| field);
         if has_workers && matches!(family, Some("IPv4" | "IPv6")) && !(min..=max).contains(&size) {
             let predicate =
                 format!("gives each node a /{size} pod range; it must be /{min} to /{max}");
@@ -164,16 +144,10 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
         return;
     };
     if is_ipv6 && size.is_some() {
-        mask.forbidden(
-            Conflict,
-            "must not be combined with `nodeCIDRMaskSizeIPv6` on IPv6 only",
-        );
+        mask.forbidden(Conflict, "must not be combined with `nodeCIDRMaskSizeIPv6` on IPv6 only");
     }
     if family == Some("IPv4") {
-        ipv6_mask.forbidden(
-            Conflict,
-            format!("({ipv6_size}) requires IPv6 in `ipFamilies`"),
-        );
+        ipv6_mask.forbidden(Conflict, format!("({ipv6_size}) requires IPv6 in `ipFamilies`"));
     } else if !(64..=124).contains(&ipv6_size) {
         ipv6_mask.invalid(OutOfRange, "must be between 64 and 124");
     }
@@ -186,9 +160,7 @@ pub(super) fn warn_about_pod_range(context: &ValidationContext<'_, '_>) {
     };
     let nodes = minimum_node_count(context.new.defaulted);
     let count_nodes = |mask_size: i64| {
-        let bits = mask_size
-            .min(32)
-            .saturating_sub(range.prefix_length().into());
+        let bits = mask_size.min(32).saturating_sub(range.prefix_length().into());
         if bits < 0 { 0 } else { 1_i64 << bits }
     };
     if nodes <= count_nodes(SMALLEST_MASK_SIZE) {
@@ -234,10 +206,7 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
         new.networking.require_unchanged(old.networking, &["type"]);
     }
     context.require_unchanged_ranges(old);
-    let (families, previous) = (
-        new.networking.get("ipFamilies"),
-        old.networking.get("ipFamilies"),
-    );
+    let (families, previous) = (new.networking.get("ipFamilies"), old.networking.get("ipFamilies"));
     let can_migrate =
         |list: ShootField<'_>| ["IPv4", "IPv6"].starts_with(&list.texts().collect::<Vec<_>>());
     if families.differs(previous) && !(can_migrate(families) && can_migrate(previous)) {

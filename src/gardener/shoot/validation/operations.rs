@@ -21,10 +21,8 @@ pub(super) const CA: &str = "certificateAuthorities";
 pub(super) const SERVICE_ACCOUNT_KEY: &str = "serviceAccountKey";
 pub(super) const ETCD_KEY: &str = "etcdEncryptionKey";
 const ALL: &[&str] = &[CA, SERVICE_ACCOUNT_KEY, ETCD_KEY];
-pub(super) const TWO_PHASE_ETCD_ROTATION: [&str; 2] = [
-    "rotate-etcd-encryption-key-start",
-    "rotate-etcd-encryption-key-complete",
-];
+pub(super) const TWO_PHASE_ETCD_ROTATION: [&str; 2] =
+    ["rotate-etcd-encryption-key-start", "rotate-etcd-encryption-key-complete"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum OperationAction {
@@ -51,34 +49,18 @@ const OPERATIONS: &[(&str, OperationAction, &[&str])] = &[
     ("renew-garden-access-secrets", Renewal, &[]),
     ("renew-workload-identity-tokens", Renewal, &[]),
     ("rotate-credentials-start", Start, ALL),
-    (
-        "rotate-credentials-start-without-workers-rollout",
-        DeferredStart,
-        ALL,
-    ),
+    ("rotate-credentials-start-without-workers-rollout", DeferredStart, ALL),
     ("rotate-credentials-complete", Complete, ALL),
     ("rotate-ca-start", Start, &[CA]),
-    (
-        "rotate-ca-start-without-workers-rollout",
-        DeferredStart,
-        &[CA],
-    ),
+    ("rotate-ca-start-without-workers-rollout", DeferredStart, &[CA]),
     ("rotate-ca-complete", Complete, &[CA]),
-    (
-        "rotate-serviceaccount-key-start",
-        Start,
-        &[SERVICE_ACCOUNT_KEY],
-    ),
+    ("rotate-serviceaccount-key-start", Start, &[SERVICE_ACCOUNT_KEY]),
     (
         "rotate-serviceaccount-key-start-without-workers-rollout",
         DeferredStart,
         &[SERVICE_ACCOUNT_KEY],
     ),
-    (
-        "rotate-serviceaccount-key-complete",
-        Complete,
-        &[SERVICE_ACCOUNT_KEY],
-    ),
+    ("rotate-serviceaccount-key-complete", Complete, &[SERVICE_ACCOUNT_KEY]),
     ("rotate-etcd-encryption-key", Start, &[ETCD_KEY]),
     ("rotate-etcd-encryption-key-start", Start, &[ETCD_KEY]),
     ("rotate-etcd-encryption-key-complete", Complete, &[ETCD_KEY]),
@@ -113,12 +95,7 @@ impl<'a> RequestedOperation<'a> {
                 credentials: entry.map_or(&[], |entry| entry.2),
             }
         };
-        value
-            .split(';')
-            .filter(|_| !value.is_empty())
-            .map(str::trim)
-            .map(parse)
-            .collect()
+        value.split(';').filter(|_| !value.is_empty()).map(str::trim).map(parse).collect()
     }
 
     fn is_start(&self) -> bool {
@@ -152,19 +129,13 @@ impl<'a> RequestedOperation<'a> {
             other.is_etcd_start() && self.text < other.text
         } else {
             (self.action, other.action) == (Some(Start), Some(DeferredStart))
-                && self
-                    .credentials
-                    .iter()
-                    .any(|credential| other.credentials.contains(credential))
+                && self.credentials.iter().any(|credential| other.credentials.contains(credential))
         }
     }
 
     fn reject(&self, reason: impl Display) -> ViolationHandle<'a> {
         let predicate = format!("requests `{}`, which {reason}", self.text);
-        let violation = self
-            .annotations
-            .key(self.key)
-            .forbidden(Operation, predicate);
+        let violation = self.annotations.key(self.key).forbidden(Operation, predicate);
         violation.reported_as(self.annotations.subscript_path(self.key))
     }
 }
@@ -196,10 +167,11 @@ pub(super) fn validate_operations(context: &ValidationContext<'_, '_>) {
         && context.new.wants_hibernation()
         && context.new.control_plane_pool().is_none()
     {
-        context.new.spec.get("hibernation.enabled").forbidden(
-            Conflict,
-            "must not be true while a key rotation is scheduled",
-        );
+        context
+            .new
+            .spec
+            .get("hibernation.enabled")
+            .forbidden(Conflict, "must not be true while a key rotation is scheduled");
     }
     if !lists.iter().all(|list| validate_names(context, list)) {
         return;
@@ -234,17 +206,11 @@ fn remove_consumed(
         .get("maintenance.confineSpecUpdateRollout")
         .is_true()
     {
-        context
-            .old
-            .as_ref()
-            .is_some_and(|old| old.wants_hibernation() != shoot.wants_hibernation())
+        context.old.as_ref().is_some_and(|old| old.wants_hibernation() != shoot.wants_hibernation())
     } else {
         is_spec_changed(context)
     };
-    if triggers_reconciliation
-        || context
-            .status
-            .is_some_and(|status| !status.has("lastOperation"))
+    if triggers_reconciliation || context.status.is_some_and(|status| !status.has("lastOperation"))
     {
         return;
     }
@@ -254,11 +220,8 @@ fn remove_consumed(
         }
         return;
     }
-    let general: Vec<_> = operations
-        .iter()
-        .filter(|operation| operation.credentials == ALL)
-        .copied()
-        .collect();
+    let general: Vec<_> =
+        operations.iter().filter(|operation| operation.credentials == ALL).copied().collect();
     operations.retain(|operation| match operation.text {
         "reconcile" => false,
         "rotate-ssh-keypair" if !shoot.has_ssh_access() => false,
@@ -276,9 +239,7 @@ fn validate_names(
         let is_too_new =
             operation.action == Some(Renewal) && !context.has_behavior(Behavior::RenewalOperations);
         if operation.action.is_none() || is_too_new {
-            let violation = operation
-                .reject("is not a known operation")
-                .error_type(NotSupported);
+            let violation = operation.reject("is not a known operation").error_type(NotSupported);
             if let Some(name) = near(operation.text, OPERATIONS.iter().map(|entry| entry.0)) {
                 violation.help(format!("did you mean `{name}`?"));
             }
@@ -296,27 +257,14 @@ fn validate_names(
 
 fn validate_combinations(lists: &[Vec<RequestedOperation<'_>>; 2]) {
     let scheduled: HashSet<_> = lists[1].iter().map(|operation| operation.text).collect();
-    if let Some(shared) = lists[0]
-        .iter()
-        .find(|operation| scheduled.contains(operation.text))
-    {
-        shared
-            .reject("is also scheduled for the next maintenance")
-            .reported_as(shared.annotations);
+    if let Some(shared) = lists[0].iter().find(|operation| scheduled.contains(operation.text)) {
+        shared.reject("is also scheduled for the next maintenance").reported_as(shared.annotations);
     }
-    let rotations = || {
-        lists
-            .iter()
-            .flatten()
-            .filter(|operation| !operation.credentials.is_empty())
-    };
+    let rotations = || lists.iter().flatten().filter(|operation| !operation.credentials.is_empty());
     for first in rotations() {
         for second in rotations().filter(|second| first.conflicts_with(second)) {
-            let (rejected, other) = if second.key == OPERATION {
-                (second, first)
-            } else {
-                (first, second)
-            };
+            let (rejected, other) =
+                if second.key == OPERATION { (second, first) } else { (first, second) };
             rejected.reject(format!("conflicts with `{}`", other.text));
         }
     }
@@ -393,29 +341,18 @@ fn validate_rollout(
         return;
     }
     let is_manual = operation.action == Some(Rollout);
-    let prefix = if is_manual {
-        "rollout-workers="
-    } else {
-        "rotate-rollout-workers="
-    };
-    let list = operation
-        .text
-        .strip_prefix(prefix)
-        .unwrap_or(operation.text);
+    let prefix = if is_manual { "rollout-workers=" } else { "rotate-rollout-workers=" };
+    let list = operation.text.strip_prefix(prefix).unwrap_or(operation.text);
     let names: Vec<&str> = if is_manual && list == "*" {
         pools.keys().copied().collect()
     } else {
         list.split(',').collect()
     };
     if names.contains(&"") {
-        operation
-            .reject("lacks a worker pool name")
-            .error_type(Required);
+        operation.reject("lacks a worker pool name").error_type(Required);
     }
     if names.iter().copied().collect::<HashSet<_>>().len() < names.len() {
-        operation
-            .reject("lists a worker pool twice")
-            .error_type(Duplicate);
+        operation.reject("lists a worker pool twice").error_type(Duplicate);
     }
     if let Some(name) = names.iter().find(|name| !pools.contains_key(**name)) {
         operation
@@ -427,13 +364,8 @@ fn validate_rollout(
         operation.reject("combines `*` with worker pool names");
     }
     if is_manual
-        && names
-            .iter()
-            .filter_map(|name| pools.get(*name))
-            .any(|(_, pool)| pool.is_in_place())
+        && names.iter().filter_map(|name| pools.get(*name)).any(|(_, pool)| pool.is_in_place())
     {
-        operation
-            .reject("includes a worker pool that is updated in place")
-            .error_type(Invalid);
+        operation.reject("includes a worker pool that is updated in place").error_type(Invalid);
     }
 }

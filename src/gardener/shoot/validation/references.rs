@@ -12,17 +12,11 @@ pub(super) const WORKLOAD_IDENTITY: ReferenceKind<'_> =
     ("security.gardener.cloud/v1alpha1", "WorkloadIdentity");
 pub(super) const RESOURCE_KINDS: &[ReferenceKind<'_>] =
     &[SECRET, ("v1", "ConfigMap"), WORKLOAD_IDENTITY];
-pub(super) const CREDENTIALS_KINDS: &[ReferenceKind<'_>] = &[
-    SECRET,
-    ("core.gardener.cloud/v1beta1", "InternalSecret"),
-    WORKLOAD_IDENTITY,
-];
+pub(super) const CREDENTIALS_KINDS: &[ReferenceKind<'_>] =
+    &[SECRET, ("core.gardener.cloud/v1beta1", "InternalSecret"), WORKLOAD_IDENTITY];
 
 pub(super) fn reference_kind(reference: ShootField<'_>) -> ReferenceKind<'_> {
-    (
-        reference.get("apiVersion").text(),
-        reference.get("kind").text(),
-    )
+    (reference.get("apiVersion").text(), reference.get("kind").text())
 }
 
 /// Checks that a reference is complete. Returns the violation for an unsupported kind.
@@ -34,10 +28,8 @@ pub(super) fn validate_reference<'a>(
     if supported.contains(&reference_kind(reference)) {
         return ViolationHandle::default();
     }
-    let kinds: Vec<_> = supported
-        .iter()
-        .map(|(version, kind)| format!("{kind} ({version})"))
-        .collect();
+    let kinds: Vec<_> =
+        supported.iter().map(|(version, kind)| format!("{kind} ({version})")).collect();
     reference
         .unsupported("has an unsupported `apiVersion` or `kind`")
         .help(format!("supported kinds: {}", kinds.join(", ")))

@@ -42,10 +42,7 @@ pub(super) fn warn_about_rotation(context: &ValidationContext<'_, '_>) {
         (CA, true),
         (ETCD_KEY, true),
         (SERVICE_ACCOUNT_KEY, true),
-        (
-            "observability",
-            context.new.spec.get("purpose").text() != "testing",
-        ),
+        ("observability", context.new.spec.get("purpose").text() != "testing"),
         ("sshKeypair", context.new.has_ssh_access()),
     ];
     for (name, is_used) in credentials {
@@ -54,11 +51,7 @@ pub(super) fn warn_about_rotation(context: &ValidationContext<'_, '_>) {
             && is_used
             && is_older(entry.get("lastInitiationTime"), INTERVAL_DAYS) != Some(false)
         {
-            warn(
-                entry,
-                format!("`{name}` has not been rotated in {INTERVAL_DAYS} days"),
-                start,
-            );
+            warn(entry, format!("`{name}` has not been rotated in {INTERVAL_DAYS} days"), start);
         }
         let (prepared, days) = (entry.get("lastInitiationFinishedTime"), INTERVAL_DAYS / 3);
         if is_older(prepared, days) == Some(true)

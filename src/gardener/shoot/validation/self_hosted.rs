@@ -15,11 +15,8 @@ use crate::base::release::Behavior;
 
 const BACKUP: &[CheckRow] = &[
     row(&["provider", "credentialsRef.namespace"], NotEmpty),
-    row(
-        &["credentialsRef.name", "credentialsRef.namespace"],
-        Format(DNS_SUBDOMAIN),
-    )
-    .even_if_unset(),
+    row(&["credentialsRef.name", "credentialsRef.namespace"], Format(DNS_SUBDOMAIN))
+        .even_if_unset(),
 ];
 
 pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
@@ -31,10 +28,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
         hibernation.forbidden(Conflict, "must not be set on a self-hosted Shoot");
     }
     if context.is_scheduled() {
-        shoot
-            .spec
-            .get("seedName")
-            .invalid(Conflict, "must not be set on a self-hosted Shoot");
+        shoot.spec.get("seedName").invalid(Conflict, "must not be set on a self-hosted Shoot");
     }
     let namespace = shoot.metadata.get("namespace");
     if !matches!(namespace.text(), "" | "garden") {
@@ -42,10 +36,8 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     }
     context.run(&[warn_about_update_strategies]);
     let mut zones = HashSet::new();
-    for (index, (pool, defaulted)) in shoot
-        .pools()
-        .filter(|(pool, _)| pool.has("controlPlane"))
-        .enumerate()
+    for (index, (pool, defaulted)) in
+        shoot.pools().filter(|(pool, _)| pool.has("controlPlane")).enumerate()
     {
         let control_plane = pool.get("controlPlane");
         if index == 0 {
@@ -72,10 +64,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
         let is_allowed = !components.is_set() || components.get("allow").is_true();
         if is_allowed && pool.get("zones").texts().any(|zone| !zones.contains(zone)) {
             components
-                .invalid(
-                    Conflict,
-                    "can run only in the zones of the control plane pool",
-                )
+                .invalid(Conflict, "can run only in the zones of the control plane pool")
                 .help("set `systemComponents.allow: false` on this pool");
         }
     }
@@ -101,41 +90,25 @@ fn validate_pool_size(shoot: &ShootSections<'_>, pool: ShootField<'_>, defaulted
     let availability = shoot.spec.get("controlPlane.highAvailability");
     let (minimum, maximum) = (pool.get("minimum"), pool.get("maximum"));
     if minimum.integer() != Some(1) || maximum.integer() != Some(1) {
-        minimum.invalid(
-            OutOfRange,
-            "and `maximum` must both be 1 in the control plane pool",
-        );
+        minimum.invalid(OutOfRange, "and `maximum` must both be 1 in the control plane pool");
     }
-    let (nodes, condition) = if availability.is_set() {
-        (3, "with")
-    } else {
-        (1, "without")
-    };
+    let (nodes, condition) = if availability.is_set() { (3, "with") } else { (1, "without") };
     if maximum.integer() != Some(nodes) {
-        maximum.invalid(
-            OutOfRange,
-            format!("must be {nodes} {condition} high availability"),
-        );
+        maximum.invalid(OutOfRange, format!("must be {nodes} {condition} high availability"));
     }
-    for (name, budget) in [
-        ("maxSurge", *defaulted.max_surge),
-        ("maxUnavailable", *defaulted.max_unavailable),
-    ] {
+    for (name, budget) in
+        [("maxSurge", *defaulted.max_surge), ("maxUnavailable", *defaulted.max_unavailable)]
+    {
         if availability.is_set()
             && !matches!(budget, Some(IntOrString::Int(1) | IntOrString::String("1")))
         {
-            pool.get(name).invalid(
-                OutOfRange,
-                "must be 1 in a highly available control plane pool",
-            );
+            pool.get(name)
+                .invalid(OutOfRange, "must be 1 in a highly available control plane pool");
         }
     }
     let zones = pool.get("zones");
     if availability.get("failureTolerance.type").text() == "zone" && zones.items().len() != 3 {
-        zones.invalid(
-            Conflict,
-            "must list three zones for the failure tolerance `zone`",
-        );
+        zones.invalid(Conflict, "must list three zones for the failure tolerance `zone`");
     }
 }
 
@@ -166,10 +139,7 @@ pub(super) fn validate_self_hosted_update(context: &ValidationContext<'_, '_>) {
     let [name, old_name] =
         [new, old].map(|shoot| Some(shoot.control_plane_pool()?.get("name").text()));
     if name != old_name {
-        new.workers.forbidden(
-            Immutable,
-            "cannot add, remove or rename the control plane pool",
-        );
+        new.workers.forbidden(Immutable, "cannot add, remove or rename the control plane pool");
     }
     if old_name.is_none() {
         return;

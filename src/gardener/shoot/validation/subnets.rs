@@ -34,11 +34,7 @@ const DEFAULTS: NetworkLayout = NetworkLayout {
 };
 
 static LAYOUTS: [NetworkLayout; 6] = [
-    NetworkLayout {
-        provider: "alicloud",
-        zone_workers: &["workers", "worker"],
-        ..DEFAULTS
-    },
+    NetworkLayout { provider: "alicloud", zone_workers: &["workers", "worker"], ..DEFAULTS },
     NetworkLayout {
         provider: "aws",
         zone_workers: &["workers"],

@@ -124,9 +124,7 @@ pub(super) fn check_rows(section: ShootField<'_>, rows: &[CheckRow]) {
                     violation.reported_as(section.get(path));
                 }
             };
-            section
-                .collector
-                .isolate(|| row.visit(section, path, &mut check));
+            section.collector.isolate(|| row.visit(section, path, &mut check));
         }
     }
 }
@@ -146,21 +144,15 @@ impl FieldRequirement {
             Self::EmptyOr(format) if !field.is_empty() => format.check(field),
             Self::OneOf(values) => field.require_one_of(values),
             Self::EmptyOrOneOf(values) if !field.is_empty() => field.require_one_of(values),
-            Self::NoneOf(values, reason) if values.contains(&field.text()) => field.forbidden(
-                Disallowed,
-                format!("must not be `{}`: {reason}", field.text()),
-            ),
-            Self::Unique => seen
-                .get_or_insert_default()
-                .require_unique(field.text(), field),
+            Self::NoneOf(values, reason) if values.contains(&field.text()) => {
+                field.forbidden(Disallowed, format!("must not be `{}`: {reason}", field.text()))
+            }
+            Self::Unique => seen.get_or_insert_default().require_unique(field.text(), field),
             Self::NeedsWorkers => field
                 .forbidden(Workerless, "must not be set on a workerless Shoot")
                 .help("remove it, or add a worker pool"),
             Self::Number(bounds) => bounds.check(field, &|bound| {
-                value
-                    .number()
-                    .value?
-                    .partial_cmp(&bound.parse::<f64>().ok()?)
+                value.number().value?.partial_cmp(&bound.parse::<f64>().ok()?)
             }),
             Self::Period(bounds) => bounds.check(field, &|bound| {
                 let bound = Duration::parse(bound).ok()?.nanoseconds();
@@ -201,9 +193,6 @@ impl ValueBounds {
             }
             _ => return ViolationHandle::default(),
         };
-        field.invalid(
-            OutOfRange,
-            format!("must be {expected}, but is {}", field.text()),
-        )
+        field.invalid(OutOfRange, format!("must be {expected}, but is {}", field.text()))
     }
 }

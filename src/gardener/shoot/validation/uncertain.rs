@@ -44,28 +44,20 @@ pub(super) fn take_uncertain(
             }
             Some(existing) if existing.contains(&identify(violation)) => true,
             // The field was there before, so it is this update that causes the violation.
-            Some(_)
-                if causes
-                    .clone()
-                    .all(|(_, standing)| *standing == FieldStanding::InBase) =>
-            {
+            Some(_) if causes.clone().all(|(_, standing)| *standing == FieldStanding::InBase) => {
                 return true;
             }
             Some(_) if is_malformed(violation) => return true,
             // Only an edit of the unknown field, such as a switch of modes, explains such an update.
             Some(_)
                 if is_forbidden_update(violation)
-                    && causes
-                        .clone()
-                        .all(|(field, _)| is_unchanged(field, context)) =>
+                    && causes.clone().all(|(field, _)| is_unchanged(field, context)) =>
             {
                 return true;
             }
             Some(_) => false,
             None if is_malformed(violation)
-                && causes
-                    .clone()
-                    .all(|(_, standing)| *standing == FieldStanding::Confirmed) =>
+                && causes.clone().all(|(_, standing)| *standing == FieldStanding::Confirmed) =>
             {
                 return true;
             }
@@ -90,14 +82,9 @@ pub(super) fn take_uncertain(
         false
     });
     // The webhook reaches its later stages unless an earlier error remains.
-    let mut remaining = violations
-        .iter()
-        .filter(|violation| is_in_webhook(violation));
+    let mut remaining = violations.iter().filter(|violation| is_in_webhook(violation));
     if violations.len() < count && remaining.all(|violation| violation.deferred) {
-        for violation in violations
-            .iter_mut()
-            .filter(|violation| is_in_webhook(violation))
-        {
+        for violation in violations.iter_mut().filter(|violation| is_in_webhook(violation)) {
             violation.deferred = false;
         }
     }
@@ -112,10 +99,7 @@ fn is_malformed(violation: &Violation) -> bool {
 
 /// Whether a value is rejected because of the one that it replaces.
 fn is_forbidden_update(violation: &Violation) -> bool {
-    violation.value.is_some()
-        && violation
-            .related
-            .is_some_and(|related| related.in_old_shoot)
+    violation.value.is_some() && violation.related.is_some_and(|related| related.in_old_shoot)
 }
 
 fn is_unchanged(field: &UnknownField, context: &ValidationContext<'_, '_>) -> bool {
@@ -124,9 +108,7 @@ fn is_unchanged(field: &UnknownField, context: &ValidationContext<'_, '_>) -> bo
         Some(shoot.tree().to_json(node))
     };
     let request = &context.request;
-    request
-        .old
-        .is_some_and(|old| read(old.manifest) == read(request.new.manifest))
+    request.old.is_some_and(|old| read(old.manifest) == read(request.new.manifest))
 }
 
 fn is_in_webhook(violation: &Violation) -> bool {
@@ -172,10 +154,7 @@ fn find_existing_violations(
         is_stored: true,
         ..context.request
     };
-    let environment = ShootEnvironment {
-        run_profile_check: None,
-        ..context.environment
-    };
+    let environment = ShootEnvironment { run_profile_check: None, ..context.environment };
     let collector = request.build_collector();
     let mut context = collector
         .isolate(|| ValidationContext::new(request, context.profile, environment, &collector));

@@ -31,10 +31,7 @@ pub(super) fn validate_update(
     if context.is_deleting() && is_spec_changed(context) {
         return new
             .spec
-            .forbidden(
-                BlockedUpdate,
-                "cannot change while the Shoot is being deleted",
-            )
+            .forbidden(BlockedUpdate, "cannot change while the Shoot is being deleted")
             .is_reported();
     }
     for check in [validate_bindings, validate_control_plane_zones] {
@@ -74,10 +71,7 @@ fn validate_control_plane_zones(new: &ShootSections<'_>, old: &ShootSections<'_>
     let is_extended = !previous.is_empty() && previous.texts().all(|zone| names.contains(zone));
     if !is_zonal || was_zonal || !is_extended {
         zones
-            .forbidden(
-                Immutable,
-                "can only be cleared, or extended for zone failure tolerance",
-            )
+            .forbidden(Immutable, "can only be cleared, or extended for zone failure tolerance")
             .related(previous, "previous value");
     }
 }
@@ -89,10 +83,8 @@ fn validate_availability(context: &ValidationContext<'_, '_>, old: &ShootSection
             spec.require_unchanged(old.spec, &[FAILURE_TOLERANCE]);
         }
     } else if spec.has(AVAILABILITY) && context.is_hibernated() {
-        spec.get(FAILURE_TOLERANCE).forbidden(
-            BlockedUpdate,
-            "cannot be added while the Shoot is hibernated",
-        );
+        spec.get(FAILURE_TOLERANCE)
+            .forbidden(BlockedUpdate, "cannot be added while the Shoot is hibernated");
     }
 }
 
@@ -125,37 +117,30 @@ fn validate_node_local_dns(context: &ValidationContext<'_, '_>, old: &ShootSecti
                 && (old.pool_version(pool, defaulted).before(34) || old.uses_ipvs())
         })
     {
-        dns.forbidden(
-            BlockedUpdate,
-            "cannot be toggled because a worker pool is updated in place",
-        )
-        .help("this requires Kubernetes 1.34 or later, and a kube-proxy mode other than IPVS");
+        dns.forbidden(BlockedUpdate, "cannot be toggled because a worker pool is updated in place")
+            .help("this requires Kubernetes 1.34 or later, and a kube-proxy mode other than IPVS");
     }
 }
 
 fn validate_pending_pools(context: &ValidationContext<'_, '_>, old: &ShootSections<'_>) {
     let new = &context.new;
-    if !context
-        .status
-        .is_some_and(|status| status.has("inPlaceUpdates.pendingWorkerUpdates"))
+    if !context.status.is_some_and(|status| status.has("inPlaceUpdates.pendingWorkerUpdates"))
         || new.annotations.key(OPERATION).text() == "force-in-place-update"
     {
         return;
     }
     if new.version.is_malformed {
-        new.kubernetes.get("version").forbidden(
-            BlockedUpdate,
-            "must be valid while in-place updates are pending",
-        );
+        new.kubernetes
+            .get("version")
+            .forbidden(BlockedUpdate, "must be valid while in-place updates are pending");
         return;
     }
     let (pending, old_pools) = (context.pending_pools(), old.pools_by_name());
     let version_changed = *new.defaulted.kubernetes_version != *old.defaulted.kubernetes_version;
     let kubelet_changed =
         is_section_changed(new.kubernetes.get("kubelet"), old.kubernetes.get("kubelet"));
-    for (pool, defaulted) in new
-        .pools()
-        .filter(|(_, pool)| pool.is_in_place() && pending.contains(*pool.name))
+    for (pool, defaulted) in
+        new.pools().filter(|(_, pool)| pool.is_in_place() && pending.contains(*pool.name))
     {
         let Some((previous, previous_defaulted)) = old_pools.get(*defaulted.name) else {
             continue;
@@ -165,11 +150,8 @@ fn validate_pending_pools(context: &ValidationContext<'_, '_>, old: &ShootSectio
             || version_changed && !pool.has("kubernetes.version")
             || kubelet_changed && !pool.has("kubernetes.kubelet")
         {
-            pool.forbidden(
-                BlockedUpdate,
-                "cannot change while its in-place update is pending",
-            )
-            .help("wait for it to finish, or request the operation `force-in-place-update`");
+            pool.forbidden(BlockedUpdate, "cannot change while its in-place update is pending")
+                .help("wait for it to finish, or request the operation `force-in-place-update`");
         }
     }
 }
@@ -188,30 +170,17 @@ fn validate_encryption(context: &ValidationContext<'_, '_>, old: &ShootSections<
     let obstacles = [
         (new.wants_hibernation(), "while the Shoot is hibernated"),
         (context.is_rotating(ETCD_KEY), "during an etcd key rotation"),
-        (
-            !is_applied,
-            "until the previous encryption settings are applied",
-        ),
+        (!is_applied, "until the previous encryption settings are applied"),
         // The remaining ones apply only to the provider.
         (!context.is_ready(), "until the Shoot has been created"),
         (resources_changed, "together with the encrypted resources"),
     ];
     for (path, changed, obstacles) in [
-        (
-            "encryptionConfig.resources",
-            resources_changed,
-            &obstacles[..3],
-        ),
-        (
-            "encryptionConfig.provider.type",
-            provider_changed,
-            &obstacles[..],
-        ),
+        ("encryptionConfig.resources", resources_changed, &obstacles[..3]),
+        ("encryptionConfig.provider.type", provider_changed, &obstacles[..]),
     ] {
         if let Some((_, condition)) = obstacles.iter().find(|(applies, _)| changed && *applies) {
-            new.api_server
-                .get(path)
-                .forbidden(BlockedUpdate, format!("cannot change {condition}"));
+            new.api_server.get(path).forbidden(BlockedUpdate, format!("cannot change {condition}"));
         }
     }
 }

@@ -19,9 +19,8 @@ impl VersionGuard {
     /// `version` is the value of `field` after defaulting.
     pub(crate) fn new(field: ShootField<'_>, version: &str) -> Self {
         let dots = version.bytes().filter(|byte| *byte == b'.').count();
-        let minor = normalised::number(version)
-            .filter(|_| dots > 0)
-            .map(|number| match number.major {
+        let minor =
+            normalised::number(version).filter(|_| dots > 0).map(|number| match number.major {
                 0 => 0,
                 1 => number.minor,
                 _ => u64::from(u32::MAX),
@@ -67,9 +66,6 @@ impl VersionGuard {
         if !self.before(minor) {
             return ViolationHandle::default();
         }
-        field.forbidden(
-            UnavailableInVersion,
-            format!("requires Kubernetes 1.{minor} or later"),
-        )
+        field.forbidden(UnavailableInVersion, format!("requires Kubernetes 1.{minor} or later"))
     }
 }

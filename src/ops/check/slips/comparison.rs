@@ -12,9 +12,7 @@ pub(crate) fn compare_landscapes(
     let mut slips = Vec::new();
     slips.resize_with(landscapes.len(), LandscapeSlips::default);
     if landscapes.len() < 2 && order.is_empty()
-        || landscapes
-            .iter()
-            .all(|one| one.list_profile_files(one.new, one.old).is_empty())
+        || landscapes.iter().all(|one| one.list_profile_files(one.new, one.old).is_empty())
     {
         return slips;
     }
@@ -26,10 +24,8 @@ pub(crate) fn compare_landscapes(
             (parse(one.old, one.new), parse(one.new, &[]))
         })
         .collect();
-    let decoded: Vec<_> = parsed
-        .iter()
-        .map(|(old, new)| (Landscape::new(old), Landscape::new(new)))
-        .collect();
+    let decoded: Vec<_> =
+        parsed.iter().map(|(old, new)| (Landscape::new(old), Landscape::new(new))).collect();
     let profiles: Vec<_> = landscapes
         .iter()
         .zip(&decoded)
@@ -43,9 +39,7 @@ pub(crate) fn compare_landscapes(
                 .filter(|(position, _)| *position != index)
                 .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
                 .collect();
-            slips
-                .warnings
-                .extend(images::compare_images(profile, &others));
+            slips.warnings.extend(images::compare_images(profile, &others));
             promotion::check_promotions(profile, &others, order, &loaded, slips);
         }
     }

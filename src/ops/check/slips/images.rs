@@ -69,10 +69,7 @@ pub(super) fn compare_images<'a>(
     }
     let others = others.iter().map(|other| {
         let index = ImageIndex::new(*other);
-        OtherLandscape {
-            shared_regions: own.find_shared_regions(&index),
-            index,
-        }
+        OtherLandscape { shared_regions: own.find_shared_regions(&index), index }
     });
     let others: Vec<_> = others.collect();
     let added = own.images.iter().filter(|image| image.is_new);
@@ -86,10 +83,7 @@ pub(super) fn compare_images<'a>(
         let report = first.report(mismatches.len());
         SlipFinding::new(slip, &landscape_mismatch::RULE, profile.new.item, report)
     };
-    group_by_key(mismatches)
-        .into_iter()
-        .filter_map(warn)
-        .collect()
+    group_by_key(mismatches).into_iter().filter_map(warn).collect()
 }
 
 /// What a landscape has deployed outranks what the change adds. Otherwise, the majority is right.
@@ -125,12 +119,7 @@ impl<'a> ImageIndex<'a> {
             by_slot.entry(image.slot).or_default().push(*image);
             by_reference.entry(reference).or_default().push(*image);
         }
-        Self {
-            profile,
-            images,
-            by_slot,
-            by_reference,
-        }
+        Self { profile, images, by_slot, by_reference }
     }
 
     /// The entry with the same reference in the same slot.
@@ -151,9 +140,7 @@ impl<'a> ImageIndex<'a> {
             *balance.entry(image.slot.region).or_default() += change;
         }
         let regions = self.images.iter().map(|image| image.slot.region);
-        regions
-            .filter(|region| balance.get(region).is_some_and(|sum| *sum > 0))
-            .collect()
+        regions.filter(|region| balance.get(region).is_some_and(|sum| *sum > 0)).collect()
     }
 }
 
@@ -174,20 +161,12 @@ impl<'a> OtherLandscape<'a> {
         // `lint` compares the entries that this landscape has too.
         let is_foreign = |other: &&MappedImage<'a>| index.find(other).is_none();
         let same_reference = theirs.by_reference.get(*own.usage.artifact);
-        let same_reference = same_reference
-            .filter(|_| own.is_pinned)
-            .into_iter()
-            .flatten();
+        let same_reference = same_reference.filter(|_| own.is_pinned).into_iter().flatten();
         let same_slot = theirs.by_slot.get(&slot);
         let same_slot = same_slot.filter(|_| self.shared_regions.contains(slot.region));
-        let mut candidates = same_reference
-            .filter(contradicts)
-            .chain(same_slot.into_iter().flatten());
-        Some(Mismatch {
-            own,
-            other: *candidates.find(is_foreign)?,
-            profile: theirs.profile,
-        })
+        let mut candidates =
+            same_reference.filter(contradicts).chain(same_slot.into_iter().flatten());
+        Some(Mismatch { own, other: *candidates.find(is_foreign)?, profile: theirs.profile })
     }
 }
 
@@ -249,11 +228,8 @@ impl Mismatch<'_> {
                 quoted(other.region)
             ),
         };
-        let mut message = format!(
-            "provider image {} of {} {problem}",
-            quoted(*artifact),
-            name(own)
-        );
+        let mut message =
+            format!("provider image {} of {} {problem}", quoted(*artifact), name(own));
         if count > 1 {
             let others = pluralize(count - 1, "other reference");
             message = format!("{message} (and {others} of this version)");
@@ -261,13 +237,9 @@ impl Mismatch<'_> {
         let (image, version) = self.own.position;
         let path = FieldPath::from("spec.providerConfig.machineImages").index(image);
         let place = self.profile.new.place(self.other.usage.artifact.span);
-        FindingBuilder::new(
-            artifact.span,
-            path.field("versions").index(version),
-            message,
-        )
-        .value(*artifact)
-        .also_in(place, format!("the entry in landscape {landscape}"))
-        .help("compare the image references of the version in both landscapes")
+        FindingBuilder::new(artifact.span, path.field("versions").index(version), message)
+            .value(*artifact)
+            .also_in(place, format!("the entry in landscape {landscape}"))
+            .help("compare the image references of the version in both landscapes")
     }
 }

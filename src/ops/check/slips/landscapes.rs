@@ -64,13 +64,7 @@ impl<'a> LandscapeFiles<'a> {
                 true => list_profiles(old).find(|old| old.name() == new.name()),
                 false => Some(new),
             };
-            LandscapeProfile {
-                landscape: self.name,
-                settings: self.settings,
-                new,
-                old,
-                is_edited,
-            }
+            LandscapeProfile { landscape: self.name, settings: self.settings, new, old, is_edited }
         };
         list_profiles(new).map(pair).collect()
     }
@@ -105,9 +99,7 @@ impl LandscapeProfile<'_> {
         let candidates: Vec<_> = candidates.iter().filter(has_type).copied().collect();
         match candidates[..] {
             [only] if siblings.iter().filter(has_type).count() == 1 => Some(only),
-            _ => candidates
-                .into_iter()
-                .find(|other| other.new.name() == self.new.name()),
+            _ => candidates.into_iter().find(|other| other.new.name() == self.new.name()),
         }
     }
 }

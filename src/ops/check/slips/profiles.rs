@@ -99,9 +99,7 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
         if let Some((index, name)) = changed {
             let finding = &mut **finding;
             std::mem::swap(&mut finding.place, &mut finding.related[0].place);
-            finding.field = FieldPath::from("spec.machineTypes")
-                .index(index)
-                .field("name");
+            finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
             finding.value = Some(name);
         }
     }
@@ -134,32 +132,26 @@ pub(super) fn find_empty_regions(
         };
         let known: HashSet<_> = old.profile.regions.iter().map(|old| *old.name).collect();
         let regions = new.profile.regions.iter().enumerate();
-        let mut added: Vec<_> = regions
-            .filter(|(_, region)| !known.contains(*region.name))
-            .collect();
+        let mut added: Vec<_> =
+            regions.filter(|(_, region)| !known.contains(*region.name)).collect();
         let entries = || artifacts.config.entries().map(|(_, _, entry)| entry);
         if added.is_empty()
-            || entries()
-                .flat_map(list_global_references)
-                .any(|image| !image.value.is_empty())
+            || entries().flat_map(list_global_references).any(|image| !image.value.is_empty())
         {
             continue;
         }
         let mappings = entries().flat_map(ProviderVersion::mappings);
         let mapped: HashSet<_> = mappings.map(|mapping| *mapping.name).collect();
         added.retain(|(_, region)| !mapped.is_empty() && !mapped.contains(*region.name));
-        let reported = assessment
-            .items
-            .iter()
-            .find_map(|item| match &item.content {
-                ItemContent::Finding(finding)
-                    if finding.rule == no_artifact::RULE.name
-                        && finding.subject == *object.item.subject() =>
-                {
-                    Some(finding.severity)
-                }
-                _ => None,
-            });
+        let reported = assessment.items.iter().find_map(|item| match &item.content {
+            ItemContent::Finding(finding)
+                if finding.rule == no_artifact::RULE.name
+                    && finding.subject == *object.item.subject() =>
+            {
+                Some(finding.severity)
+            }
+            _ => None,
+        });
         for (index, region) in added {
             let slip = Slip::EmptyRegion((*region.name).to_owned());
             if let Some(severity) = reported {

@@ -23,9 +23,7 @@ use crate::ops::assessment::{SkippedStage, Slip};
 const USUAL_STAGES: [&[&str]; 4] = [
     &["dev", "development", "sandbox", "lab"],
     &["test", "testing", "qa", "int", "integration"],
-    &[
-        "stage", "staging", "canary", "preprod", "nonprod", "pre", "non",
-    ],
+    &["stage", "staging", "canary", "preprod", "nonprod", "pre", "non"],
     &["live", "prod", "production", "prd"],
 ];
 
@@ -62,9 +60,7 @@ fn list_promotions<'a>(profile: &'a LandscapeProfile<'a>) -> Vec<Promotion<'a>> 
         return Vec::new();
     };
     let images = profile.new.spec.machine_images.iter();
-    let images = images
-        .map(|image| *image.name)
-        .filter(|name| !name.is_empty());
+    let images = images.map(|image| *image.name).filter(|name| !name.is_empty());
     let mut promotions = Vec::new();
     for image in std::iter::once("").chain(images) {
         let previous = list_versions(old, image);
@@ -75,12 +71,7 @@ fn list_promotions<'a>(profile: &'a LandscapeProfile<'a>) -> Vec<Promotion<'a>> 
             if classification == Classification::Supported
                 && !is_released(&previous, *entry.version, time, now)
             {
-                promotions.push(Promotion {
-                    profile,
-                    image,
-                    entry,
-                    time,
-                });
+                promotions.push(Promotion { profile, image, entry, time });
             }
         }
     }
@@ -102,10 +93,7 @@ fn find_release<'a>(
     entry: &ExpirableVersion<'a>,
     now: Time,
 ) -> Option<(Time, CurrentClassification<'a>)> {
-    let later = entry
-        .transitions()
-        .into_iter()
-        .filter(|(time, _)| *time >= now);
+    let later = entry.transitions().into_iter().filter(|(time, _)| *time >= now);
     let mut stages = std::iter::once((now, entry.classification_at(now)))
         .chain(later.map(|(time, classification)| (just_after(time), classification)));
     stages.find(|(_, stage)| {
@@ -141,10 +129,7 @@ impl<'a> Promotion<'a> {
     }
 
     fn is_released_in(&self, manifest: ProfileManifest<'a>) -> bool {
-        let (versions, now) = (
-            list_versions(manifest, self.image),
-            self.profile.settings.now,
-        );
+        let (versions, now) = (list_versions(manifest, self.image), self.profile.settings.now);
         is_released(&versions, *self.entry.version, self.time, now)
     }
 

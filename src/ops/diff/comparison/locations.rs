@@ -52,10 +52,7 @@ fn locate_name(name: Place, map: &SourceMap<'_>) -> Option<Place> {
 
 /// Without its override, an entry is located in the parent, which may not have changed.
 fn locate_dropped_overrides(details: &mut ObjectDetails<'_>, file: FileId, map: &SourceMap<'_>) {
-    let changes = details
-        .changes
-        .iter_mut()
-        .flat_map(|change| &mut change.new);
+    let changes = details.changes.iter_mut().flat_map(|change| &mut change.new);
     let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
     for place in changes.chain(risks).filter(|place| place.file != file) {
         *place = map.locate_dropped_entry(file, *place).unwrap_or(*place);
@@ -73,11 +70,7 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
         locate_risks(risks, reach, map);
         locate_question(question, map);
     }
-    for field in details
-        .unanalyzed
-        .iter_mut()
-        .chain(&mut details.other_edits)
-    {
+    for field in details.unanalyzed.iter_mut().chain(&mut details.other_edits) {
         field.place = map.locate_edit(field.place, &[&field.path], Reach::Entry);
     }
 }

@@ -31,10 +31,8 @@ const NAMED_KINDS: [&str; 8] = [
 ];
 /// The fields of a profile that admission reads in ways which the simulation may not know, each with
 /// the words of such a rejection.
-const UNMODELED_FIELDS: [(&str, &[&str]); 2] = [
-    ("providerConfig", PROVIDER_CONFIG_TOPICS),
-    ("seedSelector", &["seed"]),
-];
+const UNMODELED_FIELDS: [(&str, &[&str]); 2] =
+    [("providerConfig", PROVIDER_CONFIG_TOPICS), ("seedSelector", &["seed"])];
 
 /// Identifies a rejection in both simulations.
 pub(super) type RejectionKey = (&'static str, Place);
@@ -107,11 +105,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         let rejections = self.alone[kind as usize].get_or_init(|| {
             let keep_kind = |change: &ObjectChange<'a>| match change.new.or(change.old) {
                 Some(item) if item.object.kind == kind => *change,
-                _ => ObjectChange {
-                    new: change.old,
-                    is_changed: false,
-                    ..*change
-                },
+                _ => ObjectChange { new: change.old, is_changed: false, ..*change },
             };
             let changes: Vec<_> = self.changes.iter().map(keep_kind).collect();
             let store = Store::new(self.paired.sources, self.settings)
@@ -119,10 +113,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
             let results = simulate_changes(store, &changes, self.exports, false).objects;
             let results = results.iter().map(|result| {
                 let rejections = result.findings.iter().filter(|error| is_rejection(error));
-                (
-                    result.request.id,
-                    rejections.map(identify_rejection).collect(),
-                )
+                (result.request.id, rejections.map(identify_rejection).collect())
             });
             results.collect()
         });
@@ -158,13 +149,9 @@ impl<'d, 'a> Dependencies<'d, 'a> {
         };
         let profile = self.list_profiles(item).into_iter().find(may_explain);
         let profile = profile.and_then(|pair| pair.item()).map(name_object);
-        let namespace = || {
-            self.find_added_namespace(item)
-                .filter(|_| reason.mentions(list_topics(PROJECT)))
-        };
-        profile
-            .or_else(namespace)
-            .or_else(|| self.find_other_kind(item, &reason))
+        let namespace =
+            || self.find_added_namespace(item).filter(|_| reason.mentions(list_topics(PROJECT)));
+        profile.or_else(namespace).or_else(|| self.find_other_kind(item, &reason))
     }
 
     /// Names a changed profile that an object uses, or a changed user of a profile.

@@ -37,9 +37,9 @@ fn select_entry<'t>(field: Cursor<'t>, selector: &str) -> Option<Cursor<'t>> {
     let entries = field.list(|entry| entry).value;
     match selector.split_once('=') {
         _ if field.value() == NodeValue::Mapping => Some(field.field(selector)),
-        Some((key, value)) => entries
-            .into_iter()
-            .find(|entry| *entry.field(key).string() == value.trim_matches('"')),
+        Some((key, value)) => {
+            entries.into_iter().find(|entry| *entry.field(key).string() == value.trim_matches('"'))
+        }
         None => entries.get(selector.parse::<usize>().ok()?).copied(),
     }
 }

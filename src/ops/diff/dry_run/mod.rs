@@ -97,11 +97,7 @@ pub(crate) struct ServerDryRun<'s> {
 
 impl<'s> ServerDryRun<'s> {
     pub(crate) fn new(send: &'s dyn Fn(&DryRunRequest) -> DryRunAnswer) -> Self {
-        Self {
-            send,
-            results: RefCell::default(),
-            failure: RefCell::default(),
-        }
+        Self { send, results: RefCell::default(), failure: RefCell::default() }
     }
 
     pub(crate) fn take_results(&self) -> Vec<DryRunResult> {
@@ -137,9 +133,7 @@ impl<'s> ServerDryRun<'s> {
                 details.risks.clear();
                 details.updates.clear();
             }
-            details
-                .changes
-                .retain(|change| change.rejection_scope().is_none());
+            details.changes.retain(|change| change.rejection_scope().is_none());
         }
     }
 
@@ -159,10 +153,7 @@ impl<'s> ServerDryRun<'s> {
         let pairs = paired.pairs.iter().enumerate();
         for (id, pair) in pairs.filter(|(_, pair)| pair.is_selected_change()) {
             let Some(item) = pair.item() else { continue };
-            let stored = paired
-                .exports
-                .iter()
-                .find(|other| other.key() == item.key());
+            let stored = paired.exports.iter().find(|other| other.key() == item.key());
             let request = match pair.new {
                 Some(manifest) => build_request(manifest, stored, paired.sources),
                 None => Err(SkipReason::Removed),
@@ -221,11 +212,7 @@ struct ObjectReview<'r, 'a> {
 impl ObjectReview<'_, '_> {
     fn weigh(&mut self, answer: DryRunAnswer) -> Result<DryRunOutcome, DryRunFailure> {
         let subject = Arc::clone(self.item.subject());
-        let fail = |message, is_forbidden| DryRunFailure {
-            subject,
-            message,
-            is_forbidden,
-        };
+        let fail = |message, is_forbidden| DryRunFailure { subject, message, is_forbidden };
         match answer {
             DryRunAnswer::Accepted { warnings } => {
                 self.warnings = warnings;
@@ -248,10 +235,7 @@ impl ObjectReview<'_, '_> {
     }
 
     fn list_predicted(&self) -> HashSet<RejectionKey> {
-        let predicted = self
-            .findings
-            .iter()
-            .filter(|error| self.is_predicted(error));
+        let predicted = self.findings.iter().filter(|error| self.is_predicted(error));
         predicted.map(identify_rejection).collect()
     }
 
@@ -261,10 +245,7 @@ impl ObjectReview<'_, '_> {
     }
 
     fn build_finding(&self, code: &'static str, span: Span, message: String) -> Finding {
-        let place = Place {
-            file: self.item.file,
-            span,
-        };
+        let place = Place { file: self.item.file, span };
         Finding {
             subject: Arc::clone(self.item.subject()),
             ..Finding::without_rule(code, Severity::Warning, Origin::Change, place, message)
@@ -320,8 +301,7 @@ impl ObjectReview<'_, '_> {
             let mut changed = self.paired.new.files.iter();
             !is_own && changed.any(|file| file.file == place.file)
         };
-        self.neighbor_rejections
-            .contains(&identify_rejection(finding))
+        self.neighbor_rejections.contains(&identify_rejection(finding))
             && !finding.related.iter().any(|label| is_changed(label.place))
     }
 

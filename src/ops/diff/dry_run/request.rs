@@ -90,10 +90,7 @@ pub(super) fn build_request(
     // An item of a typed list has neither.
     fields.insert("apiVersion".to_owned(), API_VERSION.into());
     fields.insert("kind".to_owned(), object.kind.as_str().into());
-    Ok(DryRunRequest {
-        manifest: Json::Object(fields),
-        verb,
-    })
+    Ok(DryRunRequest { manifest: Json::Object(fields), verb })
 }
 
 fn select_mode(

@@ -52,10 +52,7 @@ impl<'r> Reason<'r> {
             .split_once("\" is forbidden: ")
             .filter(|(object, _)| object.matches(' ').count() == 1)
             .map_or(message, |(_, text)| text);
-        Self {
-            text,
-            folded: text.to_lowercase().replace(' ', ""),
-        }
+        Self { text, folded: text.to_lowercase().replace(' ', "") }
     }
 
     pub(super) fn mentions(&self, topics: &[&str]) -> bool {

@@ -68,9 +68,7 @@ impl<'a> NodePlan<'a> {
         snapshot: &Snapshot<'a>,
     ) {
         let shoots = self.shoots.iter();
-        let shoots: HashMap<_, _> = shoots
-            .map(|shoot| (shoot.item.object_id(), shoot))
-            .collect();
+        let shoots: HashMap<_, _> = shoots.map(|shoot| (shoot.item.object_id(), shoot)).collect();
         let profiles: HashSet<_> = self
             .pools()
             .filter(|pool| pool.is_caused_by_profile())
@@ -87,9 +85,7 @@ impl<'a> NodePlan<'a> {
             };
             details.other_edits.extend(fields.extract_if(.., is_known));
             if let Some(shoot) = shoot {
-                details
-                    .other_edits
-                    .retain(|field| !shoot.states(&field.path));
+                details.other_edits.retain(|field| !shoot.states(&field.path));
             } else if fields.iter().any(|field| is_profile_field(&field.section))
                 && snapshot.has_shoots(object.item)
             {
@@ -103,9 +99,7 @@ impl<'a> NodePlan<'a> {
                 }
             }
             let sections: HashSet<_> = fields.iter().map(|field| &field.section).collect();
-            object
-                .not_judged
-                .retain(|section| sections.contains(section));
+            object.not_judged.retain(|section| sections.contains(section));
             details.affects_nodes = object.state == ChangeState::Changed
                 && (shoots.contains_key(&id) || profiles.contains(&id));
         }

@@ -18,20 +18,13 @@ pub(super) fn find_renamed_pools<'a>(
     let [removed, added] = [(old, new), (new, old)].map(|(shoot, other)| {
         let names: HashSet<&str> = other.pools.iter().map(|pool| pool.name).collect();
         let pools = shoot.pools.iter();
-        pools
-            .filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name))
-            .collect::<Vec<_>>()
+        pools.filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name)).collect::<Vec<_>>()
     });
     let pairs = pair_by_keys(removed, added, 3, |pool, pass| {
-        (
-            (pass < 2).then_some(pool.machine_type),
-            (pass == 0).then(|| pool.zones.clone()),
-        )
+        ((pass < 2).then_some(pool.machine_type), (pass == 0).then(|| pool.zones.clone()))
     });
     let names = pairs.into_iter();
-    names
-        .map(|pools| pools.map(|pool| pool.name.to_owned()))
-        .collect()
+    names.map(|pools| pools.map(|pool| pool.name.to_owned())).collect()
 }
 
 /// Pairs each removed Shoot with an added one in the same region that has the same pool names and
@@ -41,9 +34,7 @@ pub(super) fn find_renamed_shoots(
     sources: &Sources,
 ) -> Vec<Revisions<usize>> {
     let select = |is_selected: fn(&ShootEvent) -> bool| -> Vec<_> {
-        (0..shoots.len())
-            .filter(|index| is_selected(&shoots[*index].event))
-            .collect()
+        (0..shoots.len()).filter(|index| is_selected(&shoots[*index].event)).collect()
     };
     let removed = select(|event| matches!(event, ShootEvent::Deleted(_)));
     let added = select(|event| matches!(event, ShootEvent::Created));
@@ -74,16 +65,11 @@ fn pair_by_keys<T: Copy, K: Eq + Hash>(
         }
         let mut candidates: HashMap<K, VecDeque<usize>> = HashMap::new();
         for (index, item) in added.iter().enumerate() {
-            candidates
-                .entry(key(*item, pass))
-                .or_default()
-                .push_back(index);
+            candidates.entry(key(*item, pass)).or_default().push_back(index);
         }
         let mut unpaired: Vec<Option<T>> = added.into_iter().map(Some).collect();
         removed.retain(|old| {
-            let index = candidates
-                .get_mut(&key(*old, pass))
-                .and_then(VecDeque::pop_front);
+            let index = candidates.get_mut(&key(*old, pass)).and_then(VecDeque::pop_front);
             let new = index.and_then(|index| unpaired[index].take());
             pairs.extend(new.map(|new| Revisions::new(*old, new)));
             new.is_none()

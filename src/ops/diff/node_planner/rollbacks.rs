@@ -22,9 +22,7 @@ pub(super) fn find_image_rollbacks(
     let (written, running) = (index_pools(&written), index_pools(&stored.pools));
     let rollbacks = applied.pools.iter().filter_map(|pool| {
         let running = running.get(pool.name)?;
-        let is_lowered = written
-            .get(pool.name)
-            .is_some_and(|old| is_older(pool, old));
+        let is_lowered = written.get(pool.name).is_some_and(|old| is_older(pool, old));
         (is_older(pool, running) && !is_lowered && !was_applied(stored, running)).then(|| {
             ImageRollback {
                 pool: pool.name.to_owned(),
@@ -51,10 +49,7 @@ fn is_older(pool: &PoolState<'_>, other: &PoolState<'_>) -> bool {
 fn was_applied(stored: &ShootState<'_>, pool: &PoolState<'_>) -> bool {
     let annotation = field_at(stored.object, "metadata.annotations").field(LAST_APPLIED);
     let manifest: Value = serde_json::from_str(*annotation.string()).unwrap_or_default();
-    let mut workers = manifest["spec"]["provider"]["workers"]
-        .as_array()
-        .into_iter()
-        .flatten();
+    let mut workers = manifest["spec"]["provider"]["workers"].as_array().into_iter().flatten();
     workers.any(|worker| {
         worker["name"] == pool.name && worker["machine"]["image"]["version"] == pool.image_version
     })

@@ -91,9 +91,8 @@ pub(super) fn plan_shoots<'a>(
             && !rejected.contains(&(item.file, item.object.qualified()))
     });
     let profiles = Revisions::from_fn(|side| {
-        let shoots = candidates
-            .iter()
-            .filter_map(|shoot| Revisions::new(shoot.old, shoot.new)[side]);
+        let shoots =
+            candidates.iter().filter_map(|shoot| Revisions::new(shoot.old, shoot.new)[side]);
         let mut seen = HashSet::new();
         shoots
             .filter_map(|shoot| shoot.profile)
@@ -111,18 +110,11 @@ pub(super) fn plan_shoots<'a>(
         catalogs.collect()
     });
     let plan = |batch: &[Candidate<'a>]| -> Vec<ShootPlan<'a>> {
-        let plans = batch
-            .iter()
-            .filter_map(|shoot| plan_shoot(shoot, &catalogs, revisions));
+        let plans = batch.iter().filter_map(|shoot| plan_shoot(shoot, &catalogs, revisions));
         plans.collect()
     };
-    let batches = threads::parallel_map(
-        &candidates,
-        threads::MOST,
-        SHOOTS_PER_TASK,
-        plan,
-        &mut |_, _| {},
-    );
+    let batches =
+        threads::parallel_map(&candidates, threads::MOST, SHOOTS_PER_TASK, plan, &mut |_, _| {});
     batches.into_iter().flatten().collect()
 }
 
@@ -132,28 +124,16 @@ fn build_candidate<'a>(
     scope: ComparisonScope,
     revisions: &'a ComparedRevisions<'a>,
 ) -> Candidate<'a> {
-    let stored = manifests
-        .new
-        .and_then(|new| revisions.stored_shoots.get(&new.object_id()));
+    let stored = manifests.new.and_then(|new| revisions.stored_shoots.get(&new.object_id()));
     // A placeholder can be compared with the old manifest, but not with a stored value.
     let stored =
         stored.filter(|_| manifests.old.is_none() || first_unreadable_field(item).is_none());
     let Revisions { old, new } = Revisions::from_fn(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
         let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
-        Some(ShootRevision {
-            content,
-            profile: profile.ok(),
-        })
+        Some(ShootRevision { content, profile: profile.ok() })
     });
-    Candidate {
-        item,
-        old_manifest: manifests.old,
-        old,
-        new,
-        scope,
-        changed_profile: None,
-    }
+    Candidate { item, old_manifest: manifests.old, old, new, scope, changed_profile: None }
 }
 
 fn find_changed_shoots<'a>(
@@ -165,18 +145,13 @@ fn find_changed_shoots<'a>(
         let requests = match pair.state {
             ChangeState::Same => continue,
             // To the API server, an object with a different name is a new object.
-            ChangeState::Renamed => vec![
-                Revisions::new(pair.old, None),
-                Revisions::new(None, pair.new),
-            ],
+            ChangeState::Renamed => {
+                vec![Revisions::new(pair.old, None), Revisions::new(None, pair.new)]
+            }
             _ => vec![Revisions::new(pair.old, pair.new)],
         };
         for manifests in requests {
-            if let Some(item) = manifests
-                .new
-                .or(manifests.old)
-                .filter(|item| item.is_shoot())
-            {
+            if let Some(item) = manifests.new.or(manifests.old).filter(|item| item.is_shoot()) {
                 let scope = ComparisonScope::Everything;
                 candidates.push(build_candidate(item, manifests, scope, revisions));
             }
@@ -188,9 +163,8 @@ fn find_changed_shoots<'a>(
 /// The stored Shoot decides which pools a deletion removes, and whether it is confirmed.
 fn use_exports_of_deleted<'a>(candidates: &mut [Candidate<'a>], exports: &'a [DecodedObject<'a>]) {
     let deleted = candidates.iter_mut().filter(|shoot| shoot.new.is_none());
-    let mut deleted: HashMap<_, _> = deleted
-        .filter_map(|shoot| Some((shoot.item.key(), shoot.old.as_mut()?)))
-        .collect();
+    let mut deleted: HashMap<_, _> =
+        deleted.filter_map(|shoot| Some((shoot.item.key(), shoot.old.as_mut()?))).collect();
     for export in exports {
         if let Some(old) = deleted.get_mut(&export.key()) {
             old.content = export;
@@ -227,15 +201,10 @@ fn find_reached_shoots<'a>(
 }
 
 fn sends_partial_version(shoot: &DecodedObject<'_>, sources: &Sources) -> bool {
-    let (versions, kept) = (
-        ShootVersions::read(shoot.cursor()),
-        KeptFields::for_object(shoot, sources),
-    );
+    let (versions, kept) =
+        (ShootVersions::read(shoot.cursor()), KeptFields::for_object(shoot, sources));
     let is_sent = |field: &VersionField<'_>| !kept.contains(field.path().steps());
-    versions
-        .fields
-        .iter()
-        .any(|field| field.is_partial() && is_sent(field))
+    versions.fields.iter().any(|field| field.is_partial() && is_sent(field))
 }
 
 fn node_settings<'a>(
@@ -251,18 +220,12 @@ fn node_settings<'a>(
 
 impl<'a> ShootRevision<'a> {
     fn catalog<'c>(self, catalogs: &'c Catalogs<'a>) -> ProfileAvailability<'c, 'a> {
-        let catalog = self
-            .profile
-            .and_then(|profile| catalogs.get(&profile.item.object_id()));
-        catalog.map_or(
-            ProfileAvailability::Absent { family: None },
-            ProfileAvailability::Offer,
-        )
+        let catalog = self.profile.and_then(|profile| catalogs.get(&profile.item.object_id()));
+        catalog.map_or(ProfileAvailability::Absent { family: None }, ProfileAvailability::Offer)
     }
 
     fn profile_settings(self) -> Option<ProfileNodeSettings<'a>> {
-        self.profile
-            .map(|profile| node_settings(profile.item, profile.parent))
+        self.profile.map(|profile| node_settings(profile.item, profile.parent))
     }
 
     fn state(self, shoot: &Shoot<'a>) -> ShootState<'a> {
@@ -302,10 +265,8 @@ fn plan_shoot<'a: 'm, 'm>(
     let export = stored.filter(|stored| stored.is_stored_state(revisions.sources));
     match (shoot.old, shoot.new) {
         (Some(old), Some(new)) => {
-            let Revisions {
-                old: before,
-                new: after,
-            } = updated_states(shoot, Revisions::new(old, new), catalogs, revisions);
+            let Revisions { old: before, new: after } =
+                updated_states(shoot, Revisions::new(old, new), catalogs, revisions);
             plan.pools = compare_pools(&before, &after, shoot.scope);
             if before.is_hibernated() == after.is_hibernated() {
                 remove_unsized_pools(&mut plan.pools, new.content);
@@ -327,9 +288,7 @@ fn plan_shoot<'a: 'm, 'm>(
                 {
                     return None;
                 }
-                _ => ShootEvent::Updated {
-                    renamed_pools: find_renamed_pools(&before, &after),
-                },
+                _ => ShootEvent::Updated { renamed_pools: find_renamed_pools(&before, &after) },
             };
         }
         (Some(old), None) => {
@@ -355,10 +314,7 @@ fn remove_unsized_pools(pools: &mut Vec<PoolChange>, shoot: &DecodedObject<'_>) 
         let maximum = pool.field("maximum");
         maximum.is_set() && maximum.integer().is_none()
     };
-    let names = workers
-        .iter()
-        .filter(is_unsized)
-        .map(|pool| *pool.field("name").string());
+    let names = workers.iter().filter(is_unsized).map(|pool| *pool.field("name").string());
     let names: HashSet<&str> = names.collect();
     pools.retain(|pool| !names.contains(pool.name.as_str()));
 }
@@ -367,10 +323,7 @@ impl<'a> Candidate<'a> {
     /// Whether all unknown values are placeholders that both revisions have, and so stay the same.
     fn is_comparable(&self) -> bool {
         let mut sides = self.old.iter().chain(&self.new);
-        if sides
-            .clone()
-            .all(|side| first_unreadable_field(side.content).is_none())
-        {
+        if sides.clone().all(|side| first_unreadable_field(side.content).is_none()) {
             return true;
         }
         sides.all(|side| side.content.lacks_only_placeholders())
@@ -382,16 +335,10 @@ impl<'a> Candidate<'a> {
 
     fn list_purposes(&self) -> Vec<&'a str> {
         let read = |item: &DecodedObject<'a>| {
-            *item
-                .cursor()
-                .field("spec")
-                .field("purpose")
-                .optional_string()
+            *item.cursor().field("spec").field("purpose").optional_string()
         };
         // A manifest that omits the purpose keeps the stored one.
-        let stored = self
-            .old
-            .map(|old| read(old.content).unwrap_or(SHOOT_PURPOSES[0]));
+        let stored = self.old.map(|old| read(old.content).unwrap_or(SHOOT_PURPOSES[0]));
         let manifests = self.old_manifest.into_iter().chain([self.item]);
         manifests.filter_map(read).chain(stored).collect()
     }
@@ -434,10 +381,9 @@ fn updated_states<'m>(
         ComparisonScope::Everything if has_full_versions(&stored) => old.state(&stored),
         ComparisonScope::Everything => old.state(&default_shoot(&stored, profiles.old).shoot),
         // What the next apply does even without the profile change is not its effect.
-        ComparisonScope::Profile => ShootState {
-            profile: old.profile_settings(),
-            ..apply(profiles.old)
-        },
+        ComparisonScope::Profile => {
+            ShootState { profile: old.profile_settings(), ..apply(profiles.old) }
+        }
     };
     let mut after = apply(profiles.new);
     if new.profile.is_none() {

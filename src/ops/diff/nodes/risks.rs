@@ -39,10 +39,7 @@ pub(crate) struct PlannedRemoval<'a> {
 
 impl<'a> PlannedRemoval<'a> {
     pub(crate) fn affected_pool(self) -> AffectedPool<'a> {
-        AffectedPool {
-            pool: &self.removal.name,
-            ..self.shoot.affected()
-        }
+        AffectedPool { pool: &self.removal.name, ..self.shoot.affected() }
     }
 }
 
@@ -65,10 +62,9 @@ impl<'a> NodeRisk<'a> {
     pub(crate) fn affected_pools(&self) -> Vec<AffectedPool<'a>> {
         match self {
             Self::RenamedShoot { deleted, .. } => vec![deleted.affected()],
-            Self::Handover(shoots) => shoots
-                .iter()
-                .map(|shoot| AffectedPool::whole(shoot.item))
-                .collect(),
+            Self::Handover(shoots) => {
+                shoots.iter().map(|shoot| AffectedPool::whole(shoot.item)).collect()
+            }
             Self::RenamedPool { deleted: pool, .. } | Self::ShrinkingZone(pool) => {
                 vec![pool.affected_pool()]
             }
@@ -107,9 +103,9 @@ impl<'a> NodeRisk<'a> {
             Self::ImageRollback(rollback, pools) => {
                 split(keys, pools, |pools| Self::ImageRollback(rollback, pools))
             }
-            Self::RejectedDeletion(obstacle, shoots) => split(keys, shoots, |shoots| {
-                Self::RejectedDeletion(obstacle, shoots)
-            }),
+            Self::RejectedDeletion(obstacle, shoots) => {
+                split(keys, shoots, |shoots| Self::RejectedDeletion(obstacle, shoots))
+            }
             Self::RemovedShoots(shoots) => split(keys, shoots, Self::RemovedShoots),
             Self::RemovedPools(pools) => split(keys, pools, Self::RemovedPools),
             Self::Hibernation(group) => split(keys, group, Self::Hibernation),

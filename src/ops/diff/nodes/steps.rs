@@ -48,10 +48,7 @@ impl<'a> PlannedPool<'a> {
 
     /// Whether added zones take running nodes from a zone, although neither bound is lowered.
     fn shrinks_zone(self) -> bool {
-        let Revisions {
-            old: before,
-            new: after,
-        } = self.change.sizes();
+        let Revisions { old: before, new: after } = self.change.sizes();
         let mut causes = self.change.size_causes();
         causes.any(|cause| matches!(cause.kind, CauseKind::ZonesAdded(_)))
             && self.change.removed_nodes().minimum > 0
@@ -60,20 +57,14 @@ impl<'a> PlannedPool<'a> {
     }
 
     pub(crate) fn affected_pool(self) -> AffectedPool<'a> {
-        AffectedPool {
-            pool: &self.change.name,
-            ..AffectedPool::whole(self.shoot.item)
-        }
+        AffectedPool { pool: &self.change.name, ..AffectedPool::whole(self.shoot.item) }
     }
 }
 
 impl<'a> ShootPlan<'a> {
     pub(crate) fn planned_pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
         let changes = self.pools.iter();
-        changes.map(move |change| PlannedPool {
-            shoot: self,
-            change,
-        })
+        changes.map(move |change| PlannedPool { shoot: self, change })
     }
 }
 
@@ -86,13 +77,10 @@ impl<'a> NodePlan<'a> {
     ///
     /// A rollout that a profile causes is only a risk, so that it is reported once.
     pub(crate) fn arrange_steps(&'a self) -> (Vec<NodeStep<'a>>, Vec<NodeRisk<'a>>) {
-        let renames = self
-            .renamed_shoots
-            .iter()
-            .map(|positions| NodeRisk::RenamedShoot {
-                deleted: &self.shoots[positions.old],
-                created: &self.shoots[positions.new],
-            });
+        let renames = self.renamed_shoots.iter().map(|positions| NodeRisk::RenamedShoot {
+            deleted: &self.shoots[positions.old],
+            created: &self.shoots[positions.new],
+        });
         let mut risks: Vec<_> = renames.collect();
         let endangered = self.endangered_shoots.iter();
         let endangered = endangered.map(|shoot| ((shoot.former_unit, shoot.new_unit), shoot));
@@ -108,11 +96,8 @@ impl<'a> NodePlan<'a> {
             if !first.is_caused_by_profile() && count_shoots(&pools) < FLEET_SIZE {
                 continue;
             }
-            grouped.extend(
-                pools
-                    .iter()
-                    .map(|pool| (pool.shoot.item.object_id(), &pool.change.name)),
-            );
+            grouped
+                .extend(pools.iter().map(|pool| (pool.shoot.item.object_id(), &pool.change.name)));
             if !first.is_caused_by_profile() {
                 steps.push(NodeStep::FleetAction(pools));
             } else if first.change.updates_nodes()
@@ -162,16 +147,10 @@ impl<'a> NodePlan<'a> {
         let keyed = self.shoots.iter().flat_map(|shoot| {
             let changes = shoot.hibernations.iter();
             changes.map(move |change| {
-                (
-                    (change.kind, change.wake),
-                    PlannedHibernation { shoot, change },
-                )
+                ((change.kind, change.wake), PlannedHibernation { shoot, change })
             })
         });
-        group_by_key(keyed)
-            .into_iter()
-            .map(|(_, group)| group)
-            .collect()
+        group_by_key(keyed).into_iter().map(|(_, group)| group).collect()
     }
 
     fn find_rollbacks(&'a self) -> impl Iterator<Item = NodeRisk<'a>> {
@@ -179,10 +158,7 @@ impl<'a> NodePlan<'a> {
         let keyed = pools.filter_map(|pool| {
             let mut rollbacks = pool.shoot.rollbacks.iter();
             let rollback = rollbacks.find(|rollback| rollback.pool == pool.change.name)?;
-            Some((
-                (&rollback.image, &rollback.running, &rollback.written),
-                (rollback, pool),
-            ))
+            Some(((&rollback.image, &rollback.running, &rollback.written), (rollback, pool)))
         });
         group_by_key(keyed).into_iter().map(|(_, group)| {
             NodeRisk::ImageRollback(group[0].0, group.iter().map(|(_, pool)| *pool).collect())
@@ -202,10 +178,7 @@ impl<'a> NodePlan<'a> {
     fn group_actions(&'a self) -> Vec<Vec<PlannedPool<'a>>> {
         let (mut groups, mut positions) = (Vec::<Vec<_>>::new(), HashMap::new());
         for pool in self.pools().filter(|pool| pool.change.has_action()) {
-            let profile = pool
-                .shoot
-                .changed_profile
-                .filter(|_| pool.is_caused_by_profile());
+            let profile = pool.shoot.changed_profile.filter(|_| pool.is_caused_by_profile());
             let causes = pool.change.action_causes().filter(|_| profile.is_none());
             let key = (
                 (
@@ -219,9 +192,7 @@ impl<'a> NodePlan<'a> {
                     _ => None,
                 },
                 profile.map(DecodedObject::object_id),
-                causes
-                    .map(|cause| (&cause.field, &cause.kind))
-                    .collect::<Vec<_>>(),
+                causes.map(|cause| (&cause.field, &cause.kind)).collect::<Vec<_>>(),
             );
             let position = *positions.entry(key).or_insert(groups.len());
             groups.resize_with(groups.len().max(position + 1), Vec::new);
@@ -249,9 +220,6 @@ fn add_renames<'a>(
     let pools: HashMap<_, _> = pools.map(|pool| (&pool.change.name, pool)).collect();
     // A Shoot that hibernates or wakes has only one of the two pools in its plan.
     risks.extend(names.iter().filter_map(|Revisions { old, new }| {
-        Some(NodeRisk::RenamedPool {
-            deleted: *pools.get(old)?,
-            created: *pools.get(new)?,
-        })
+        Some(NodeRisk::RenamedPool { deleted: *pools.get(old)?, created: *pools.get(new)? })
     }));
 }

@@ -130,15 +130,10 @@ impl<'a> NodePlan<'a> {
         let mut totals: NodeTotals = self.pools().filter(keeps_nodes).collect();
         for plan in &self.shoots {
             for removal in &plan.removed_pools {
-                totals
-                    .removed_pools
-                    .push(RemovedPoolName::new(plan, removal));
+                totals.removed_pools.push(RemovedPoolName::new(plan, removal));
             }
             for change in &plan.hibernations {
-                totals.add_hibernation(PlannedHibernation {
-                    shoot: plan,
-                    change,
-                });
+                totals.add_hibernation(PlannedHibernation { shoot: plan, change });
             }
         }
         totals

@@ -35,10 +35,7 @@ pub(super) fn find_open_questions<'a>(
     let mut questions = Vec::new();
     let removed = removed_objects(pairs);
     let old_uses = (!removed.is_empty()).then(|| before.uses_as_written());
-    for pair in pairs
-        .iter()
-        .filter(|pair| pair.is_selected && removes_entries(pair))
-    {
+    for pair in pairs.iter().filter(|pair| pair.is_selected && removes_entries(pair)) {
         let Some(item) = pair.item() else {
             continue;
         };
@@ -75,18 +72,11 @@ pub(super) fn find_open_questions<'a>(
     questions.extend(find_duplicate_shoots(&changed, revisions));
     for tie in &after.ties().all {
         let is_changed = |item: &&DecodedObject<'_>| changed.contains_key(&item.object_id());
-        let candidates = tie
-            .users
-            .first()
-            .into_iter()
-            .flat_map(|user| index.candidates_with_same_name(user));
-        let is_profile_changed = candidates
-            .filter_map(|position| items.get(position))
-            .any(is_changed);
-        let users = tie
-            .users
-            .iter()
-            .filter(|user| is_profile_changed || is_changed(user));
+        let candidates =
+            tie.users.first().into_iter().flat_map(|user| index.candidates_with_same_name(user));
+        let is_profile_changed =
+            candidates.filter_map(|position| items.get(position)).any(is_changed);
+        let users = tie.users.iter().filter(|user| is_profile_changed || is_changed(user));
         let users: Vec<Place> = users.map(|user| user.name_at()).collect();
         if users.is_empty() {
             continue;
@@ -112,9 +102,7 @@ fn find_duplicate_shoots<'a>(
     revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
     let is_one_landscape = revisions.sources.deployment().is_one_landscape;
-    let shoots = changed
-        .values()
-        .filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
+    let shoots = changed.values().filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
     let by_key: HashMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
     let others = revisions.context.items.iter();
     let others = others.chain(revisions.new.items.iter().filter(|_| is_one_landscape));
@@ -123,12 +111,8 @@ fn find_duplicate_shoots<'a>(
         let item = *by_key.get(&other.key())?;
         let is_beside = item.source.is_beside(other.source);
         // Pairing already reports the copies that share a directory and are both compared.
-        let is_paired = is_beside
-            && revisions
-                .new
-                .files()
-                .iter()
-                .any(|file| file.file == other.file);
+        let is_paired =
+            is_beside && revisions.new.files().iter().any(|file| file.file == other.file);
         let is_duplicate = (is_one_landscape || is_beside && other.source.was_searched())
             && item.file != other.file
             && !is_paired
@@ -141,16 +125,12 @@ fn find_duplicate_shoots<'a>(
             beside: Some(other),
         })
     });
-    duplicates
-        .map(|group| OpenQuestion::pairing(&group))
-        .collect()
+    duplicates.map(|group| OpenQuestion::pairing(&group)).collect()
 }
 
 /// Whether any selected profile loses something that Shoots may use.
 pub(super) fn any_removes_entries(pairs: &[ObjectPair<'_>]) -> bool {
-    pairs
-        .iter()
-        .any(|pair| pair.is_selected && removes_entries(pair))
+    pairs.iter().any(|pair| pair.is_selected && removes_entries(pair))
 }
 
 /// The locations of the `removed` objects that use an entry which this profile loses. The API server

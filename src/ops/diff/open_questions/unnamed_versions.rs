@@ -29,29 +29,22 @@ pub(super) fn find_unnamed_versions<'a>(
         };
         let mut removed = RemovedVersions::new(before, after, now);
         // Removing an override does not remove the parent's version.
-        if let Some(parent) = revisions
-            .referenced_profile(item)
-            .and_then(|item| item.body.profile())
+        if let Some(parent) =
+            revisions.referenced_profile(item).and_then(|item| item.body.profile())
         {
             let lists_version = |version: &str| {
                 let mut available = parent.kubernetes_versions.iter();
                 available.any(|entry| *entry.version == version)
             };
-            removed
-                .kubernetes
-                .retain(|version, _| !lists_version(version));
-            removed
-                .images
-                .retain(|(image, version), _| !has_image_version(parent, image, version));
+            removed.kubernetes.retain(|version, _| !lists_version(version));
+            removed.images.retain(|(image, version), _| !has_image_version(parent, image, version));
         }
         if removed.kubernetes.is_empty() && removed.images.is_empty() {
             continue;
         }
         let by_profile =
             by_profile.get_or_insert_with(|| index_unresolved_shoots(pairs, revisions));
-        let shoots = by_profile
-            .get(&item.object_id())
-            .map_or(&[][..], Vec::as_slice);
+        let shoots = by_profile.get(&item.object_id()).map_or(&[][..], Vec::as_slice);
         // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut prefixes = ResolvedPrefixes::default();
         for group in shoots.chunk_by(|a, b| a.profile.object_id() == b.profile.object_id()) {
@@ -68,10 +61,7 @@ pub(super) fn find_unnamed_versions<'a>(
             if unnamed.users.is_empty() {
                 continue;
             }
-            let place = |span: &Span| Place {
-                file: old.file,
-                span: *span,
-            };
+            let place = |span: &Span| Place { file: old.file, span: *span };
             questions.push(OpenQuestion {
                 subject: (**item.subject()).clone(),
                 places: unnamed.versions.values().map(place).collect(),
@@ -104,17 +94,8 @@ fn index_unresolved_shoots<'a>(
             && !shoot.object.meta.is_deleted()
             && !added.contains(&shoot.object_id())
     };
-    for shoot in revisions
-        .snapshots
-        .new
-        .objects()
-        .iter()
-        .filter(has_unknown_state)
-    {
-        let Some(spec) = shoot
-            .shoot()
-            .filter(|spec| !in_use::has_full_versions(spec))
-        else {
+    for shoot in revisions.snapshots.new.objects().iter().filter(has_unknown_state) {
+        let Some(spec) = shoot.shoot().filter(|spec| !in_use::has_full_versions(spec)) else {
             continue;
         };
         let Some(own) = revisions.referenced_profile(shoot) else {
@@ -122,16 +103,9 @@ fn index_unresolved_shoots<'a>(
         };
         let parent = revisions.referenced_profile(own);
         for profile in std::iter::once(own).chain(parent) {
-            let unresolved = UnresolvedShoot {
-                item: shoot,
-                spec: spec.clone(),
-                profile: own,
-                parent,
-            };
-            by_profile
-                .entry(profile.object_id())
-                .or_default()
-                .push(unresolved);
+            let unresolved =
+                UnresolvedShoot { item: shoot, spec: spec.clone(), profile: own, parent };
+            by_profile.entry(profile.object_id()).or_default().push(unresolved);
         }
     }
     by_profile
@@ -146,18 +120,9 @@ fn find_possible_users<'a>(
 ) -> (PossibleVersionUsers, PossibleVersionUsers) {
     let mut kubernetes = PossibleVersionUsers::default();
     let mut images = PossibleVersionUsers::default();
-    for UnresolvedShoot {
-        item: shoot,
-        spec,
-        profile,
-        parent,
-    } in shoots
-    {
+    for UnresolvedShoot { item: shoot, spec, profile, parent } in shoots {
         let full_versions = prefixes.of(shoot).cloned().unwrap_or_default();
-        let place = |span| Place {
-            file: shoot.file,
-            span,
-        };
+        let place = |span| Place { file: shoot.file, span };
         // Kubernetes cannot be downgraded, so the Shoot may be newer than its prefix resolves to.
         let resolved = full_versions.kubernetes.as_deref();
         let oldest = resolved
@@ -172,9 +137,8 @@ fn find_possible_users<'a>(
         kubernetes.add(shoot.name_at(), candidates);
         for (position, worker) in spec.workers.iter().enumerate() {
             let is_listed = |image: &str, version: &str| {
-                let others = std::iter::once(profile)
-                    .chain(parent)
-                    .filter_map(|item| item.body.profile());
+                let others =
+                    std::iter::once(profile).chain(parent).filter_map(|item| item.body.profile());
                 std::iter::once(before)
                     .chain(others)
                     .any(|profile| has_image_version(profile, image, version))
@@ -225,10 +189,6 @@ impl PossibleVersionUsers {
 
 fn has_image_version(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
     profile.machine_images.iter().any(|entry| {
-        *entry.name == image
-            && entry
-                .versions
-                .iter()
-                .any(|listed| *listed.version() == version)
+        *entry.name == image && entry.versions.iter().any(|listed| *listed.version() == version)
     })
 }

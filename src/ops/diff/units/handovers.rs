@@ -99,22 +99,11 @@ pub(in crate::ops::diff) fn find_endangered_shoots<'a>(
         // A Shoot that its new unit does not update is among the stored objects by now.
         let forms = index.get(key).or_else(|| {
             let stored = context.get(key).copied();
-            Some(ObjectForms {
-                old: stored,
-                new: handover.to.and(stored),
-                export: stored,
-            })
+            Some(ObjectForms { old: stored, new: handover.to.and(stored), export: stored })
         })?;
         let is_removed = sources.units.new.get(&handover.from.unit.id).is_none();
-        let abandoned = || {
-            forms
-                .old
-                .filter(|old| is_removed && is_still_written(old, sources))
-        };
-        let item = forms
-            .new
-            .or_else(abandoned)
-            .filter(|item| !item.object.meta.is_deleted())?;
+        let abandoned = || forms.old.filter(|old| is_removed && is_still_written(old, sources));
+        let item = forms.new.or_else(abandoned).filter(|item| !item.object.meta.is_deleted())?;
         let definition = handover.to.unwrap_or(handover.from.unit).definition;
         let is_deleted = predict_deletion(handover, forms)? == DeletionOutcome::Confirmed;
         is_deleted.then(|| EndangeredShoot {
@@ -140,17 +129,11 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
     for (unit, objects) in group_by_key(deleted) {
         let (handover, first) = objects[0];
         let names = name_objects(objects.iter().map(|(_, item)| *item));
-        let condition = handover
-            .to
-            .map(|to| format!(", unless {} takes over first", handover.name(to)));
-        let mut message = format!(
-            "{unit} tries to delete {names}{}",
-            condition.unwrap_or_default()
-        );
-        if objects
-            .iter()
-            .any(|(handover, _)| handover.from.member.key.is_shoot())
-        {
+        let condition =
+            handover.to.map(|to| format!(", unless {} takes over first", handover.name(to)));
+        let mut message =
+            format!("{unit} tries to delete {names}{}", condition.unwrap_or_default());
+        if objects.iter().any(|(handover, _)| handover.from.member.key.is_shoot()) {
             message += ". A Shoot is deleted only if the stored one has the deletion confirmation";
         }
         let unit = handover.to.unwrap_or(handover.from.unit);
@@ -162,10 +145,7 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
     let resumed = units.new.memberships().filter_map(|found| {
         let key = &found.member.key;
         let was_updated = units.old.as_ref()?.find(key)?.is_updated();
-        let item = index
-            .get(key)?
-            .new
-            .filter(|_| found.is_updated() && !was_updated)?;
+        let item = index.get(key)?.new.filter(|_| found.is_updated() && !was_updated)?;
         Some((&found.unit.id, (found.unit, item)))
     });
     for (name, objects) in group_by_key(resumed) {

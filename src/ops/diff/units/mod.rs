@@ -73,10 +73,7 @@ impl<'l, 'a> ObjectIndex<'l, 'a> {
                     Side::Old => &mut forms.old,
                     Side::New => &mut forms.new,
                 };
-                if form
-                    .replace(item)
-                    .is_some_and(|other| !other.is_equivalent(item))
-                {
+                if form.replace(item).is_some_and(|other| !other.is_equivalent(item)) {
                     ambiguous.push(item.object.owned_key());
                 }
             }
@@ -126,12 +123,7 @@ impl<'a> UnitEffects<'a> {
         let exported_scopes: HashSet<_> = stored.map(find_scope).collect();
         let old_members = units.old.iter().flat_map(RevisionUnits::memberships);
         let mut seen = HashSet::new();
-        for key in units
-            .new
-            .memberships()
-            .chain(old_members)
-            .map(|found| &found.member.key)
-        {
+        for key in units.new.memberships().chain(old_members).map(|found| &found.member.key) {
             let Some(forms) = index.get(key).filter(|_| seen.insert(key)) else {
                 continue;
             };
@@ -148,15 +140,9 @@ impl<'a> UnitEffects<'a> {
                 }
             }
         }
-        effects
-            .notes
-            .extend(handovers::report_changes(&index, units));
-        effects
-            .notes
-            .extend(self_healing::report_pinned_versions(&index, units));
-        effects
-            .notes
-            .extend(undeployed::report_added_shoots(objects, &index, sources));
+        effects.notes.extend(handovers::report_changes(&index, units));
+        effects.notes.extend(self_healing::report_pinned_versions(&index, units));
+        effects.notes.extend(undeployed::report_added_shoots(objects, &index, sources));
         effects
             .notes
             .retain(|note| selection.contains(note.place.file) || note.rule != NOT_APPLIED);
@@ -211,8 +197,7 @@ impl<'a> UnitEffects<'a> {
                 "the manifest is not applied for now, because {} waits for the suspended {}",
                 unit.id, suspended.id
             );
-            self.notes
-                .push(report(NOT_APPLIED, new, suspended, message));
+            self.notes.push(report(NOT_APPLIED, new, suspended, message));
         }
         let kept = KeptFields::new(&member.kept_fields);
         let is_readable = |old: &&DecodedObject<'a>| old.is_decoded() && new.is_decoded();
@@ -281,9 +266,7 @@ impl<'a> UnitEffects<'a> {
         }
         let is_exported =
             |item: &DecodedObject<'_>| self.untouched.get(&item.object.owned_key()).copied();
-        let stored = objects
-            .exports
-            .extract_if(.., |item| is_exported(item).is_some());
+        let stored = objects.exports.extract_if(.., |item| is_exported(item).is_some());
         let mut remaining: Vec<_> = stored.collect();
         objects.old.rewrite(|item| match is_exported(&item) {
             None => Some(item),
@@ -318,19 +301,10 @@ fn report(
     unit: &ApplyUnit,
     message: String,
 ) -> Finding {
-    let label = |place| Label {
-        place,
-        text: format!("the {}", unit.id.kind),
-    };
+    let label = |place| Label { place, text: format!("the {}", unit.id.kind) };
     Finding {
         subject: Arc::clone(item.subject()),
         related: unit.definition.into_iter().map(label).collect(),
-        ..Finding::without_rule(
-            code,
-            Severity::Warning,
-            Origin::Change,
-            item.name_at(),
-            message,
-        )
+        ..Finding::without_rule(code, Severity::Warning, Origin::Change, item.name_at(), message)
     }
 }

@@ -34,9 +34,7 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
     let defined: Vec<CapabilitySpec> = definitions.map(CapabilitySpec::from_definition).collect();
     let mut collected: Vec<CapabilityKeywords> = Vec::new();
     let contains = |collected: &[CapabilityKeywords], name: &str| {
-        collected
-            .iter()
-            .any(|keywords| keywords.capability.name == name)
+        collected.iter().any(|keywords| keywords.capability.name == name)
     };
     for capability in context.capabilities.iter().chain(&defined) {
         if !contains(&collected, &capability.name) && !is_built_in(&capability.name) {
@@ -49,9 +47,7 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
             let mut keywords =
                 CapabilityKeywords::from_well_known(well_known, is_assigned(well_known.name));
             keywords.values.retain(|keyword, _| {
-                collected
-                    .iter()
-                    .all(|other| !other.values.contains_key(keyword))
+                collected.iter().all(|other| !other.values.contains_key(keyword))
             });
             collected.push(keywords);
         }
@@ -75,10 +71,7 @@ impl CapabilityKeywords {
         values.stable_sort_by_key(|value| value != well_known.plain);
         let keywords = well_known.words.iter();
         Self {
-            capability: CapabilitySpec {
-                name: well_known.name.to_owned(),
-                values,
-            },
+            capability: CapabilitySpec { name: well_known.name.to_owned(), values },
             default_value: Some(well_known.plain.to_owned()),
             values: keywords
                 .map(|(keyword, value)| ((*keyword).to_owned(), (*value).to_owned()))
@@ -103,12 +96,8 @@ impl CapabilityKeywords {
             },
         };
         keywords.capability = capability.clone();
-        keywords
-            .default_value
-            .take_if(|value| !capability.values.contains(value));
-        keywords
-            .values
-            .retain(|_, value| capability.values.contains(value));
+        keywords.default_value.take_if(|value| !capability.values.contains(value));
+        keywords.values.retain(|_, value| capability.values.contains(value));
         for value in &capability.values {
             let keyword = value.to_ascii_lowercase();
             if !is_size_or_series(&keyword) {
@@ -121,11 +110,7 @@ impl CapabilityKeywords {
 
     /// Returns the value of a name without a keyword: the default, or else the only value left.
     pub(crate) fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
-        let mut unused = self
-            .capability
-            .values
-            .iter()
-            .filter(|value| !is_used(value));
+        let mut unused = self.capability.values.iter().filter(|value| !is_used(value));
         let only = unused.next().filter(|_| unused.next().is_none());
         self.default_value.as_ref().or(only).cloned()
     }

@@ -92,11 +92,9 @@ impl CapabilitySuggestion {
             .machine_types
             .iter()
             .flat_map(|(value, names)| names.iter().map(move |name| (name, value.clone())));
-        group_by_key(pairs)
-            .into_iter()
-            .filter_map(|(name, values)| {
-                CapabilityAssignment::for_machine_type(&self.axis.name, values, name)
-            })
+        group_by_key(pairs).into_iter().filter_map(|(name, values)| {
+            CapabilityAssignment::for_machine_type(&self.axis.name, values, name)
+        })
     }
 }
 
@@ -134,9 +132,7 @@ fn find_or_add<'s>(
     suggestions: &'s mut Vec<CapabilitySuggestion>,
     capability: &CapabilitySpec,
 ) -> &'s mut CapabilitySuggestion {
-    let known = suggestions
-        .iter()
-        .position(|other| other.axis.name == capability.name);
+    let known = suggestions.iter().position(|other| other.axis.name == capability.name);
     let index = known.unwrap_or_else(|| {
         suggestions.push(CapabilitySuggestion::new(capability.clone()));
         suggestions.len() - 1
@@ -161,9 +157,7 @@ fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySugge
     }
     let (name, values) = super::images::declare_networking(true);
     let mut suggestion = CapabilitySuggestion::new(CapabilitySpec { name, values });
-    suggestion
-        .machine_types
-        .push((ACCELERATED.to_owned(), names));
+    suggestion.machine_types.push((ACCELERATED.to_owned(), names));
     Some(suggestion)
 }
 

@@ -54,9 +54,7 @@ impl ImageVersions<'_> {
         capabilities: &[CapabilityKeywords],
         suggestions: &mut Vec<CapabilitySuggestion>,
     ) -> BTreeMap<(String, usize), Vec<Variant>> {
-        let known = capabilities
-            .iter()
-            .flat_map(|keywords| keywords.values.keys());
+        let known = capabilities.iter().flat_map(|keywords| keywords.values.keys());
         let known: BTreeSet<String> = known.cloned().collect();
         let mut groups: BTreeMap<_, Vec<Variant>> = BTreeMap::new();
         for (position, version) in self.versions.iter().enumerate() {
@@ -75,20 +73,14 @@ impl ImageVersions<'_> {
                 let (capability, problem) = match owners[..] {
                     [owner] => {
                         let value = capabilities[owner].values[&keyword].clone();
-                        groups
-                            .entry((base, owner))
-                            .or_default()
-                            .push((position, value));
+                        groups.entry((base, owner)).or_default().push((position, value));
                         matched.insert((owner, keyword));
                         has_neighbour |= has_base;
                         continue;
                     }
                     _ if !has_base => continue,
                     [] => (
-                        CapabilitySpec {
-                            name: keyword.clone(),
-                            values: vec![keyword.clone()],
-                        },
+                        CapabilitySpec { name: keyword.clone(), values: vec![keyword.clone()] },
                         format!(
                             "{} has the suffix `{keyword}`, but the value for versions without it \
                              is unknown: define the capability with --capability \
@@ -218,10 +210,7 @@ fn strip_keyword(version: &str, keyword: &str) -> Option<String> {
     let is_separator = |character: char| !character.is_ascii_alphanumeric();
     for word in suffix.split_inclusive(is_separator) {
         end += word.len();
-        if word
-            .trim_end_matches(is_separator)
-            .eq_ignore_ascii_case(keyword)
-        {
+        if word.trim_end_matches(is_separator).eq_ignore_ascii_case(keyword) {
             // Remove the following separator or, for the last word, the preceding one.
             let start = end - word.len() - usize::from(end == suffix_end);
             let stripped = format!("{}{}", version.get(..start)?, version.get(end..)?);

@@ -19,24 +19,15 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("kind", "The kind of this object."),
             ("metadata", "Name, labels and annotations."),
             ("spec", "The desired state."),
-            (
-                "status",
-                "The observed state. Set by the API server and controllers.",
-            ),
+            ("status", "The observed state. Set by the API server and controllers."),
             ("capabilities", CAPABILITIES),
             (
                 "capabilityFlavors",
                 "The variants of this version, one per provider image. Gardener selects one \
                  that is compatible with the machine type.",
             ),
-            (
-                "architecture",
-                "The CPU architecture: amd64 (the default) or arm64.",
-            ),
-            (
-                "providerConfig",
-                "Configuration for the provider extension.",
-            ),
+            ("architecture", "The CPU architecture: amd64 (the default) or arm64."),
+            ("providerConfig", "Configuration for the provider extension."),
             ("region", "The name of a region."),
             ("regions", "The image ID in each region."),
         ],
@@ -44,14 +35,8 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     (
         "v1.ObjectMeta",
         &[
-            (
-                "name",
-                "The name of the object. Shoots refer to profiles by it.",
-            ),
-            (
-                "namespace",
-                "The project namespace. CloudProfiles are cluster-scoped.",
-            ),
+            ("name", "The name of the object. Shoots refer to profiles by it."),
+            ("namespace", "The project namespace. CloudProfiles are cluster-scoped."),
             ("managedFields", "Set by the API server."),
             ("resourceVersion", "Set by the API server."),
             ("uid", "Set by the API server."),
@@ -64,31 +49,19 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
         &[
             ("key", "The key of a label."),
             ("operator", "How the label is compared."),
-            (
-                "values",
-                "The values for In and NotIn; none for Exists and DoesNotExist.",
-            ),
+            ("values", "The values for In and NotIn; none for Exists and DoesNotExist."),
         ],
     ),
     (
         "v1beta1.AccessRestriction",
-        &[(
-            "name",
-            "The name of an access restriction that the region supports.",
-        )],
+        &[("name", "The name of an access restriction that the region supports.")],
     ),
     (
         "v1beta1.AvailabilityZone",
         &[
             ("name", "The name of the zone."),
-            (
-                "unavailableMachineTypes",
-                "Machine types that are not available in the zone.",
-            ),
-            (
-                "unavailableVolumeTypes",
-                "Volume types that are not available in the zone.",
-            ),
+            ("unavailableMachineTypes", "Machine types that are not available in the zone."),
+            ("unavailableVolumeTypes", "Volume types that are not available in the zone."),
         ],
     ),
     (
@@ -102,10 +75,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
         "v1beta1.BastionMachineImage",
         &[
             ("name", "The name of an image in `spec.machineImages`."),
-            (
-                "version",
-                "A supported version of the image. If omitted, Gardener selects one.",
-            ),
+            ("version", "A supported version of the image. If omitted, Gardener selects one."),
         ],
     ),
     (
@@ -115,10 +85,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     (
         "v1beta1.CRI",
         &[
-            (
-                "name",
-                "The container runtime interface. Must be containerd.",
-            ),
+            ("name", "The container runtime interface. Must be containerd."),
             (
                 "containerRuntimes",
                 "Additional container runtimes that the image supports, such as gvisor.",
@@ -129,25 +96,16 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
         "v1beta1.CapabilityDefinition",
         &[
             ("name", "The name of the capability."),
-            (
-                "values",
-                "All values of the capability, in order of preference.",
-            ),
+            ("values", "All values of the capability, in order of preference."),
         ],
     ),
     (
         "v1beta1.CloudProfileControlPlane",
-        &[(
-            "allowZonePinning",
-            "Whether Shoots may pin their control plane to specific zones.",
-        )],
+        &[("allowZonePinning", "Whether Shoots may pin their control plane to specific zones.")],
     ),
     (
         "v1beta1.CloudProfileMachineControllerManagerSettings",
-        &[(
-            "machineCreationTimeout",
-            "The timeout for creating a machine.",
-        )],
+        &[("machineCreationTimeout", "The timeout for creating a machine.")],
     ),
     (
         "v1beta1.CloudProfileReference",
@@ -170,20 +128,14 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "The available machine images and their versions. `providerConfig` maps them to \
                  provider images.",
             ),
-            (
-                "machineTypes",
-                "The machine types available to worker pools.",
-            ),
+            ("machineTypes", "The machine types available to worker pools."),
             (
                 "providerConfig",
                 "Provider-specific configuration, including the provider image for each version \
                  and flavor. Decoded by the provider extension.",
             ),
             ("regions", "The regions available to Shoots."),
-            (
-                "seedSelector",
-                "Selects the seeds that may host Shoot control planes.",
-            ),
+            ("seedSelector", "Selects the seeds that may host Shoot control planes."),
             ("type", "The provider type, such as aws."),
             ("volumeTypes", "The volume types available to worker pools."),
             ("bastion", "The machine type and image for bastion hosts."),
@@ -207,10 +159,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     (
         "v1beta1.ExpirableVersion",
         &[
-            (
-                "version",
-                "The version, as a string in major.minor.patch format.",
-            ),
+            ("version", "The version, as a string in major.minor.patch format."),
             ("classification", CLASSIFICATION),
             ("expirationDate", EXPIRATION),
             ("lifecycle", LIFECYCLE),
@@ -219,10 +168,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     (
         "v1beta1.InPlaceUpdates",
         &[
-            (
-                "supported",
-                "Whether nodes can be updated to this version in place.",
-            ),
+            ("supported", "Whether nodes can be updated to this version in place."),
             (
                 "minVersionForUpdate",
                 "The minimum image version that can be updated in place to this one.",
@@ -231,27 +177,18 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     ),
     (
         "v1beta1.KubernetesSettings",
-        &[(
-            "versions",
-            "The Kubernetes versions. The highest must not expire.",
-        )],
+        &[("versions", "The Kubernetes versions. The highest must not expire.")],
     ),
     (
         "v1beta1.LifecycleStage",
         &[
             ("classification", "The classification in this stage."),
-            (
-                "startTime",
-                "The start of the stage (RFC 3339). Optional only for the first stage.",
-            ),
+            ("startTime", "The start of the stage (RFC 3339). Optional only for the first stage."),
         ],
     ),
     (
         "v1beta1.Limits",
-        &[(
-            "maxNodesTotal",
-            "The maximum number of nodes in a Shoot, across all worker pools.",
-        )],
+        &[("maxNodesTotal", "The maximum number of nodes in a Shoot, across all worker pools.")],
     ),
     (
         "v1beta1.MachineImage",
@@ -272,19 +209,13 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("classification", CLASSIFICATION),
             ("expirationDate", EXPIRATION),
             ("lifecycle", LIFECYCLE),
-            (
-                "cri",
-                "The container runtime interfaces of the image; containerd by default.",
-            ),
+            ("cri", "The container runtime interfaces of the image; containerd by default."),
             (
                 "architectures",
                 "The supported architectures in the legacy format. Defaults to amd64. With \
                  `machineCapabilities`, use `capabilityFlavors` instead.",
             ),
-            (
-                "kubeletVersionConstraint",
-                "The supported kubelet versions, such as `< 1.30`.",
-            ),
+            ("kubeletVersionConstraint", "The supported kubelet versions, such as `< 1.30`."),
             ("inPlaceUpdates", "Support for in-place node updates."),
         ],
     ),
@@ -296,34 +227,22 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("memory", "The memory, a quantity such as 8Gi."),
             ("name", "The name of the machine type at the provider."),
             ("storage", "The storage that the machine type comes with."),
-            (
-                "usable",
-                "Whether Shoots may use the machine type; true by default.",
-            ),
+            ("usable", "Whether Shoots may use the machine type; true by default."),
             (
                 "architecture",
                 "The architecture in the legacy format. Defaults to amd64. With \
                  `machineCapabilities`, use `capabilities` instead.",
             ),
-            (
-                "machineControllerManager",
-                "Settings for machines of this type.",
-            ),
+            ("machineControllerManager", "Settings for machines of this type."),
         ],
     ),
     (
         "v1beta1.MachineTypeStorage",
         &[
             ("class", "The storage class."),
-            (
-                "size",
-                "The storage size. Cannot be combined with `minSize`.",
-            ),
+            ("size", "The storage size. Cannot be combined with `minSize`."),
             ("type", "The storage type."),
-            (
-                "minSize",
-                "The minimum storage size. Cannot be combined with `size`.",
-            ),
+            ("minSize", "The minimum storage size. Cannot be combined with `size`."),
         ],
     ),
     (
@@ -334,10 +253,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "Additional certificates (PEM) that nodes trust. Appended to the parent's \
                  bundle.",
             ),
-            (
-                "kubernetes",
-                "Overrides the expiration dates of the parent's Kubernetes versions.",
-            ),
+            ("kubernetes", "Overrides the expiration dates of the parent's Kubernetes versions."),
             (
                 "machineImages",
                 "Adds images and versions, or overrides the expiration dates of the parent's \
@@ -346,10 +262,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("machineTypes", "Additional machine types."),
             ("volumeTypes", "Additional volume types."),
             ("parent", "The CloudProfile to extend. Immutable."),
-            (
-                "providerConfig",
-                "Provider-specific configuration for the added entries.",
-            ),
+            ("providerConfig", "Provider-specific configuration for the added entries."),
             ("limits", "Overrides the parent's limits."),
         ],
     ),
@@ -359,24 +272,15 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("name", "The name of the region at the provider."),
             ("zones", "The zones of the region."),
             ("labels", "Labels of the region."),
-            (
-                "accessRestrictions",
-                "Access restrictions that Shoots in the region may request.",
-            ),
+            ("accessRestrictions", "Access restrictions that Shoots in the region may request."),
         ],
     ),
     (
         "v1beta1.SeedSelector",
         &[
             ("matchLabels", "Labels that a seed must have."),
-            (
-                "matchExpressions",
-                "Label requirements that a seed must meet.",
-            ),
-            (
-                "providerTypes",
-                "The allowed seed provider types. `*` allows any.",
-            ),
+            ("matchExpressions", "Label requirements that a seed must meet."),
+            ("providerTypes", "The allowed seed provider types. `*` allows any."),
         ],
     ),
     (
@@ -384,10 +288,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
         &[
             ("class", "The class of the volume type, such as premium."),
             ("name", "The name of the volume type at the provider."),
-            (
-                "usable",
-                "Whether Shoots may use the volume type; true by default.",
-            ),
+            ("usable", "Whether Shoots may use the volume type; true by default."),
             ("minSize", "The minimum volume size, such as 20Gi."),
         ],
     ),
@@ -400,20 +301,11 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
                 "The profile of the Shoot: a CloudProfile, or a NamespacedCloudProfile of the \
                  same namespace.",
             ),
-            (
-                "cloudProfileName",
-                "The name of a CloudProfile. Deprecated: use `cloudProfile`.",
-            ),
+            ("cloudProfileName", "The name of a CloudProfile. Deprecated: use `cloudProfile`."),
             ("region", "A region of the profile."),
-            (
-                "kubernetes",
-                "The Kubernetes version and settings of its components.",
-            ),
+            ("kubernetes", "The Kubernetes version and settings of its components."),
             ("provider", "The provider and the worker pools."),
-            (
-                "maintenance",
-                "The maintenance window and automatic update settings.",
-            ),
+            ("maintenance", "The maintenance window and automatic update settings."),
             (
                 "accessRestrictions",
                 "The access restrictions that the Shoot requests. The region must support them.",
@@ -430,17 +322,11 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     ),
     (
         "v1beta1.WorkerKubernetes",
-        &[(
-            "version",
-            "The pool's Kubernetes version. Defaults to the control plane version.",
-        )],
+        &[("version", "The pool's Kubernetes version. Defaults to the control plane version.")],
     ),
     (
         "v1beta1.Provider",
-        &[
-            ("type", "The provider type. Must match the profile."),
-            ("workers", "The worker pools."),
-        ],
+        &[("type", "The provider type. Must match the profile."), ("workers", "The worker pools.")],
     ),
     (
         "v1beta1.Worker",
@@ -449,10 +335,7 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("machine", "The machine type and the image."),
             ("minimum", "The minimum number of machines."),
             ("maximum", "The maximum number of machines."),
-            (
-                "maxSurge",
-                "The number or percentage of extra machines allowed during an update.",
-            ),
+            ("maxSurge", "The number or percentage of extra machines allowed during an update."),
             (
                 "maxUnavailable",
                 "The number or percentage of machines that may be unavailable during an update.",
@@ -460,24 +343,15 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
             ("volume", "The volume of each machine."),
             ("zones", "The zones of the machines."),
             ("cri", "The container runtime interface."),
-            (
-                "updateStrategy",
-                "Whether machines are replaced or updated in place.",
-            ),
-            (
-                "kubernetes",
-                "The Kubernetes version and kubelet of the pool.",
-            ),
+            ("updateStrategy", "Whether machines are replaced or updated in place."),
+            ("kubernetes", "The Kubernetes version and kubelet of the pool."),
         ],
     ),
     (
         "v1beta1.Machine",
         &[
             ("type", "A machine type of the profile."),
-            (
-                "image",
-                "A machine image from the profile. Defaults to the first compatible one.",
-            ),
+            ("image", "A machine image from the profile. Defaults to the first compatible one."),
         ],
     ),
     (
@@ -534,39 +408,24 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
     (
         "v1beta1.Extension",
         &[
-            (
-                "autoUpdate",
-                "Whether and how far maintenance updates the extension's components.",
-            ),
-            (
-                "components",
-                "Settings for single components of the extension's ExtensionProfile.",
-            ),
+            ("autoUpdate", "Whether and how far maintenance updates the extension's components."),
+            ("components", "Settings for single components of the extension's ExtensionProfile."),
         ],
     ),
     (
         "v1beta1.ExtensionAutoUpdate",
         &[
             ("enabled", "Updates components during maintenance."),
-            (
-                "updateStrategy",
-                "The largest step that an automatic update may take.",
-            ),
+            ("updateStrategy", "The largest step that an automatic update may take."),
         ],
     ),
     (
         "v1beta1.ExtensionComponent",
         &[
             ("name", "A component of the ExtensionProfile."),
-            (
-                "version",
-                "A version, version prefix or range that the ExtensionProfile offers.",
-            ),
+            ("version", "A version, version prefix or range that the ExtensionProfile offers."),
             ("autoUpdate", "Overrides the extension's `autoUpdate`."),
-            (
-                "updateStrategy",
-                "The largest step that an update may take.",
-            ),
+            ("updateStrategy", "The largest step that an update may take."),
         ],
     ),
     (
@@ -580,16 +439,10 @@ pub(super) static FIELDS: &[TypeDescriptions] = &[
         "v1beta1.LoadBalancerServices",
         &[
             ("annotations", "Annotations for the Services."),
-            (
-                "externalTrafficPolicy",
-                "How external traffic is routed. Default: `Cluster`.",
-            ),
+            ("externalTrafficPolicy", "How external traffic is routed. Default: `Cluster`."),
             ("proxyProtocol", "Whether the PROXY protocol is allowed."),
             ("class", "The `loadBalancerClass` of the Services."),
         ],
     ),
-    (
-        "v1beta1.Backup",
-        &[("bucketName", "The name of the backup bucket.")],
-    ),
+    ("v1beta1.Backup", &[("bucketName", "The name of the backup bucket.")]),
 ];

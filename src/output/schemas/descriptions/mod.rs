@@ -21,10 +21,7 @@ fn described_types() -> impl Iterator<Item = &'static TypeDescriptions> {
 }
 
 fn enumerated_fields() -> impl Iterator<Item = &'static FieldValues> {
-    VALUES
-        .iter()
-        .chain(extension_config::VALUES)
-        .chain(addon_config::VALUES)
+    VALUES.iter().chain(extension_config::VALUES).chain(addon_config::VALUES)
 }
 
 pub(crate) fn describe_kind(kind: &str) -> &'static str {
@@ -73,58 +70,22 @@ const UPDATE_STRATEGIES: &[&str] = &["patch", "minor", "major"];
 const CLASSIFICATIONS: &[&str] = &["preview", "supported", "deprecated", "expired"];
 
 static VALUES: &[FieldValues] = &[
-    (
-        "v1.LabelSelectorRequirement",
-        "operator",
-        &["In", "NotIn", "Exists", "DoesNotExist"],
-    ),
-    (
-        "v1.Taint",
-        "effect",
-        &["NoSchedule", "PreferNoSchedule", "NoExecute"],
-    ),
+    ("v1.LabelSelectorRequirement", "operator", &["In", "NotIn", "Exists", "DoesNotExist"]),
+    ("v1.Taint", "effect", &["NoSchedule", "PreferNoSchedule", "NoExecute"]),
     ("v1beta1.CRI", "name", &["containerd"]),
-    (
-        "v1beta1.CloudProfileReference",
-        "kind",
-        &["CloudProfile", "NamespacedCloudProfile"],
-    ),
-    (
-        "v1beta1.ExpirableVersion",
-        "classification",
-        CLASSIFICATIONS,
-    ),
-    (
-        "v1beta1.ExtensionAutoUpdate",
-        "updateStrategy",
-        UPDATE_STRATEGIES,
-    ),
-    (
-        "v1beta1.ExtensionComponent",
-        "updateStrategy",
-        UPDATE_STRATEGIES,
-    ),
+    ("v1beta1.CloudProfileReference", "kind", &["CloudProfile", "NamespacedCloudProfile"]),
+    ("v1beta1.ExpirableVersion", "classification", CLASSIFICATIONS),
+    ("v1beta1.ExtensionAutoUpdate", "updateStrategy", UPDATE_STRATEGIES),
+    ("v1beta1.ExtensionComponent", "updateStrategy", UPDATE_STRATEGIES),
     ("v1beta1.LifecycleStage", "classification", CLASSIFICATIONS),
     ("v1beta1.Machine", "architecture", ARCHITECTURES),
     ("v1beta1.MachineImage", "updateStrategy", UPDATE_STRATEGIES),
-    (
-        "v1beta1.MachineImageVersion",
-        "architectures",
-        ARCHITECTURES,
-    ),
-    (
-        "v1beta1.MachineImageVersion",
-        "classification",
-        CLASSIFICATIONS,
-    ),
+    ("v1beta1.MachineImageVersion", "architectures", ARCHITECTURES),
+    ("v1beta1.MachineImageVersion", "classification", CLASSIFICATIONS),
     ("v1beta1.MachineType", "architecture", ARCHITECTURES),
     (
         "v1beta1.Worker",
         "updateStrategy",
-        &[
-            "AutoRollingUpdate",
-            "AutoInPlaceUpdate",
-            "ManualInPlaceUpdate",
-        ],
+        &["AutoRollingUpdate", "AutoInPlaceUpdate", "ManualInPlaceUpdate"],
     ),
 ];

@@ -42,9 +42,8 @@ impl CheckOutcome<'_> {
 
     fn describe_failure(self) -> String {
         let unapplied = describe_unapplied_files(self.summary);
-        let unknown = describe_gaps(self.summary, |gap| {
-            gap.fails && gap.kind != CoverageGap::NotApplied
-        });
+        let unknown =
+            describe_gaps(self.summary, |gap| gap.fails && gap.kind != CoverageGap::NotApplied);
         let Some((kind, scope)) = self.failures.most_important() else {
             let reasons = join_with_and(&unknown);
             return match unapplied {
@@ -81,16 +80,9 @@ impl CheckOutcome<'_> {
             // The effects already say that the change may harm Shoots that are not in the input.
             !(gap.kind == CoverageGap::NoShoots && summary.may_harm_others)
         }));
-        let counts = [
-            (Category::Accepted, "accepted risk"),
-            (Category::Warning, "new warning"),
-        ];
+        let counts = [(Category::Accepted, "accepted risk"), (Category::Warning, "new warning")];
         let counts = counts.into_iter().filter_map(|(section, noun)| {
-            let count = self
-                .entries
-                .iter()
-                .filter(|entry| entry.section == section)
-                .count();
+            let count = self.entries.iter().filter(|entry| entry.section == section).count();
             (count > 0).then(|| pluralize(count, noun))
         });
         let lead = match &counts.collect::<Vec<_>>()[..] {
@@ -127,14 +119,9 @@ fn describe_slip(slip: &Slip) -> String {
     match slip {
         Slip::ProviderImage(reference) => {
             // The last segment of a path names the image, unless it is only a version.
-            let name = reference
-                .rsplit('/')
-                .next()
-                .filter(|name| name.contains(char::is_alphabetic));
-            format!(
-                "provider image {} may be the wrong one",
-                name.unwrap_or(reference)
-            )
+            let name =
+                reference.rsplit('/').next().filter(|name| name.contains(char::is_alphabetic));
+            format!("provider image {} may be the wrong one", name.unwrap_or(reference))
         }
         Slip::MachineType(name) => format!("machine type {name} may have wrong values"),
         Slip::MemoryWithoutUnit(number) => format!("a machine type has {number} bytes of memory"),
@@ -149,10 +136,9 @@ fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
     let shoots = name_shoots(&scope.shoots);
     let objects = match (scope.objects.first(), scope.objects.last()) {
         (Some((kind, name)), _) if scope.objects.len() == 1 => format!("{kind} {name}"),
-        (Some((kind, _)), Some((last, _))) => pluralize(
-            scope.objects.len(),
-            if kind == last { kind } else { "object" },
-        ),
+        (Some((kind, _)), Some((last, _))) => {
+            pluralize(scope.objects.len(), if kind == last { kind } else { "object" })
+        }
         _ => "the input".to_owned(),
     };
     match kind {

@@ -105,11 +105,7 @@ impl CheckReport {
             coverage: CoverageJson::new(&self.summary),
             base: &self.base,
             rendered: self.rendered.as_deref(),
-            findings: self
-                .findings
-                .iter()
-                .map(|finding| finding.json(sources))
-                .collect(),
+            findings: self.findings.iter().map(|finding| finding.json(sources)).collect(),
             landscapes: &self.landscapes,
             files: &self.files,
             server_dry_run: self.dry_run.as_deref(),

@@ -55,12 +55,7 @@ struct LandscapeFleet {
 impl CheckReport {
     /// With `has_json`, the report also keeps the complete comparison of each landscape.
     pub(crate) fn new(base: &str, expand: bool, has_json: bool) -> Self {
-        Self {
-            base: base.to_owned(),
-            expand,
-            has_json,
-            ..Self::default()
-        }
+        Self { base: base.to_owned(), expand, has_json, ..Self::default() }
     }
 
     pub(crate) fn add_landscape(
@@ -87,16 +82,11 @@ impl CheckReport {
                 totals: format!("{changed} changed. Considered {counts}"),
             });
         }
-        self.fleets.push(LandscapeFleet {
-            landscape: name.unwrap_or_default().to_owned(),
-            counts,
-        });
+        self.fleets.push(LandscapeFleet { landscape: name.unwrap_or_default().to_owned(), counts });
         self.entries.extend(entries);
         self.failures.merge(failures);
-        self.matrices
-            .extend(diff::list_matrices(assessment, sources));
-        self.findings
-            .extend(diff::list_findings(assessment, sources));
+        self.matrices.extend(diff::list_matrices(assessment, sources));
+        self.findings.extend(diff::list_findings(assessment, sources));
         self.summary.merge(&assessment.summary);
         let comparison = self
             .has_json
@@ -122,12 +112,8 @@ impl CheckReport {
         sources: &mut Sources,
     ) {
         let category = Category::Policy;
-        self.entries
-            .push(ReportEntry::new(category, file, &description));
-        let place = Place {
-            file: sources.add(Source::new(file, "")),
-            span: Span::at(0),
-        };
+        self.entries.push(ReportEntry::new(category, file, &description));
+        let place = Place { file: sources.add(Source::new(file, "")), span: Span::at(0) };
         let finding = Finding::without_rule(
             "check/policy-changed",
             Severity::Warning,
@@ -135,8 +121,7 @@ impl CheckReport {
             place,
             description,
         );
-        self.findings
-            .push(ReportFinding::new(category, false, finding));
+        self.findings.push(ReportFinding::new(category, false, finding));
         self.summary.record_policy_change(file);
     }
 

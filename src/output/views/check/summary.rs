@@ -19,12 +19,8 @@ impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub(crate) fn change_report(&self) -> ChangeReport {
         let names = self.landscape_names();
-        let mut entries = merge_entries(
-            self.entries.clone(),
-            &self.summary.timeline,
-            &names,
-            self.expand,
-        );
+        let mut entries =
+            merge_entries(self.entries.clone(), &self.summary.timeline, &names, self.expand);
         let outcome = CheckOutcome {
             summary: &self.summary,
             failures: &self.failures,
@@ -70,9 +66,7 @@ impl CheckReport {
 
     fn landscape_names(&self) -> Vec<String> {
         let landscapes = self.landscapes.iter();
-        landscapes
-            .filter_map(|landscape| landscape.name.clone())
-            .collect()
+        landscapes.filter_map(|landscape| landscape.name.clone()).collect()
     }
 
     /// Says how many Shoots were considered. Landscapes whose fleets were read share a line.
@@ -81,9 +75,7 @@ impl CheckReport {
         let is_complete = |fleet: &super::LandscapeFleet| {
             let exports = &fleet.counts.exports;
             !exports.is_empty()
-                && exports
-                    .iter()
-                    .all(|export| export.shoots > 0 && export.namespaces.is_none())
+                && exports.iter().all(|export| export.shoots > 0 && export.namespaces.is_none())
         };
         let lacks_export = |fleet: &super::LandscapeFleet| fleet.counts.exports.is_empty();
         let source = match fleets.as_slice() {
@@ -99,10 +91,7 @@ impl CheckReport {
                 .map(|fleet| format!("[{}] Considered {}", fleet.landscape, fleet.counts))
                 .collect();
         };
-        let total = pluralize(
-            fleets.iter().map(|fleet| fleet.counts.shoots).sum(),
-            "Shoot",
-        );
+        let total = pluralize(fleets.iter().map(|fleet| fleet.counts.shoots).sum(), "Shoot");
         let counts = fleets.iter();
         let counts = counts.map(|fleet| format!("{} in {}", fleet.counts.shoots, fleet.landscape));
         let counts: Vec<String> = counts.collect();
@@ -125,9 +114,7 @@ impl CheckReport {
             if *risk == RiskKind::StageSkipped.code() {
                 return format!("`{{risk: {risk}, until: DATE, reason: TEXT}}`");
             }
-            let names = lists
-                .iter()
-                .flat_map(|shoots| shoots.iter().map(String::as_str));
+            let names = lists.iter().flat_map(|shoots| shoots.iter().map(String::as_str));
             let shoot = match Vec::from_iter(names.collect::<BTreeSet<_>>()) {
                 names if (1..=MAX_ACCEPTED_NAMES).contains(&names.len()) => names.join(", "),
                 _ => "NAMESPACE/NAME".to_owned(),

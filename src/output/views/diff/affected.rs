@@ -31,11 +31,7 @@ impl AffectedShoot {
 
     /// Returns `garden-shop/web (pools a, b) in live`.
     pub(crate) fn describe(&self, expand: bool) -> String {
-        let shown = if expand {
-            self.pools.len()
-        } else {
-            MAX_NAMES - 1
-        };
+        let shown = if expand { self.pools.len() } else { MAX_NAMES - 1 };
         let name = &self.name;
         let text = match self.pools.as_slice() {
             [] => name.clone(),
@@ -60,19 +56,16 @@ pub(super) fn describe_shoots(
         return (!names.is_empty()).then(|| names.join(", "));
     }
     let landscapes = group_by_key(shoots.iter().map(|shoot| (&shoot.landscape, ())));
-    let counts = landscapes
-        .iter()
-        .enumerate()
-        .map(|(index, (name, shoots))| {
-            let count = match index {
-                0 => pluralize(shoots.len(), "Shoot"),
-                _ => shoots.len().to_string(),
-            };
-            match name {
-                Some(name) => format!("{count} in {name}"),
-                None => count,
-            }
-        });
+    let counts = landscapes.iter().enumerate().map(|(index, (name, shoots))| {
+        let count = match index {
+            0 => pluralize(shoots.len(), "Shoot"),
+            _ => shoots.len().to_string(),
+        };
+        match name {
+            Some(name) => format!("{count} in {name}"),
+            None => count,
+        }
+    });
     let mut text = join_with_and(&counts.collect::<Vec<_>>());
     let pools: usize = shoots.iter().map(|shoot| shoot.pools.len()).sum();
     if landscapes.len() == 1
@@ -82,10 +75,7 @@ pub(super) fn describe_shoots(
         text = format!("{} in {text}", pluralize(pools, "worker pool"));
     }
     if has_examples {
-        let examples = shoots
-            .iter()
-            .take(EXAMPLES)
-            .map(|shoot| shoot.name.as_str());
+        let examples = shoots.iter().take(EXAMPLES).map(|shoot| shoot.name.as_str());
         text += &format!(" ({}, …)", examples.collect::<Vec<_>>().join(", "));
     }
     Some(text)

@@ -19,18 +19,11 @@ pub struct EditEffects<'a> {
 impl<'a> EditEffects<'a> {
     #[must_use]
     pub fn new(diff: &'a Diff<'a>, sources: &'a Sources) -> Self {
-        Self {
-            diff,
-            assessment: None,
-            sources,
-        }
+        Self { diff, assessment: None, sources }
     }
 
     pub(crate) fn from_assessment(assessment: &'a Assessment<'a>, sources: &'a Sources) -> Self {
-        Self {
-            assessment: Some(assessment),
-            ..Self::new(&assessment.comparison.diff, sources)
-        }
+        Self { assessment: Some(assessment), ..Self::new(&assessment.comparison.diff, sources) }
     }
 
     pub(crate) fn json(&self) -> DiffReport<'a> {
@@ -57,12 +50,7 @@ impl<'a> EditEffects<'a> {
             notes: diff.notes.clone(),
         });
         let policy = LandscapePolicy::strict();
-        render(&Assessment::new(
-            &comparison,
-            self.sources,
-            policy,
-            ExitPolicy::Edit,
-        ))
+        render(&Assessment::new(&comparison, self.sources, policy, ExitPolicy::Edit))
     }
 }
 

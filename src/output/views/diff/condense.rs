@@ -12,10 +12,7 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
     let mut entries = fold_mistakes(condense_existing(entries));
     drop_named_edits(&mut entries);
     attach_to_failures(&mut entries);
-    for entry in entries
-        .iter_mut()
-        .filter(|entry| entry.section == Category::Routine)
-    {
+    for entry in entries.iter_mut().filter(|entry| entry.section == Category::Routine) {
         let is_scheduled = |key: &EditKey| {
             let version = key.reclassified_version();
             version.is_some_and(|version| timeline.updates_from(version.of, &version.name))
@@ -30,10 +27,7 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
 /// Lists a mistake once if its message differs between profiles, as when it names their machine types.
 fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let is_profile = entry
-            .subject
-            .as_ref()
-            .is_some_and(|subject| !subject.is_shoot());
+        let is_profile = entry.subject.as_ref().is_some_and(|subject| !subject.is_shoot());
         let mistake = match &entry.edits[..] {
             [key] if is_profile => key.mistake(),
             _ => None,
@@ -45,9 +39,7 @@ fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     groups
         .flat_map(|(_, mut entries)| {
             let first = entries[0].object.clone();
-            let others = entries
-                .extract_if(.., |entry| entry.object != first)
-                .collect();
+            let others = entries.extract_if(.., |entry| entry.object != first).collect();
             entries[0].add_similar(others);
             entries
         })
@@ -57,10 +49,8 @@ fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
 /// Leaves out the edits that a problem names.
 fn drop_named_edits(entries: &mut Vec<ReportEntry>) {
     let problems = entries.iter().filter(|entry| entry.is_problem());
-    let named: BTreeSet<EditKey> = problems
-        .flat_map(|entry| &entry.edits)
-        .filter_map(EditKey::named_edit)
-        .collect();
+    let named: BTreeSet<EditKey> =
+        problems.flat_map(|entry| &entry.edits).filter_map(EditKey::named_edit).collect();
     entries.retain(|entry| {
         let is_named = |key: &EditKey| key.named_edit().is_some_and(|edit| named.contains(&edit));
         entry.section != Category::Routine
@@ -87,9 +77,7 @@ fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
         let rules = collect_distinct(rules.into_iter()).join(", ");
         entries[index].add_detail("warnings", Some(format!("{rules} (use --expand)")));
     }
-    let errors = entries
-        .iter()
-        .filter(|entry| entry.section == Category::Error);
+    let errors = entries.iter().filter(|entry| entry.section == Category::Error);
     let errors: HashSet<String> = errors.map(|error| error.location.clone()).collect();
     entries.retain(|entry| {
         let is_edit = entry.section == Category::Routine && !entry.location.is_empty();
@@ -109,21 +97,15 @@ fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
         if objects.len() > MAX_UNGROUPED {
             let count = objects.iter().map(|(_, problems)| problems.len()).sum();
             let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
-            let text = format!(
-                "{} in {first} and {others} (use --expand)",
-                pluralize(count, "problem")
-            );
+            let text =
+                format!("{} in {first} and {others} (use --expand)", pluralize(count, "problem"));
             entries.push(ReportEntry::new(section, "", text));
             continue;
         }
         entries.extend(objects.into_iter().map(|(object, problems)| {
             let first = &problems[0];
-            let mut text = first
-                .edits
-                .first()
-                .and_then(EditKey::message)
-                .unwrap_or(&first.text)
-                .to_owned();
+            let mut text =
+                first.edits.first().and_then(EditKey::message).unwrap_or(&first.text).to_owned();
             if !object.is_empty() {
                 text = format!("{object}: {text}");
             }

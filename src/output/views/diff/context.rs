@@ -19,9 +19,7 @@ pub(super) struct ReportContext<'a> {
 impl ReportContext<'_> {
     /// Returns `file:line:column`, or an empty string.
     pub(crate) fn location(self, place: Option<Place>) -> String {
-        place
-            .map(|place| self.sources.place_of(place))
-            .unwrap_or_default()
+        place.map(|place| self.sources.place_of(place)).unwrap_or_default()
     }
 }
 

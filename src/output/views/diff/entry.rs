@@ -65,10 +65,7 @@ pub(crate) struct EntrySubject {
 
 impl EntrySubject {
     pub(super) fn new(item: &DecodedObject<'_>) -> Self {
-        Self {
-            kind: item.object.kind.as_str().to_owned(),
-            name: item.object.qualified(),
-        }
+        Self { kind: item.object.kind.as_str().to_owned(), name: item.object.qualified() }
     }
 
     /// Returns `None` if another object has the same name, so that only a file tells them apart.
@@ -83,10 +80,7 @@ impl EntrySubject {
 
 impl From<String> for EntryDetail {
     fn from(text: String) -> Self {
-        Self {
-            text,
-            ..Self::default()
-        }
+        Self { text, ..Self::default() }
     }
 }
 
@@ -150,10 +144,7 @@ impl ReportEntry {
     }
 
     pub(crate) fn add_detail(&mut self, label: &'static str, text: Option<String>) {
-        self.details.extend(text.map(|text| EntryDetail {
-            label,
-            ..EntryDetail::from(text)
-        }));
+        self.details.extend(text.map(|text| EntryDetail { label, ..EntryDetail::from(text) }));
     }
 
     pub(crate) fn add_affected(
@@ -177,10 +168,7 @@ impl ReportEntry {
 
     /// Whether it is an error or a risk.
     pub(super) fn is_problem(&self) -> bool {
-        matches!(
-            self.section,
-            Category::Error | Category::Risk | Category::Accepted
-        )
+        matches!(self.section, Category::Error | Category::Risk | Category::Accepted)
     }
 
     pub(super) fn add_regions(&mut self, regions: Vec<String>, expand: bool) {

@@ -29,10 +29,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             Some((list, _, suffix)) => Ok((
                 list,
                 suffix,
-                field
-                    .values
-                    .as_ref()
-                    .map(|value| value.as_ref().map(Value::to_string)),
+                field.values.as_ref().map(|value| value.as_ref().map(Value::to_string)),
             )),
             None => Err(index),
         };
@@ -56,18 +53,12 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
 
 /// Returns `workers[a, b].priority` for the same field in several entries of a list.
 fn combine_paths(fields: &[&FieldEdit]) -> String {
-    let parts: Vec<_> = fields
-        .iter()
-        .filter_map(|field| field.split_at_entry())
-        .collect();
+    let parts: Vec<_> = fields.iter().filter_map(|field| field.split_at_entry()).collect();
     let [(list, _, suffix), _, ..] = parts[..] else {
         return fields[0].path.clone();
     };
     let names: Vec<&str> = parts.iter().map(|(_, name, _)| *name).collect();
-    format!(
-        "{list}[{}].{suffix}",
-        join_truncated(&names, MAX_NAMES - 1, MAX_NAMES)
-    )
+    format!("{list}[{}].{suffix}", join_truncated(&names, MAX_NAMES - 1, MAX_NAMES))
 }
 
 /// Returns `: evaluation → production`.
@@ -101,11 +92,7 @@ fn shorten_value(text: &str, skipped: usize) -> String {
     let part = text.chars().skip(start).take(MAX_VALUE_CHARS);
     let part: String = part.map(|c| if c == '\n' { ' ' } else { c }).collect();
     let mark = |is_cut| if is_cut { "…" } else { "" };
-    format!(
-        "{}{part}{}",
-        mark(start > 0),
-        mark(start + MAX_VALUE_CHARS < length)
-    )
+    format!("{}{part}{}", mark(start > 0), mark(start + MAX_VALUE_CHARS < length))
 }
 
 /// Returns the old and the new value without credentials.
@@ -125,9 +112,7 @@ fn hide_secrets(key: &str, value: &mut Value) {
         }
         Value::Array(items) => items.iter_mut().for_each(|item| hide_secrets(key, item)),
         Value::Object(fields) => {
-            fields
-                .iter_mut()
-                .for_each(|(key, item)| hide_secrets(key, item));
+            fields.iter_mut().for_each(|(key, item)| hide_secrets(key, item));
         }
         _ => {}
     }

@@ -59,14 +59,7 @@ pub(crate) struct FindingJson {
 
 impl ReportFinding {
     pub(crate) fn new(category: Category, fails: bool, finding: Finding) -> Self {
-        Self {
-            category,
-            fails,
-            landscape: None,
-            risk: None,
-            shoots: Vec::new(),
-            finding,
-        }
+        Self { category, fails, landscape: None, risk: None, shoots: Vec::new(), finding }
     }
 
     /// Adds the risk's name, its advice and the Shoots of `pools` to a finding.
@@ -89,9 +82,7 @@ impl ReportFinding {
     pub(crate) fn json(&self, sources: &Sources) -> FindingJson {
         let finding = &self.finding;
         // A finding about a whole object has not been traced yet.
-        let place = SourceMap::new(sources)
-            .trace(finding.place)
-            .unwrap_or(finding.place);
+        let place = SourceMap::new(sources).trace(finding.place).unwrap_or(finding.place);
         let source = sources.get(place.file);
         let position = source.position(place.span.start);
         FindingJson {
@@ -123,11 +114,7 @@ impl ReportFinding {
     }
 
     fn annotation(&self, format: FindingFormat, map: &SourceMap<'_>, sources: &Sources) -> Finding {
-        let mut finding = Finding {
-            cause: None,
-            follows: false,
-            ..self.finding.clone()
-        };
+        let mut finding = Finding { cause: None, follows: false, ..self.finding.clone() };
         finding.severity = match self.category {
             _ if self.fails => Severity::Error,
             Category::Nodes | Category::Note => Severity::Note,
@@ -138,10 +125,8 @@ impl ReportFinding {
         }
         finding.place = map.trace(finding.place).unwrap_or(finding.place);
         // These services show an annotation in the diff only if it is on a line of the diff.
-        let is_shown_in_diff = matches!(
-            format,
-            FindingFormat::Github | FindingFormat::Gitlab | FindingFormat::Sarif
-        );
+        let is_shown_in_diff =
+            matches!(format, FindingFormat::Github | FindingFormat::Gitlab | FindingFormat::Sarif);
         if is_shown_in_diff
             && self.is_caused_by_change()
             && let Some(line) = map.find_causing_line(&finding)
@@ -151,9 +136,7 @@ impl ReportFinding {
             finding.fix.take_if(|_| line.file != finding.place.file);
             finding.place = line;
         }
-        finding
-            .message
-            .extend(self.landscape.iter().map(|name| format!(" [{name}]")));
+        finding.message.extend(self.landscape.iter().map(|name| format!(" [{name}]")));
         finding
     }
 }
@@ -165,19 +148,10 @@ pub(crate) fn build_annotations(
     sources: &Sources,
 ) -> LintOutcome {
     let map = SourceMap::new(sources);
-    let findings = findings
-        .iter()
-        .map(|finding| finding.annotation(format, &map, sources));
-    let mut outcome = LintOutcome {
-        findings: findings.collect(),
-        ..LintOutcome::default()
-    };
+    let findings = findings.iter().map(|finding| finding.annotation(format, &map, sources));
+    let mut outcome = LintOutcome { findings: findings.collect(), ..LintOutcome::default() };
     outcome.findings.stable_sort_by_key(|finding| finding.place);
-    outcome.files = outcome
-        .findings
-        .iter()
-        .map(|finding| finding.place.file)
-        .collect();
+    outcome.files = outcome.findings.iter().map(|finding| finding.place.file).collect();
     outcome.files.dedup();
     outcome.recount();
     outcome

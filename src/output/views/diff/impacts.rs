@@ -34,12 +34,7 @@ impl<'a> ChangeDescription<'a> {
         combined: &'a CombinedChange<'a>,
         expand: bool,
     ) -> Self {
-        Self {
-            object,
-            change: &combined.change,
-            entries: combined.entries,
-            expand,
-        }
+        Self { object, change: &combined.change, entries: combined.entries, expand }
     }
 
     /// Returns the main line of the entry.
@@ -63,11 +58,7 @@ impl<'a> ChangeDescription<'a> {
             }
             _ => self.difference(),
         };
-        if pool.is_empty() {
-            text
-        } else {
-            format!("worker pool {pool}: {text}")
-        }
+        if pool.is_empty() { text } else { format!("worker pool {pool}: {text}") }
     }
 
     fn difference(&self) -> String {
@@ -89,10 +80,9 @@ impl<'a> ChangeDescription<'a> {
             ImpactDetail::Impossible { .. } => self.restriction(),
             ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
             ImpactDetail::Compatible => format!("now compatible: {machines} with {images}"),
-            ImpactDetail::Flavor => format!(
-                "flavor changed for {machines} with {images}: {}",
-                self.flavor_difference()
-            ),
+            ImpactDetail::Flavor => {
+                format!("flavor changed for {machines} with {images}: {}", self.flavor_difference())
+            }
             ImpactDetail::Artifact(_) => {
                 format!("provider image changed for {}", self.artifact_changes())
             }
@@ -114,10 +104,7 @@ impl<'a> ChangeDescription<'a> {
             ImpactDetail::Stuck(missing_path) => self.upgrade_path(missing_path),
             ImpactDetail::Maintenance(_) => self.maintenance(),
             ImpactDetail::Vocabulary if change.causes == [ImpactCause::ReorderedVocabulary] => {
-                format!(
-                    "`machineCapabilities` reordered: {}",
-                    self.capability_difference()
-                )
+                format!("`machineCapabilities` reordered: {}", self.capability_difference())
             }
             ImpactDetail::Format | ImpactDetail::Vocabulary => {
                 format!("`machineCapabilities`: {}", self.capability_difference())
@@ -165,18 +152,14 @@ impl<'a> ChangeDescription<'a> {
             return format!("automatic updates: {}", self.values());
         }
         let components = ["Kubernetes version", "machine images"].into_iter();
-        let changes = components
-            .zip(before)
-            .zip(after)
-            .filter(|((_, before), after)| before != after)
-            .map(|((component, _), after)| match after {
-                true => format!("{component}: off → on"),
-                false => format!("{component}: on → off"),
-            });
-        format!(
-            "automatic updates for {}",
-            changes.collect::<Vec<_>>().join("; ")
-        )
+        let changes =
+            components.zip(before).zip(after).filter(|((_, before), after)| before != after).map(
+                |((component, _), after)| match after {
+                    true => format!("{component}: off → on"),
+                    false => format!("{component}: on → off"),
+                },
+            );
+        format!("automatic updates for {}", changes.collect::<Vec<_>>().join("; "))
     }
 
     fn maintenance(&self) -> String {
@@ -200,11 +183,7 @@ impl<'a> ChangeDescription<'a> {
                 format!("maintenance will update Shoots from {subject} to {target}")
             }
         };
-        match change
-            .before
-            .as_ref()
-            .filter(|_| change.before != change.after)
-        {
+        match change.before.as_ref().filter(|_| change.before != change.after) {
             Some(ChangeValue::Fails) => text += " (previously failing)",
             Some(target) => text += &format!(" (previous target: {target})"),
             None => {}
@@ -236,15 +215,11 @@ impl<'a> ChangeDescription<'a> {
         match (&self.change.before, &self.change.after) {
             (_, None) => format!("{subject} no longer expires without an upgrade path"),
             (Some(before), Some(after)) if before != after => {
-                format!(
-                    "{subject} still has no upgrade path, and now {}",
-                    expiry(after)
-                )
+                format!("{subject} still has no upgrade path, and now {}", expiry(after))
             }
-            (_, Some(after)) => format!(
-                "no upgrade path for {subject}. The version {}",
-                expiry(after)
-            ),
+            (_, Some(after)) => {
+                format!("no upgrade path for {subject}. The version {}", expiry(after))
+            }
         }
     }
 
@@ -253,26 +228,16 @@ impl<'a> ChangeDescription<'a> {
         let change = self.change;
         let groups = messages::group_by_key(change.moves().iter().map(|replacement| {
             (
-                (
-                    replacement.image,
-                    replacement.before.as_deref(),
-                    replacement.after.as_deref(),
-                ),
+                (replacement.image, replacement.before.as_deref(), replacement.after.as_deref()),
                 replacement.region,
             )
         }));
-        let shown = if self.expand || groups.len() <= 2 {
-            groups.len()
-        } else {
-            1
-        };
+        let shown = if self.expand || groups.len() <= 2 { groups.len() } else { 1 };
         let mut changes = Vec::new();
         for ((image, before, after), regions) in &groups[..shown] {
             let mut scope = Vec::new();
-            if let Some((image, version)) = change
-                .images
-                .get(*image)
-                .filter(|_| change.images.len() > 1)
+            if let Some((image, version)) =
+                change.images.get(*image).filter(|_| change.images.len() > 1)
             {
                 scope.push(messages::image_version(image, version));
             }
@@ -344,9 +309,7 @@ impl<'a> ChangeDescription<'a> {
             "the API server converts the profile's architectures to capabilities"
         };
         let changes = self.object.details.changes.iter();
-        match changes
-            .filter(|change| change.causes.contains(&ImpactCause::FirstMigration))
-            .count()
+        match changes.filter(|change| change.causes.contains(&ImpactCause::FirstMigration)).count()
         {
             1 => format!("{conversion}. Compatibility and known provider images are unchanged"),
             _ => conversion.to_owned(),
@@ -380,14 +343,11 @@ impl<'a> ChangeDescription<'a> {
             return Some(describe_lookup_failure(&missing.why));
         }
         let cause = *change.causes.first()?;
-        let is_list_edit = matches!(
-            cause,
-            ImpactCause::ChangedLists | ImpactCause::ChangedParent
-        );
+        let is_list_edit = matches!(cause, ImpactCause::ChangedLists | ImpactCause::ChangedParent);
         match &change.what {
-            ImpactDetail::Stuck(missing_path) if change.after.is_some() => Some(
-                describe_missing_upgrade_path(missing_path.fault, QuoteStyle::Plain),
-            ),
+            ImpactDetail::Stuck(missing_path) if change.after.is_some() => {
+                Some(describe_missing_upgrade_path(missing_path.fault, QuoteStyle::Plain))
+            }
             ImpactDetail::Maintenance(_) if cause == ImpactCause::KubeletConstraint => {
                 let images = if change.images.is_empty() {
                     "the image version".to_owned()
@@ -478,12 +438,8 @@ impl<'a> ChangeDescription<'a> {
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
     fn labelled_machine_types(&self) -> String {
-        let names: Vec<_> = self
-            .change
-            .machine_types
-            .iter()
-            .map(|name| messages::quoted(name))
-            .collect();
+        let names: Vec<_> =
+            self.change.machine_types.iter().map(|name| messages::quoted(name)).collect();
         let list = name_list(&names, "machine type", self.expand);
         match names.len() {
             1 => format!("machine type {list}"),

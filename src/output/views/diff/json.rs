@@ -333,11 +333,7 @@ impl<'a> DiffReport<'a> {
 
     /// Omits `findings`, for a report that lists them itself.
     pub(crate) fn without_findings(self) -> Self {
-        Self {
-            findings: None,
-            timeline: None,
-            ..self
-        }
+        Self { findings: None, timeline: None, ..self }
     }
 
     pub(super) fn from_diff(
@@ -345,13 +341,8 @@ impl<'a> DiffReport<'a> {
         assessment: &Assessment<'_>,
         sources: &'a Sources,
     ) -> Self {
-        let findings = [
-            &diff.unreadable,
-            &diff.refused,
-            &diff.unchecked,
-            &diff.notes,
-        ]
-        .map(|findings| findings.iter().collect());
+        let findings = [&diff.unreadable, &diff.refused, &diff.unchecked, &diff.notes]
+            .map(|findings| findings.iter().collect());
         Self::build(&diff.objects, findings, &diff.open, assessment, sources)
     }
 
@@ -379,10 +370,7 @@ impl<'a> DiffReport<'a> {
             exit_code: assessment.summary.exit_code(),
             verdict: ChangeVerdict::from(&assessment.summary),
             findings: Some(findings.iter().map(|item| item.json(sources)).collect()),
-            not_known: open
-                .iter()
-                .map(|open| convert_question(open, sources))
-                .collect(),
+            not_known: open.iter().map(|open| convert_question(open, sources)).collect(),
             unreadable,
             refused: rejected,
             unchecked,
@@ -397,10 +385,7 @@ impl<'a> DiffReport<'a> {
             coverage: assessment.comparison.coverage.clone(),
             counts,
             denied: assessment.denied.clone(),
-            concerned: Concerned {
-                shoots: affected.shoots,
-                worker_pools: affected.pools,
-            },
+            concerned: Concerned { shoots: affected.shoots, worker_pools: affected.pools },
         }
     }
 }
@@ -410,9 +395,7 @@ fn convert_question<'v>(question: &'v OpenQuestion, sources: &'v Sources) -> Not
     NotKnown {
         reason: &question.why,
         object: convert_subject(&question.subject),
-        places: places
-            .map(|location| convert_place(*location, sources))
-            .collect(),
+        places: places.map(|location| convert_place(*location, sources)).collect(),
         message: messages::describe_question(question, sources),
     }
 }
@@ -420,11 +403,7 @@ fn convert_question<'v>(question: &'v OpenQuestion, sources: &'v Sources) -> Not
 fn convert_place(location: Place, sources: &Sources) -> JsonPlace<'_> {
     let source = sources.get(location.file);
     let position = source.position(location.span.start);
-    JsonPlace {
-        file: source.name(),
-        line: position.line,
-        column: position.column,
-    }
+    JsonPlace { file: source.name(), line: position.line, column: position.column }
 }
 
 fn convert_subject(subject: &Subject) -> Name<'_> {
@@ -437,10 +416,7 @@ fn convert_subject(subject: &Subject) -> Name<'_> {
 }
 
 fn name_with_file<'i>(item: &'i DecodedObject<'_>) -> Name<'i> {
-    Name {
-        file: Some(item.source.name()),
-        ..convert_subject(item.subject())
-    }
+    Name { file: Some(item.source.name()), ..convert_subject(item.subject()) }
 }
 
 fn convert_finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFinding<'v> {
@@ -455,10 +431,7 @@ fn convert_finding<'v>(finding: &'v Finding, sources: &'v Sources) -> JsonFindin
         related: finding
             .related
             .iter()
-            .map(|label| Related {
-                place: convert_place(label.place, sources),
-                text: &label.text,
-            })
+            .map(|label| Related { place: convert_place(label.place, sources), text: &label.text })
             .collect(),
     }
 }
@@ -478,10 +451,7 @@ fn convert_object<'v>(
         unanalyzed: unanalyzed
             .iter()
             .map(|field| {
-                let Revisions {
-                    old: before,
-                    new: after,
-                } = printable_values(field);
+                let Revisions { old: before, new: after } = printable_values(field);
                 UnanalyzedJson {
                     field: field.path.clone(),
                     place: convert_place(field.place, sources),
@@ -543,20 +513,12 @@ fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
     let mut versions: Vec<ImageVersion<'v>> = impact
         .images
         .iter()
-        .map(|(image, version)| ImageVersion {
-            image,
-            version,
-            artifacts: Vec::new(),
-        })
+        .map(|(image, version)| ImageVersion { image, version, artifacts: Vec::new() })
         .collect();
     for replacement in impact.moves() {
         if let Some(version) = versions.get_mut(replacement.image) {
             let (before, after) = (replacement.before.as_deref(), replacement.after.as_deref());
-            version.artifacts.push(Artifact {
-                region: replacement.region,
-                before,
-                after,
-            });
+            version.artifacts.push(Artifact { region: replacement.region, before, after });
         }
     }
     versions

@@ -23,11 +23,7 @@ impl ChangeReport {
             ReportStatus::Risky | ReportStatus::Unknown => "⚠️",
             ReportStatus::Incomplete | ReportStatus::Failed => "❌",
         };
-        let mut out = format!(
-            "### {icon} {}\n\n**{}**\n",
-            self.command,
-            escape(&self.headline)
-        );
+        let mut out = format!("### {icon} {}\n\n**{}**\n", self.command, escape(&self.headline));
         let totals: Vec<&str> = self.closing_lines().map(String::as_str).collect();
         let mut closing = String::new();
         for line in [&self.hint, &totals.join(". ")] {
@@ -63,10 +59,7 @@ impl ChangeReport {
         );
         for (index, row) in timeline.rows.iter().enumerate() {
             let (when, what) = (escape_comment_cell(&row.when), join_lines(&row.lines()));
-            let line = format!(
-                "| {when} | {what} | {} |\n",
-                join_lines(&row.shoots_by_landscape)
-            );
+            let line = format!("| {when} | {what} | {} |\n", join_lines(&row.shoots_by_landscape));
             if out.len() + line.len() > budget {
                 return out + &self.note_omitted(timeline.rows.len() - index);
             }
@@ -87,11 +80,7 @@ impl ChangeReport {
         budget: usize,
     ) -> String {
         let (shown, omitted) = entries.split_at(count_within(entries, budget));
-        let mut body = String::from(if is_table(section) {
-            EDIT_TABLE_HEADER
-        } else {
-            ""
-        });
+        let mut body = String::from(if is_table(section) { EDIT_TABLE_HEADER } else { "" });
         for (object, entries) in ReportEntry::group_by_object(shown) {
             body += &object_heading(section, object);
             body.extend(entries.into_iter().map(format_entry));

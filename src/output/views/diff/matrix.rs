@@ -45,11 +45,7 @@ impl ChangeMatrix {
                     columns.push(image_version(image, version));
                     columns.len() - 1
                 });
-                let change = CellChange {
-                    kind,
-                    label,
-                    values,
-                };
+                let change = CellChange { kind, label, values };
                 cells.push((column, change));
             }
             if !cells.is_empty() {
@@ -60,12 +56,7 @@ impl ChangeMatrix {
         }
         let by_machine = group_by_key(machines).into_iter();
         let groups = group_by_key(by_machine.map(|(name, indexes)| (indexes, name.to_owned())));
-        (!groups.is_empty()).then_some(Self {
-            object,
-            columns,
-            changes,
-            groups,
-        })
+        (!groups.is_empty()).then_some(Self { object, columns, changes, groups })
     }
 
     /// Returns the machine types of each row, and its changes by column.

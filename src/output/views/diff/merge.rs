@@ -42,9 +42,7 @@ pub(crate) fn merge_entries(
 /// `entries` is not empty.
 fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEntry {
     let heading = describe_scope(&entries, landscapes);
-    let spans_landscapes = entries
-        .iter()
-        .any(|entry| entry.landscape != entries[0].landscape);
+    let spans_landscapes = entries.iter().any(|entry| entry.landscape != entries[0].landscape);
     for entry in &mut entries {
         for similar in &mut entry.similar {
             similar.object = describe_scope(std::slice::from_ref(similar), landscapes);
@@ -70,10 +68,8 @@ fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
     let mut locations = vec![merged.location.clone()];
     for other in others {
         locations.push(other.location);
-        let effect = (!has_common_text && other.text != merged.text).then(|| EntryDetail {
-            label: "also",
-            ..EntryDetail::from(other.text)
-        });
+        let effect = (!has_common_text && other.text != merged.text)
+            .then(|| EntryDetail { label: "also", ..EntryDetail::from(other.text) });
         for detail in effect.into_iter().chain(other.details) {
             absorb_detail(&mut merged.details, detail);
         }
@@ -88,14 +84,8 @@ fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
     merged.affected = unite_shoots(std::mem::take(&mut merged.affected));
     merged.regions = collect_distinct(std::mem::take(&mut merged.regions).into_iter());
     let regions = Some(name_list(&merged.regions, "region", false));
-    for (label, text) in [
-        (AFFECTS, merged.describe_affected(false)),
-        (REGIONS, regions),
-    ] {
-        let detail = merged
-            .details
-            .iter_mut()
-            .find(|detail| detail.label == label);
+    for (label, text) in [(AFFECTS, merged.describe_affected(false)), (REGIONS, regions)] {
+        let detail = merged.details.iter_mut().find(|detail| detail.label == label);
         if let (Some(detail), Some(text)) = (detail, text) {
             detail.text = text;
         }
@@ -113,14 +103,11 @@ fn absorb_detail(details: &mut Vec<EntryDetail>, detail: EntryDetail) {
     if alike().count() >= limit || alike().any(|known| known.text == detail.text) {
         return;
     }
-    let last_alike = details
-        .iter()
-        .rposition(|known| known.label == detail.label);
+    let last_alike = details.iter().rposition(|known| known.label == detail.label);
     let is_closing =
         |known: &EntryDetail| CLOSING_LABELS.contains(&known.label) || known.label == AFFECTS;
-    let position = last_alike
-        .map(|position| position + 1)
-        .or_else(|| details.iter().position(is_closing));
+    let position =
+        last_alike.map(|position| position + 1).or_else(|| details.iter().position(is_closing));
     details.insert(position.unwrap_or(details.len()), detail);
 }
 
@@ -150,29 +137,22 @@ fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
     // The affected Shoots already say in which landscapes it matters.
     let all_objects = (entries[0].is_problem() || entries[0].section == Category::Nodes)
         .then(|| describe_objects(&Vec::from_iter(entries)));
-    let by_objects = group_by_key(by_landscape)
-        .into_iter()
-        .map(|(landscape, entries)| {
-            let objects = all_objects.clone();
-            (
-                objects.unwrap_or_else(|| describe_objects(&entries)),
-                landscape,
-            )
-        });
-    let scopes = group_by_key(by_objects)
-        .into_iter()
-        .map(|(objects, names)| {
-            let names: Vec<&str> = names.into_iter().flatten().collect();
-            let names = match names.len() {
-                0 => return objects,
-                count if count == landscapes.len() => "all landscapes".to_owned(),
-                _ => join_with_and(&names),
-            };
-            match objects.as_str() {
-                "" => format!("In {names}"),
-                objects => format!("{objects}, in {names}"),
-            }
-        });
+    let by_objects = group_by_key(by_landscape).into_iter().map(|(landscape, entries)| {
+        let objects = all_objects.clone();
+        (objects.unwrap_or_else(|| describe_objects(&entries)), landscape)
+    });
+    let scopes = group_by_key(by_objects).into_iter().map(|(objects, names)| {
+        let names: Vec<&str> = names.into_iter().flatten().collect();
+        let names = match names.len() {
+            0 => return objects,
+            count if count == landscapes.len() => "all landscapes".to_owned(),
+            _ => join_with_and(&names),
+        };
+        match objects.as_str() {
+            "" => format!("In {names}"),
+            objects => format!("{objects}, in {names}"),
+        }
+    });
     scopes.collect::<Vec<_>>().join("; ")
 }
 

@@ -16,11 +16,7 @@ pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
 pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> String {
-    let subject = format!(
-        "{} {}",
-        question.subject.kind(),
-        question.subject.qualified()
-    );
+    let subject = format!("{} {}", question.subject.kind(), question.subject.qualified());
     let places = format_locations(&question.places, sources);
     let users = format_locations(&question.users, sources);
     let count_users = |noun| pluralize(question.users.len(), noun);
@@ -36,9 +32,7 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
             count_users("object"),
         ),
         OpenReason::MissingProfiles(profiles) => {
-            let profiles = profiles
-                .iter()
-                .map(|name| format!("NamespacedCloudProfile {name}"));
+            let profiles = profiles.iter().map(|name| format!("NamespacedCloudProfile {name}"));
             format!(
                 "{subject} ({places}): {} ({users}) may be affected through a profile that \
                  is not in the input. Pass {} with --with",
@@ -110,10 +104,7 @@ pub(super) fn object_title(object: &ChangedObject<'_>, sources: &Sources) -> Str
     let mut title = object_name(item);
     if object.has_namesake {
         let file = sources.get(item.file).name();
-        title += &format!(
-            " ({})",
-            messages::format_document(file, item.document.index)
-        );
+        title += &format!(" ({})", messages::format_document(file, item.document.index));
     }
     if object.state == ChangeState::Same {
         title += " (inherited from its parent)";
@@ -146,9 +137,7 @@ pub(super) fn describe_rename(
 pub(super) fn remaining_references(referrers: &DanglingReferences<'_>, expand: bool) -> String {
     let list = |items: &[&DecodedObject<'_>], noun: &str| {
         let duplicates = messages::names_in_several_files(
-            items
-                .iter()
-                .map(|item| (item.object.qualified(), item.file)),
+            items.iter().map(|item| (item.object.qualified(), item.file)),
         );
         let names = items.iter().map(|item| match item.object.qualified() {
             name if duplicates.contains(&name) => format!("{name} ({})", item.source.name()),
@@ -194,10 +183,7 @@ pub(super) fn format_transition<T: Display>(before: Option<T>, after: Option<T>)
 
 /// Returns `ami-1 → ami-2`.
 pub(super) fn artifact_transition(before: Option<&str>, after: Option<&str>) -> String {
-    format_transition(
-        before.map(short_artifact_name),
-        after.map(short_artifact_name),
-    )
+    format_transition(before.map(short_artifact_name), after.map(short_artifact_name))
 }
 
 /// Returns the old and the new value of a change.
@@ -211,9 +197,7 @@ pub(super) fn list_shoots<'a>(
     sources: &Sources,
 ) -> Vec<(String, Vec<&'a str>)> {
     let duplicates = messages::names_in_several_files(
-        pools
-            .iter()
-            .map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
+        pools.iter().map(|pool| ((pool.namespace, pool.shoot), pool.at.file)),
     );
     let shoots = messages::group_by_key(pools.iter().map(|pool| (pool.at, pool)));
     let shoots = shoots.into_iter().map(|(place, pools)| {

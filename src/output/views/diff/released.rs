@@ -52,13 +52,7 @@ pub struct DiffView<'v> {
 /// Builds the JSON output.
 #[must_use]
 pub fn json(view: DiffView<'_>) -> DiffReport<'_> {
-    let DiffFindings {
-        unreadable,
-        refused,
-        unchecked,
-        open,
-        notes,
-    } = view.findings;
+    let DiffFindings { unreadable, refused, unchecked, open, notes } = view.findings;
     let findings = [unreadable, refused, unchecked, notes].map(<[_]>::to_vec);
     with_assessment(view, |assessment| {
         DiffReport::build(view.objects, findings, open, assessment, view.sources)

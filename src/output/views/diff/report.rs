@@ -100,9 +100,7 @@ impl ChangeReport {
         let mut entries: Vec<_> = self.entries.iter().collect();
         entries.stable_sort_by_key(|entry| entry.section);
         let sections = entries.chunk_by(|a, b| a.section == b.section);
-        sections
-            .map(|entries| (entries[0].section, entries.to_vec()))
-            .collect()
+        sections.map(|entries| (entries[0].section, entries.to_vec())).collect()
     }
 }
 
@@ -112,11 +110,7 @@ pub(crate) fn list_entries(
     sources: &Sources,
     expand: bool,
 ) -> Vec<ReportEntry> {
-    let context = ReportContext {
-        assessment,
-        sources,
-        expand,
-    };
+    let context = ReportContext { assessment, sources, expand };
     let mut entries = context.finding_entries();
     entries.extend(risks::list_entries(context));
     let items = assessment.items.iter();
@@ -136,12 +130,7 @@ pub(crate) fn list_entries(
 pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ChangeMatrix> {
     let matrices = assessment.comparison.objects().filter_map(|object| {
         let mut title = messages::object_title(&object, sources);
-        title.extend(
-            assessment
-                .policy
-                .landscape
-                .map(|name| format!(", in {name}")),
-        );
+        title.extend(assessment.policy.landscape.map(|name| format!(", in {name}")));
         ChangeMatrix::new(title, &object.details.changes)
     });
     matrices.collect()
@@ -149,11 +138,7 @@ pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> V
 
 /// Returns one finding for each item, except for the routine and unanalyzed changes.
 pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ReportFinding> {
-    let context = ReportContext {
-        assessment,
-        sources,
-        expand: false,
-    };
+    let context = ReportContext { assessment, sources, expand: false };
     let items = assessment.items.iter();
     items
         .filter(|item| !matches!(item.category, Category::Routine | Category::Unanalyzed))
@@ -173,19 +158,15 @@ fn is_about_repository(finding: &Finding) -> bool {
 impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
-        let findings = self
-            .assessment
-            .items
-            .iter()
-            .filter_map(|item| match &item.content {
-                ItemContent::Finding(finding) => {
-                    // The findings of different profiles are merged later, if they have the same cause.
-                    let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
-                    let profile = (!is_shoot).then(|| finding.subject.qualified());
-                    Some(((item.section(), profile), &**finding))
-                }
-                _ => None,
-            });
+        let findings = self.assessment.items.iter().filter_map(|item| match &item.content {
+            ItemContent::Finding(finding) => {
+                // The findings of different profiles are merged later, if they have the same cause.
+                let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
+                let profile = (!is_shoot).then(|| finding.subject.qualified());
+                Some(((item.section(), profile), &**finding))
+            }
+            _ => None,
+        });
         let mut entries = Vec::new();
         for ((category, _), findings) in group_by_key(findings) {
             let describe = |finding| self.finding_entry(category, finding);
@@ -193,9 +174,7 @@ impl<'a> ReportContext<'a> {
                 findings.into_iter().partition(|finding| {
                     finding.rule == UNRENDERED_EDIT && finding.help.is_some() && !self.expand
                 });
-            let by_help = unrendered
-                .into_iter()
-                .map(|finding| (&finding.help, finding));
+            let by_help = unrendered.into_iter().map(|finding| (&finding.help, finding));
             for (_, group) in group_by_key(by_help) {
                 entries.push(self.repeated_entry(category, &group));
             }
@@ -212,14 +191,9 @@ impl<'a> ReportContext<'a> {
     fn repeated_entry(self, category: Category, findings: &[&Finding]) -> ReportEntry {
         let mut entry = self.finding_entry(category, findings[0]);
         let others = findings[1..].iter();
-        let others: Vec<_> = others
-            .map(|finding| self.sources.place_of(finding.place))
-            .collect();
+        let others: Vec<_> = others.map(|finding| self.sources.place_of(finding.place)).collect();
         if !others.is_empty() {
-            let detail = EntryDetail {
-                label: "also",
-                ..EntryDetail::from(others.join(", "))
-            };
+            let detail = EntryDetail { label: "also", ..EntryDetail::from(others.join(", ")) };
             entry.details.insert(0, detail);
         }
         entry
@@ -243,15 +217,10 @@ impl<'a> ReportContext<'a> {
         if !users.is_empty() {
             entry.add_affected(users, self.sources, self.expand);
         }
-        entry
-            .edits
-            .push(EditKey::for_finding(self.assessment, finding));
+        entry.edits.push(EditKey::for_finding(self.assessment, finding));
         let removed = removal.and_then(|change| change.entry.as_ref());
         entry.merged_text = removed.map(|entry| {
-            format!(
-                "{} cannot be removed, because it is still in use",
-                describe_entry(entry, 1)
-            )
+            format!("{} cannot be removed, because it is still in use", describe_entry(entry, 1))
         });
         entry.add_detail("help", finding.help.clone());
         entry.is_about_file = is_about_repository(finding);
@@ -259,10 +228,8 @@ impl<'a> ReportContext<'a> {
             let subject = &finding.subject;
             let object = format!("{} {}", subject.kind(), subject.qualified());
             object.trim().clone_into(&mut entry.object);
-            entry.subject = subject.kind.clone().map(|kind| EntrySubject {
-                kind,
-                name: subject.qualified(),
-            });
+            entry.subject =
+                subject.kind.clone().map(|kind| EntrySubject { kind, name: subject.qualified() });
             entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
             entry.location = self.sources.place_of(finding.place);
             let rule = (category != Category::Routine).then(|| finding.rule.to_owned());

@@ -34,28 +34,22 @@ enum GroupKey<'a> {
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
-    let risks = context
-        .assessment
-        .items
-        .iter()
-        .filter_map(|item| match &item.content {
-            ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
-                Some(((item.category, risk.cause), (risk, item.fails)))
+    let risks = context.assessment.items.iter().filter_map(|item| match &item.content {
+        ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
+            Some(((item.category, risk.cause), (risk, item.fails)))
+        }
+        _ => None,
+    });
+    let causes = group_by_key(risks).into_iter().map(|((category, cause), risks)| {
+        let AssessedRisk { object, edit, .. } = *risks[0].0;
+        let key = match edit.and_then(SiblingKey::new) {
+            Some(key) if !context.expand && !object.is_shoot() => {
+                GroupKey::Siblings(object.item.name_at(), key)
             }
-            _ => None,
-        });
-    let causes = group_by_key(risks)
-        .into_iter()
-        .map(|((category, cause), risks)| {
-            let AssessedRisk { object, edit, .. } = *risks[0].0;
-            let key = match edit.and_then(SiblingKey::new) {
-                Some(key) if !context.expand && !object.is_shoot() => {
-                    GroupKey::Siblings(object.item.name_at(), key)
-                }
-                _ => GroupKey::Cause(cause),
-            };
-            ((category, key), risks)
-        });
+            _ => GroupKey::Cause(cause),
+        };
+        ((category, key), risks)
+    });
     let mut entries = Vec::new();
     for ((category, _), mut causes) in group_by_key(causes) {
         if causes.len() > MAX_UNGROUPED {
@@ -107,9 +101,7 @@ fn describe_risks<'a>(
     entry.add_detail("when", describe_date(first));
     entry.add_regions(list_regions(first, &effects), context.expand);
     add_explanation(context, &mut entry, first, risks);
-    let further = effects
-        .iter()
-        .filter(|effect| effect.risk.effect != first.risk.effect);
+    let further = effects.iter().filter(|effect| effect.risk.effect != first.risk.effect);
     let further = further.map(|effect| {
         let text = &effect.risk.effect;
         match describe_date(effect).filter(|_| effect.risk.date != first.risk.date) {
@@ -129,11 +121,8 @@ fn describe_risks<'a>(
     } else if !object.is_shoot() {
         entry.add_affected(&pools, context.sources, context.expand);
     } else {
-        let names: Vec<_> = pools
-            .iter()
-            .map(|pool| pool.pool)
-            .filter(|name| !name.is_empty())
-            .collect();
+        let names: Vec<_> =
+            pools.iter().map(|pool| pool.pool).filter(|name| !name.is_empty()).collect();
         let list = name_list(&names, "pool", context.expand);
         entry.add_detail("worker pools", (!names.is_empty()).then_some(list));
     }
@@ -144,14 +133,9 @@ fn describe_risks<'a>(
     });
     entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
     let reasons = collect_distinct(
-        risks
-            .iter()
-            .filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
+        risks.iter().filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
     );
-    entry.add_detail(
-        "accepted",
-        (!reasons.is_empty()).then(|| reasons.join("; ")),
-    );
+    entry.add_detail("accepted", (!reasons.is_empty()).then(|| reasons.join("; ")));
     entry
 }
 
@@ -175,9 +159,7 @@ fn list_regions(first: &RiskEffect<'_>, effects: &[&RiskEffect<'_>]) -> Vec<Stri
             kind,
             RiskKind::NoArtifact | RiskKind::WrongArchitecture | RiskKind::ArtifactChanged
         );
-    let alike = effects
-        .iter()
-        .filter(|effect| is_regional && effect.risk.kind == kind);
+    let alike = effects.iter().filter(|effect| is_regional && effect.risk.kind == kind);
     let pools = alike.flat_map(|effect| &effect.risk.pools);
     let mut regions = collect_distinct(pools.map(|pool| pool.region));
     regions.stable_sort_by(|first, second| compare_naturally(first, second));
@@ -217,10 +199,8 @@ fn add_explanation<'a>(
         let description = ChangeDescription::new(object, &change, context.expand);
         entry.add_detail("effect", description.effect());
     }
-    if matches!(
-        first.risk.kind,
-        RiskKind::ArtifactChanged | RiskKind::FlavorChanged
-    ) && first.risk.date.is_none()
+    if matches!(first.risk.kind, RiskKind::ArtifactChanged | RiskKind::FlavorChanged)
+        && first.risk.date.is_none()
     {
         let effect = "no rollout; only new nodes get it, so pools become mixed";
         entry.add_detail("effect", Some(effect.to_owned()));

@@ -42,21 +42,14 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             (None, ImpactKind::Default | ImpactKind::Changed) => GroupKey::Alone(index),
             (None, kind) => GroupKey::Similar(kind, &change.causes),
         };
-        Some((
-            (item.category, object.item.name_at(), key),
-            (object, change),
-        ))
+        Some(((item.category, object.item.name_at(), key), (object, change)))
     });
     let mut entries = Vec::new();
     for ((category, _, key), group) in group_by_key(changes) {
         let object = group[0].0;
         let changes: Vec<_> = group.into_iter().map(|(_, change)| change).collect();
         let describe = |changes| describe_changes(context, category, object, changes);
-        let limit = if count_edits(object) > MAX_SEPARATE_EDITS {
-            1
-        } else {
-            MAX_UNGROUPED
-        };
+        let limit = if count_edits(object) > MAX_SEPARATE_EDITS { 1 } else { MAX_UNGROUPED };
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
             GroupKey::Siblings(_) if is_update || changes.len() > limit => {
@@ -75,10 +68,7 @@ fn count_edits(object: ComparedObject<'_>) -> usize {
     let kinds = object.details.changes.iter().map(Change::kind);
     kinds
         .filter(|kind| {
-            matches!(
-                kind,
-                ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification
-            )
+            matches!(kind, ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)
         })
         .count()
 }
@@ -119,11 +109,7 @@ fn keeps_provider_images(object: ComparedObject<'_>, change: &Change<'_>) -> boo
     change.kind() == ImpactKind::Flavor
         && !change.pools.is_empty()
         && object.profiles.is_some_and(are_known)
-        && object
-            .details
-            .changes
-            .iter()
-            .all(|other| other.moves().is_empty())
+        && object.details.changes.iter().all(|other| other.moves().is_empty())
 }
 
 /// Describes one change, or several siblings.
@@ -139,10 +125,7 @@ pub(super) fn describe_changes<'a>(
     let title = messages::object_title(&object, context.sources);
     let mut entry = ReportEntry {
         location: context.location(change.new.or(change.old)),
-        edits: changes
-            .iter()
-            .map(|change| EditKey::for_change(object, change))
-            .collect(),
+        edits: changes.iter().map(|change| EditKey::for_change(object, change)).collect(),
         subject: EntrySubject::if_unique(object),
         ..ReportEntry::new(category, title, description.text())
     };
@@ -160,10 +143,8 @@ pub(super) fn describe_changes<'a>(
     entry.add_detail("effect", description.effect().or(unchanged));
     // The edit that moves a default is usually the entry above it.
     let is_version_edit = |other: &Change<'_>| {
-        matches!(
-            other.kind(),
-            ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification
-        ) && other.list() == Some(ImpactEntryKind::ImageVersion)
+        matches!(other.kind(), ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)
+            && other.list() == Some(ImpactEntryKind::ImageVersion)
     };
     if category == Category::Routine
         && !context.expand

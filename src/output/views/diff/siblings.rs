@@ -90,19 +90,14 @@ impl<'a> CombinedChange<'a> {
         let all = || siblings.iter();
         change.images = collect_distinct(all().flat_map(|other| other.images.iter().copied()));
         change.regions = collect_distinct(all().flat_map(|other| other.regions.iter().copied()));
-        change
-            .regions
-            .stable_sort_by(|a, b| compare_naturally(a, b));
+        change.regions.stable_sort_by(|a, b| compare_naturally(a, b));
         let moves = combine_replacements(siblings, &change.images);
         if let ImpactDetail::NoArtifact(_, replacements) | ImpactDetail::Artifact(replacements) =
             &mut change.what
         {
             *replacements = moves;
         }
-        Self {
-            change,
-            entries: names.len(),
-        }
+        Self { change, entries: names.len() }
     }
 }
 
@@ -116,10 +111,7 @@ fn combine_replacements<'a>(
     for change in siblings {
         moves.extend(change.moves().iter().filter_map(|replacement| {
             let image = *positions.get(change.images.get(replacement.image)?)?;
-            Some(ArtifactReplacement {
-                image,
-                ..replacement.clone()
-            })
+            Some(ArtifactReplacement { image, ..replacement.clone() })
         }));
     }
     moves

@@ -16,10 +16,8 @@ pub(super) fn describe_stage(
     decision: &RiskDecision<'_>,
 ) -> ReportEntry {
     let finding = &stage.finding;
-    let subject = EntrySubject {
-        kind: finding.subject.kind().to_owned(),
-        name: finding.subject.qualified(),
-    };
+    let subject =
+        EntrySubject { kind: finding.subject.kind().to_owned(), name: finding.subject.qualified() };
     let heading = format!("{} {}", subject.kind, subject.name);
     let mut entry = ReportEntry {
         location: context.sources.place_of(finding.place),

@@ -81,11 +81,7 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }
-    let label = if effects.is_empty() {
-        "Accepted"
-    } else {
-        "Risky"
-    };
+    let label = if effects.is_empty() { "Accepted" } else { "Risky" };
     let mut headline = format!("{label}: the API server would accept this change");
     if summary.needs_order {
         headline += " if you apply the objects in the order below";
@@ -109,10 +105,7 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
             false => "; no new risks to the Shoots in the input",
         };
     }
-    if objects
-        .iter()
-        .any(|object| object.item.object.kind == ObjectKind::Shoot)
-    {
+    if objects.iter().any(|object| object.item.object.kind == ObjectKind::Shoot) {
         headline += ". Checks that need cluster access were skipped";
     }
     headline
@@ -124,16 +117,9 @@ fn rejection_reasons(assessment: &Assessment<'_>) -> Vec<String> {
     if !diff.refused.is_empty() {
         reasons.push("the API server would reject this change".to_owned());
     }
-    let in_use = diff
-        .objects
-        .iter()
-        .filter(|object| object.is_removed_in_use())
-        .count();
+    let in_use = diff.objects.iter().filter(|object| object.is_removed_in_use()).count();
     if in_use > 0 {
-        reasons.push(format!(
-            "the change deletes {} still in use",
-            pluralize(in_use, "profile")
-        ));
+        reasons.push(format!("the change deletes {} still in use", pluralize(in_use, "profile")));
     }
     let blocked = assessment.summary.blocked_shoots;
     if blocked > 0 {
@@ -187,10 +173,8 @@ pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
 
 fn describe_affected(assessment: &Assessment<'_>) -> String {
     let affected = AffectedCounts::new(assessment);
-    let (shoots, pools) = (
-        pluralize(affected.shoots, "Shoot"),
-        pluralize(affected.pools, "worker pool"),
-    );
+    let (shoots, pools) =
+        (pluralize(affected.shoots, "Shoot"), pluralize(affected.pools, "worker pool"));
     match affected.shoots_with_pools {
         _ if affected.shoots == 0 => String::new(),
         0 => format!("{shoots} affected"),
@@ -211,14 +195,11 @@ impl AffectedCounts {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let details = assessment.comparison.details.iter();
         let changes = details.flat_map(|details| &details.changes);
-        let at_risk = assessment
-            .items
-            .iter()
-            .flat_map(|item| match &item.content {
-                ItemContent::Risk(risk) => risk.pools.as_slice(),
-                ItemContent::NodeRisk(risk) => &risk.pools,
-                _ => &[],
-            });
+        let at_risk = assessment.items.iter().flat_map(|item| match &item.content {
+            ItemContent::Risk(risk) => risk.pools.as_slice(),
+            ItemContent::NodeRisk(risk) => &risk.pools,
+            _ => &[],
+        });
         let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
         for pool in changes.flat_map(|change| &change.pools).chain(at_risk) {
             shoots.insert(pool.at);

@@ -54,12 +54,7 @@ impl ChangeReport {
         };
         for row in &self.timeline.rows {
             let nodes = counts_nodes.then_some(&row.node_count);
-            table.row(
-                [&row.when, &row.what]
-                    .into_iter()
-                    .chain(nodes)
-                    .chain(&row.shoots),
-            );
+            table.row([&row.when, &row.what].into_iter().chain(nodes).chain(&row.shoots));
         }
         let heading = match (counts_nodes, self.timeline.shoot_columns.len() > 1) {
             (true, true) => {
@@ -105,10 +100,7 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
     if !omitted.is_empty() {
         out.paragraph(
             2,
-            format!(
-                "{} more not shown (use --max-impacts 0 to show all)",
-                omitted.len()
-            ),
+            format!("{} more not shown (use --max-impacts 0 to show all)", omitted.len()),
         );
     }
     out.blank();

@@ -43,10 +43,7 @@ pub(crate) struct TimelineRow {
 impl TimelineRow {
     /// What happens, and then what that means for the nodes.
     pub(crate) fn lines(&self) -> Vec<String> {
-        std::iter::once(&self.what)
-            .chain(&self.nodes)
-            .cloned()
-            .collect()
+        std::iter::once(&self.what).chain(&self.nodes).cloned().collect()
     }
 }
 
@@ -56,9 +53,7 @@ impl TimelineTable {
         let events = timeline.events();
         let count_in = |event: &TimelineEvent<'_>, landscape: &str| {
             let shoots = event.scope.shoots.keys();
-            shoots
-                .filter(|shoot| shoot.landscape.as_deref() == Some(landscape))
-                .count()
+            shoots.filter(|shoot| shoot.landscape.as_deref() == Some(landscape)).count()
         };
         let is_affected = |name: &&String| events.iter().any(|event| count_in(event, name) > 0);
         let affected: Vec<&String> = landscapes.iter().filter(is_affected).collect();
@@ -71,16 +66,12 @@ impl TimelineTable {
             }
             let counts = affected.iter().map(|name| (name, count_in(event, name)));
             let counts = counts.filter(|(_, count)| *count > 0);
-            counts
-                .map(|(name, count)| format!("{count} in {name}"))
-                .collect()
+            counts.map(|(name, count)| format!("{count} in {name}")).collect()
         };
         let count_shoots = |event: &TimelineEvent<'_>| -> Vec<String> {
             match affected.len() {
                 2..=MAX_LANDSCAPE_COLUMNS => {
-                    let counts = affected
-                        .iter()
-                        .map(|name| count_in(event, name).to_string());
+                    let counts = affected.iter().map(|name| count_in(event, name).to_string());
                     counts.collect()
                 }
                 _ => vec![list_counts(event).join(", ")],
@@ -106,10 +97,7 @@ impl TimelineTable {
             shoots_by_landscape: list_counts(event),
             names: event.scope.shoots.keys().map(name_shoot).collect(),
         });
-        Self {
-            rows: rows.collect(),
-            shoot_columns,
-        }
+        Self { rows: rows.collect(), shoot_columns }
     }
 
     pub(super) fn counts_nodes(&self) -> bool {
@@ -154,11 +142,7 @@ fn describe_event(event: TimelineEvent<'_>) -> String {
         }
         versions => versions.join(", "),
     };
-    let trigger = if update.is_forced {
-        "forced"
-    } else {
-        "automatic"
-    };
+    let trigger = if update.is_forced { "forced" } else { "automatic" };
     let from = format_version((&update.image, &from));
     format!("{from} → {} ({trigger})", update.to)
 }
@@ -167,20 +151,14 @@ fn count_drained(event: TimelineEvent<'_>) -> String {
     let nodes = event.nodes();
     let counts = [(nodes.replaced, ""), (nodes.updated_in_place, " in place")].into_iter();
     let counts = counts.filter(|(nodes, _)| event.update().is_some() && nodes.maximum > 0);
-    let counts: Vec<String> = counts
-        .map(|(nodes, suffix)| format!("{nodes}{suffix}"))
-        .collect();
+    let counts: Vec<String> = counts.map(|(nodes, suffix)| format!("{nodes}{suffix}")).collect();
     counts.join(", ")
 }
 
 fn describe_drained(nodes: ShootNodes) -> Option<String> {
-    let clauses = [
-        ("replaces", nodes.replaced, ""),
-        ("updates", nodes.updated_in_place, " in place"),
-    ];
-    let clauses = clauses
-        .into_iter()
-        .filter(|(_, nodes, _)| nodes.maximum > 0);
+    let clauses =
+        [("replaces", nodes.replaced, ""), ("updates", nodes.updated_in_place, " in place")];
+    let clauses = clauses.into_iter().filter(|(_, nodes, _)| nodes.maximum > 0);
     let clauses: Vec<String> = clauses
         .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()))
         .collect();
@@ -207,21 +185,12 @@ pub(crate) fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> 
 pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
     let mut updates = timeline.events();
     updates.retain(|event| event.update().is_some());
-    let later = || {
-        updates
-            .iter()
-            .filter(|event| event.time != EventTime::NEXT_WINDOW)
-    };
-    let first = later()
-        .find(|event| event.is_disturbing())
-        .or_else(|| later().next());
+    let later = || updates.iter().filter(|event| event.time != EventTime::NEXT_WINDOW);
+    let first = later().find(|event| event.is_disturbing()).or_else(|| later().next());
     let mut clauses = Vec::new();
     for time in [Some(EventTime::NEXT_WINDOW), first.map(|event| event.time)] {
-        let mut events: Vec<_> = updates
-            .iter()
-            .copied()
-            .filter(|event| Some(event.time) == time)
-            .collect();
+        let mut events: Vec<_> =
+            updates.iter().copied().filter(|event| Some(event.time) == time).collect();
         let Some(time) = events.first().map(|event| event.time) else {
             continue;
         };
@@ -233,11 +202,7 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
         } else if events.iter().any(is_forced) {
             events.retain(is_forced);
         }
-        let verb = if events.iter().all(is_forced) {
-            "forces an upgrade of"
-        } else {
-            "updates"
-        };
+        let verb = if events.iter().all(is_forced) { "forces an upgrade of" } else { "updates" };
         let shoots = name_shoots(events.iter().flat_map(|event| event.scope.shoots.keys()));
         let when = match time {
             EventTime::Planned(_) => "in the next window".to_owned(),
@@ -245,10 +210,7 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
         };
         clauses.push(format!("{verb} {shoots} {when}"));
         if let Some(nodes) = describe_drained(ShootNodes::drained_by(&events)) {
-            return Some(format!(
-                "maintenance {}, which {nodes}",
-                join_with_and(&clauses)
-            ));
+            return Some(format!("maintenance {}, which {nodes}", join_with_and(&clauses)));
         }
     }
     (!clauses.is_empty()).then(|| format!("maintenance {}", join_with_and(&clauses)))
@@ -345,10 +307,7 @@ impl EventJson {
             },
             update: event.update().map(|update| UpdateJson {
                 image: Some(update.image.clone()).filter(|image| !image.is_empty()),
-                from: sort_versions(event)
-                    .into_iter()
-                    .map(str::to_owned)
-                    .collect(),
+                from: sort_versions(event).into_iter().map(str::to_owned).collect(),
                 to: update.to.clone(),
                 forced: update.is_forced,
             }),

@@ -22,11 +22,8 @@ impl VersionCalendar<'_> {
     /// Lists the forced updates that follow each expiration.
     pub(crate) fn render_forced_updates(&self, explain: bool) -> Document {
         let mut out = Document::default();
-        let mut timelines: Vec<_> = self
-            .timelines
-            .iter()
-            .filter(|timeline| !timeline.targets.is_empty())
-            .collect();
+        let mut timelines: Vec<_> =
+            self.timelines.iter().filter(|timeline| !timeline.targets.is_empty()).collect();
         if timelines.is_empty() {
             return out;
         }
@@ -40,10 +37,9 @@ impl VersionCalendar<'_> {
         let mut table = DocumentTable::new(FORCED_UPDATES, ColumnWidths::Natural);
         for timeline in timelines {
             let [component, version] = version_cells(timeline.image, timeline.version);
-            let date = timeline.expiration.map_or_else(
-                || self.profile.start_label().to_owned(),
-                |date| date.to_string(),
-            );
+            let date = timeline
+                .expiration
+                .map_or_else(|| self.profile.start_label().to_owned(), |date| date.to_string());
             for target in &timeline.targets {
                 let is_for_all = target.machine_types.is_empty();
                 table.row([
@@ -67,10 +63,7 @@ impl VersionCalendar<'_> {
 }
 
 /// The old and new lifecycle of a version.
-type Row<'c, 'v> = (
-    Option<&'c VersionTimeline<'v>>,
-    Option<&'c VersionTimeline<'v>>,
-);
+type Row<'c, 'v> = (Option<&'c VersionTimeline<'v>>, Option<&'c VersionTimeline<'v>>);
 
 /// The versions that differ between two revisions, list by list.
 pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
@@ -80,18 +73,10 @@ pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> 
         timeline.difference == Some(TimelineChange::Removed)
     };
     let mut rows: Vec<Row<'_, '_>> = Vec::new();
-    for (key, timeline) in after
-        .iter()
-        .filter(|(_, timeline)| timeline.difference.is_some())
-    {
+    for (key, timeline) in after.iter().filter(|(_, timeline)| timeline.difference.is_some()) {
         rows.push((others.get(key).copied(), Some(timeline)));
     }
-    rows.extend(
-        before
-            .iter()
-            .filter(is_removed)
-            .map(|(_, timeline)| (Some(*timeline), None)),
-    );
+    rows.extend(before.iter().filter(is_removed).map(|(_, timeline)| (Some(*timeline), None)));
     let mut lists: HashMap<Option<&str>, usize> = HashMap::new();
     for timeline in new.timelines.iter().chain(&old.timelines) {
         let next = lists.len();
@@ -113,10 +98,7 @@ pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> 
             continue;
         };
         let [component, version] = version_cells(timeline.image, timeline.version);
-        let change = timeline
-            .difference
-            .map_or("", TimelineChange::as_str)
-            .to_owned();
+        let change = timeline.difference.map_or("", TimelineChange::as_str).to_owned();
         table.row([component, version, change, text(before), text(after)]);
     }
     let mut out = Document::default();

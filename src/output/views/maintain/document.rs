@@ -18,15 +18,7 @@ use crate::output::{
 
 /// The maximum number of versions listed per reason.
 const MAX_VERSIONS: usize = 4;
-const HEADING: [&str; 7] = [
-    "Pool",
-    "Component",
-    "Before",
-    "After",
-    "Flavor",
-    "Image ID",
-    "Update",
-];
+const HEADING: [&str; 7] = ["Pool", "Component", "Before", "After", "Flavor", "Image ID", "Update"];
 const TRANSITIONS: [&str; 5] = ["Date", "Component", "Version", "From", "To"];
 const MISSING_PATHS: [&str; 5] = ["Date", "Component", "Version", "Applies to", "Reason"];
 /// The indentation of each level.
@@ -60,12 +52,8 @@ impl MaintainReport<'_> {
 
     pub(crate) fn markdown(&self) -> Document {
         let mut out = Document::default();
-        self.shoots
-            .iter()
-            .for_each(|shoot| shoot.markdown(&mut out));
-        self.ordered_profiles()
-            .into_iter()
-            .for_each(|profile| profile.markdown(&mut out));
+        self.shoots.iter().for_each(|shoot| shoot.markdown(&mut out));
+        self.ordered_profiles().into_iter().for_each(|profile| profile.markdown(&mut out));
         out.blank();
         out
     }
@@ -86,9 +74,7 @@ impl ShootForecast<'_> {
         let mut last = None;
         for (window, version) in &changed {
             if several && last.replace(window.at) != Some(window.at) {
-                rows.push(GridRow::Between(DocumentBlock::Heading(
-                    window.describe_time(),
-                )));
+                rows.push(GridRow::Between(DocumentBlock::Heading(window.describe_time())));
             }
             rows.push(GridRow::Cells(version.cells()));
             let text = version.reason.as_str().into();
@@ -113,9 +99,7 @@ impl ShootForecast<'_> {
         // The first window contributes all its rows.
         let first = self.windows.first();
         let in_first = first.is_none_or(|first| first.versions.len() == changed.len());
-        let is_rejected = changed
-            .iter()
-            .any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
+        let is_rejected = changed.iter().any(|(_, version)| version.fault == Some(UPDATE_REJECTED));
         if in_first && !is_rejected && self.windows_are != SimulationMode::Next {
             let text = match self.later {
                 _ if self.windows_are == SimulationMode::Timeline => {
@@ -126,15 +110,8 @@ impl ShootForecast<'_> {
             };
             out.wrapped(0, text);
         }
-        for (window, version) in changed
-            .iter()
-            .filter(|(_, version)| explain || version.fails())
-        {
-            let when = if several {
-                window.describe_time() + ": "
-            } else {
-                String::new()
-            };
+        for (window, version) in changed.iter().filter(|(_, version)| explain || version.fails()) {
+            let when = if several { window.describe_time() + ": " } else { String::new() };
             out.remark(|out| version.list_candidates(&when, explain, out));
         }
     }
@@ -218,10 +195,7 @@ impl ShootForecast<'_> {
                 format!("Consecutive maintenance windows starting at {first}:")
             }
         };
-        [
-            title,
-            format!("{}; {updates}. {windows}", escape_name(&profile)),
-        ]
+        [title, format!("{}; {updates}. {windows}", escape_name(&profile))]
     }
 
     /// Returns all rows of the first window, and the later rows that differ from the preceding
@@ -251,8 +225,7 @@ impl ShootForecast<'_> {
 
 impl WindowForecast<'_> {
     fn describe_time(&self) -> String {
-        self.date
-            .map_or_else(|| self.at.to_string(), |date| format!("after {date}"))
+        self.date.map_or_else(|| self.at.to_string(), |date| format!("after {date}"))
     }
 }
 
@@ -300,14 +273,8 @@ impl VersionForecast<'_> {
                 .into(),
             self.component_label().into(),
             self.before.version_label().into(),
-            after
-                .map_or_else(String::new, VersionDetails::version_label)
-                .into(),
-            change(
-                self.before.flavor_cell(),
-                after.map(VersionDetails::flavor_cell),
-            )
-            .into(),
+            after.map_or_else(String::new, VersionDetails::version_label).into(),
+            change(self.before.flavor_cell(), after.map(VersionDetails::flavor_cell)).into(),
             change(artifact(&self.before), after.map(artifact)).into(),
             StyledText::new(self.outcome_label(), style),
         ]
@@ -329,22 +296,13 @@ impl VersionForecast<'_> {
             ),
         );
         for (reason, versions) in messages::group_by_key(
-            self.candidates
-                .iter()
-                .map(|candidate| (candidate.message.as_str(), candidate.version)),
+            self.candidates.iter().map(|candidate| (candidate.message.as_str(), candidate.version)),
         ) {
-            let most = if explain {
-                versions.len()
-            } else {
-                MAX_VERSIONS + 1
-            };
+            let most = if explain { versions.len() } else { MAX_VERSIONS + 1 };
             let each = if versions.len() > 1 { "each " } else { "" };
             out.wrapped(
                 2,
-                format!(
-                    "{}: {each}{reason}",
-                    join_truncated(&versions, MAX_VERSIONS, most)
-                ),
+                format!("{}: {each}{reason}", join_truncated(&versions, MAX_VERSIONS, most)),
             );
         }
     }
@@ -353,10 +311,7 @@ impl VersionForecast<'_> {
 impl VersionDetails<'_> {
     /// `1.30.5`, `1.30.5 (deprecated)`: with the classification unless it is supported.
     fn version_label(&self) -> String {
-        match self
-            .classification
-            .filter(|state| *state != Classification::Supported.as_str())
-        {
+        match self.classification.filter(|state| *state != Classification::Supported.as_str()) {
             None => escape_name(self.version).into_owned(),
             Some(state) => format!("{} ({})", escape_name(self.version), escape_name(state)),
         }
@@ -364,13 +319,8 @@ impl VersionDetails<'_> {
 
     /// The index of the selected flavor, or `tie` if ambiguous.
     pub(super) fn flavor_cell(&self) -> String {
-        let tie = if self.tied_flavors.is_empty() {
-            ""
-        } else {
-            "tie"
-        };
-        self.flavor
-            .map_or_else(|| tie.to_owned(), |one| one.to_string())
+        let tie = if self.tied_flavors.is_empty() { "" } else { "tie" };
+        self.flavor.map_or_else(|| tie.to_owned(), |one| one.to_string())
     }
 
     /// The image reference, or why there is none.
@@ -396,9 +346,7 @@ impl ProfileForecast<'_> {
             out.wrapped(0, "No classification changes in this period.");
         } else {
             out.blank();
-            out.push(DocumentBlock::Table(
-                self.transition_table(ColumnWidths::Within),
-            ));
+            out.push(DocumentBlock::Table(self.transition_table(ColumnWidths::Within)));
         }
         out.blank();
         if self.stuck.is_empty() {
@@ -411,27 +359,21 @@ impl ProfileForecast<'_> {
              Shoots that use them:",
         );
         out.blank();
-        out.push(DocumentBlock::Table(
-            self.missing_path_table(ColumnWidths::Within, explain),
-        ));
+        out.push(DocumentBlock::Table(self.missing_path_table(ColumnWidths::Within, explain)));
     }
 
     fn markdown(&self, out: &mut Document) {
         out.heading(self.title());
         out.paragraph(0, self.describe_range() + ".");
         if !self.transitions.is_empty() {
-            out.push(DocumentBlock::Table(
-                self.transition_table(ColumnWidths::Natural),
-            ));
+            out.push(DocumentBlock::Table(self.transition_table(ColumnWidths::Natural)));
         }
         if self.stuck.is_empty() {
             out.paragraph(0, self.describe_no_missing_paths());
             return;
         }
         out.paragraph(0, "Versions without an upgrade path:");
-        out.push(DocumentBlock::Table(
-            self.missing_path_table(ColumnWidths::Natural, true),
-        ));
+        out.push(DocumentBlock::Table(self.missing_path_table(ColumnWidths::Natural, true)));
     }
 
     pub(crate) fn title(&self) -> String {
@@ -497,9 +439,8 @@ impl ProfileForecast<'_> {
         let mut table = DocumentTable::new(MISSING_PATHS, widths);
         for missing in &self.stuck {
             let [component, version] = version_cells(missing.image, missing.version);
-            let date = missing
-                .date
-                .map_or_else(|| self.start_label().to_owned(), |date| date.to_string());
+            let date =
+                missing.date.map_or_else(|| self.start_label().to_owned(), |date| date.to_string());
             let version = TableCell::new(version, TextStyle::new(Color::Red));
             table.row([
                 date.into(),
@@ -535,10 +476,7 @@ pub(super) fn describe_scope(
         text.push_str(", updated in place");
     }
     if !kubernetes.is_empty() {
-        text.push_str(&format!(
-            ", with Kubernetes {}",
-            QuoteStyle::Plain.format_list(kubernetes)
-        ));
+        text.push_str(&format!(", with Kubernetes {}", QuoteStyle::Plain.format_list(kubernetes)));
     }
     text
 }

@@ -70,11 +70,7 @@ impl<'a> ProjectUpdates<'a> {
         }
         let projects = by_project.into_iter().map(|((name, owner), mut shoots)| {
             shoots.stable_sort_by_key(|shoot| (shoot.namespace, shoot.name));
-            AffectedProject {
-                name,
-                owner,
-                shoots,
-            }
+            AffectedProject { name, owner, shoots }
         });
         Self(projects.collect())
     }
@@ -166,15 +162,7 @@ impl<'a> AffectedProject<'a> {
     }
 
     fn table(&self) -> DocumentTable {
-        let columns = [
-            "Shoot",
-            "Pools",
-            "Date",
-            "Component",
-            "From",
-            "To",
-            "Update",
-        ];
+        let columns = ["Shoot", "Pools", "Date", "Component", "From", "To", "Update"];
         let mut table = DocumentTable::new(columns, ColumnWidths::Within);
         for (shoot, update) in self.updates() {
             let date = describe_date(update.date);

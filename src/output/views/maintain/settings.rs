@@ -49,14 +49,9 @@ pub(super) fn describe_changed_settings(
     shoot: &ShootForecast<'_>,
     item: &DecodedObject<'_>,
 ) -> Vec<String> {
-    let admitted = list_cleanups(shoot, item)
-        .into_iter()
-        .filter(|cleanup| !cleanup.is_blocked);
+    let admitted = list_cleanups(shoot, item).into_iter().filter(|cleanup| !cleanup.is_blocked);
     let describe = |cleanup: WindowCleanup| {
-        format!(
-            "{}: {cleanup}",
-            describe_date(shoot.windows[cleanup.window].date)
-        )
+        format!("{}: {cleanup}", describe_date(shoot.windows[cleanup.window].date))
     };
     admitted.map(describe).collect()
 }

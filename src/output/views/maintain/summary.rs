@@ -104,24 +104,14 @@ impl<'a> MaintenanceSummary<'a> {
                 group.worker_pools += update.pools.len();
                 group.shoots.push(shoot.qualified_name());
                 let is_new = |reason: &&'a str| reasons.insert((index, *reason));
-                group
-                    .reasons
-                    .extend(update.reasons.into_iter().filter(is_new));
+                group.reasons.extend(update.reasons.into_iter().filter(is_new));
             }
         }
         groups.stable_sort_by_key(|group| {
-            (
-                Reverse(group.outcome),
-                group.date,
-                Reverse(group.shoots.len()),
-            )
+            (Reverse(group.outcome), group.date, Reverse(group.shoots.len()))
         });
-        let count = |outcome| {
-            shoots
-                .iter()
-                .filter(|shoot| shoot.worst_outcome() == outcome)
-                .count()
-        };
+        let count =
+            |outcome| shoots.iter().filter(|shoot| shoot.worst_outcome() == outcome).count();
         let shoots = ShootCounts {
             failed: count(UpdateOutcome::Fails),
             forced: count(UpdateOutcome::Forced),
@@ -141,19 +131,10 @@ impl<'a> MaintenanceSummary<'a> {
 
     /// Counts the Shoots by their most severe result.
     pub(crate) fn headline(&self) -> Document {
-        let ShootCounts {
-            failed,
-            forced,
-            automatic,
-            unchanged,
-            unknown,
-        } = self.shoots;
+        let ShootCounts { failed, forced, automatic, unchanged, unknown } = self.shoots;
         let total = pluralize(failed + forced + automatic + unchanged + unknown, "Shoot");
-        let unknown = if unknown > 0 {
-            format!(", {unknown} not simulated")
-        } else {
-            String::new()
-        };
+        let unknown =
+            if unknown > 0 { format!(", {unknown} not simulated") } else { String::new() };
         let mut out = Document::default();
         out.wrapped(
             0,
@@ -179,10 +160,7 @@ impl<'a> MaintenanceSummary<'a> {
     pub(crate) fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
         let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
-        for section in self
-            .groups
-            .chunk_by(|left, right| left.outcome == right.outcome)
-        {
+        for section in self.groups.chunk_by(|left, right| left.outcome == right.outcome) {
             out.blank();
             out.heading(match section[0].outcome {
                 UpdateOutcome::Fails => "Failures",

@@ -32,23 +32,12 @@ pub(crate) struct ShootUpdate<'a> {
 }
 
 /// What equal updates have in common: outcome, date, image, and both versions.
-pub(super) type UpdateKey<'a> = (
-    &'static str,
-    Option<i64>,
-    Option<&'a str>,
-    &'a str,
-    Option<&'a str>,
-);
+pub(super) type UpdateKey<'a> =
+    (&'static str, Option<i64>, Option<&'a str>, &'a str, Option<&'a str>);
 
 impl<'a> ShootUpdate<'a> {
     pub(super) fn key(&self) -> UpdateKey<'a> {
-        (
-            self.outcome.code(),
-            self.date.map(Time::unix),
-            self.image,
-            self.from,
-            self.to,
-        )
+        (self.outcome.code(), self.date.map(Time::unix), self.image, self.from, self.to)
     }
 
     pub(crate) fn component(&self) -> &str {

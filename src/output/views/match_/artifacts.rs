@@ -37,12 +37,7 @@ pub(super) fn look_up_artifacts<'m, 't>(
     version: usize,
 ) -> Vec<InRegions<'m, 't>> {
     let version = &view.matcher.versions()[version];
-    look_up_by_name(
-        view,
-        machine,
-        *version.image.name,
-        *version.version.version(),
-    )
+    look_up_by_name(view, machine, *version.image.name, *version.version.version())
 }
 
 /// Looks up the artifacts for an image name and a version string.
@@ -57,13 +52,7 @@ pub(super) fn look_up_by_name<'m, 't>(
     };
     let machine = &view.matcher.machines()[machine];
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    lookup.catalog.by_region(
-        image,
-        version,
-        machine.machine_type,
-        architecture,
-        lookup.regions,
-    )
+    lookup.catalog.by_region(image, version, machine.machine_type, architecture, lookup.regions)
 }
 
 /// Writes the artifacts of the newest versions of a group.
@@ -80,11 +69,7 @@ pub(super) fn write(
     if let Some(reason) = lookup.undecodable {
         return write_decode_failure(reason, out);
     }
-    let shown = if options.expand {
-        versions.len()
-    } else {
-        SHOWN.min(versions.len())
-    };
+    let shown = if options.expand { versions.len() } else { SHOWN.min(versions.len()) };
     for &version in &versions[..shown] {
         let name = version_name(view.matcher, version);
         let results = look_up_artifacts(view, machine, version);
@@ -137,9 +122,7 @@ pub(crate) fn render_by_machine_type(
     lines_by_machine.stable_sort_by_key(|(_, machine)| *machine);
     let is_empty = lines_by_machine.is_empty();
     for (lines, machines) in group_by_key(lines_by_machine) {
-        let names = machines
-            .iter()
-            .map(|index| machine_name(view.matcher, *index));
+        let names = machines.iter().map(|index| machine_name(view.matcher, *index));
         let names = options.join_names(&names.collect::<Vec<_>>());
         out.paragraph(0, StyledText::new(names, TextStyle::BOLD));
         for (status, text) in lines.iter().take(SHOWN_PLACES) {
@@ -165,11 +148,7 @@ pub(super) fn write_version<'t>(
         return;
     };
     let fold = !options.expand
-        && results
-            .iter()
-            .filter(|regional| regional.found.is_ok())
-            .count()
-            > SHOWN_ARTIFACTS;
+        && results.iter().filter(|regional| regional.found.is_ok()).count() > SHOWN_ARTIFACTS;
     if fold {
         write_summary(name, results, out);
     }
@@ -190,12 +169,7 @@ pub(super) fn find_fallback<'t>(
 ) -> Option<FlavorFallback> {
     let matcher = view.matcher;
     let result = matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]);
-    FlavorFallback::find(
-        matcher,
-        version,
-        &result.selected,
-        regional.found.as_ref().ok()?,
-    )
+    FlavorFallback::find(matcher, version, &result.selected, regional.found.as_ref().ok()?)
 }
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
@@ -225,30 +199,21 @@ pub(super) fn describe_lookup<'t>(
                 None => (MatchStatus::Yes, name),
             }
         }
-        Err(NoArtifact::Elsewhere) => (
-            MatchStatus::Caveat,
-            artifacts::describe_lookup_failure(&NoArtifact::Elsewhere),
-        ),
+        Err(NoArtifact::Elsewhere) => {
+            (MatchStatus::Caveat, artifacts::describe_lookup_failure(&NoArtifact::Elsewhere))
+        }
         Err(reason) => (
             MatchStatus::No,
-            format!(
-                "no provider image: {}",
-                artifacts::describe_lookup_failure(reason)
-            ),
+            format!("no provider image: {}", artifacts::describe_lookup_failure(reason)),
         ),
     }
 }
 
 /// Summarizes a long list of artifacts in one line.
 fn write_summary(version: &str, results: &[InRegions<'_, '_>], out: &mut Document) {
-    let available: Vec<&InRegions<'_, '_>> = results
-        .iter()
-        .filter(|regional| regional.found.is_ok())
-        .collect();
-    let regions: usize = available
-        .iter()
-        .map(|regional| regional.regions.len())
-        .sum();
+    let available: Vec<&InRegions<'_, '_>> =
+        results.iter().filter(|regional| regional.found.is_ok()).collect();
+    let regions: usize = available.iter().map(|regional| regional.regions.len()).sum();
     let first = available
         .first()
         .and_then(|regional| Some((regional.regions.first()?, regional.found.as_ref().ok()?)));
@@ -286,15 +251,10 @@ pub(super) fn is_rejected_by_webhook(
     machine: usize,
     version: usize,
 ) -> bool {
-    let lookup = view
-        .decoded_artifacts()
-        .map(|lookup| &lookup.catalog.provider().lookup);
+    let lookup = view.decoded_artifacts().map(|lookup| &lookup.catalog.provider().lookup);
     let rejects = |regional: &InRegions<'_, '_>| {
         lookup.is_some_and(|lookup| {
-            regional
-                .found
-                .as_ref()
-                .is_err_and(|reason| lookup.rejects(reason))
+            regional.found.as_ref().is_err_and(|reason| lookup.rejects(reason))
         })
     };
     let results = look_up_artifacts(view, machine, version);

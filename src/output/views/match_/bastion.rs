@@ -35,13 +35,7 @@ pub(super) fn resolve_bastion<'m, 't>(
     let image = *view.matcher.versions()[index].image.name;
     let version = bastion.version_text(view.matcher)?;
     let artifacts = artifacts::look_up_by_name(view, machine, image, &version);
-    Some(ResolvedBastion {
-        machine,
-        index,
-        image,
-        version,
-        artifacts,
-    })
+    Some(ResolvedBastion { machine, index, image, version, artifacts })
 }
 
 /// Returns the requested regions in which no zone offers the machine type.
@@ -49,9 +43,9 @@ pub(super) fn unavailable_regions<'t>(
     view: &MatchView<'_, '_, 't>,
     bastion: &BastionSelection<'_>,
 ) -> Vec<&'t str> {
-    bastion.machine.map_or_else(Vec::new, |machine| {
-        regions::regions_without_type(view, machine.index)
-    })
+    bastion
+        .machine
+        .map_or_else(Vec::new, |machine| regions::regions_without_type(view, machine.index))
 }
 
 /// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
@@ -68,10 +62,8 @@ pub(super) fn is_incompatible(
     resolved: &ResolvedBastion<'_, '_>,
 ) -> bool {
     let matcher = view.matcher;
-    matcher.verdict(
-        &matcher.machines()[resolved.machine],
-        &matcher.versions()[resolved.index],
-    ) != PairVerdict::Fits
+    matcher.verdict(&matcher.machines()[resolved.machine], &matcher.versions()[resolved.index])
+        != PairVerdict::Fits
 }
 
 /// Writes the result as text.
@@ -86,10 +78,7 @@ pub(super) fn write(
     let resolved = resolve_bastion(view, bastion);
     let without_type = unavailable_regions(view, bastion);
     let fails = |resolved: &ResolvedBastion<'_, '_>| {
-        resolved
-            .artifacts
-            .iter()
-            .any(|regional| regional.found.is_err())
+        resolved.artifacts.iter().any(|regional| regional.found.is_err())
     };
     let (status, caveat) = match &resolved {
         _ if !can_start(view, bastion) && view.regions.is_empty() => {
@@ -100,10 +89,9 @@ pub(super) fn write(
             };
             (MatchStatus::No, caveat)
         }
-        _ if !can_start(view, bastion) => (
-            MatchStatus::No,
-            ", but cannot start in any of the given regions",
-        ),
+        _ if !can_start(view, bastion) => {
+            (MatchStatus::No, ", but cannot start in any of the given regions")
+        }
         Some(resolved) if !without_type.is_empty() || fails(resolved) => {
             (MatchStatus::Caveat, ", but not in every region")
         }
@@ -190,10 +178,7 @@ fn write_candidates(
     out: &mut Document,
 ) {
     let matcher = view.matcher;
-    if bastion
-        .machine
-        .is_none_or(|machine| machine.by != BastionChoiceReason::Name)
-    {
+    if bastion.machine.is_none_or(|machine| machine.by != BastionChoiceReason::Name) {
         out.blank();
         out.paragraph(0, "Candidate machine types:");
         let exclusions = machine_exclusions(matcher.machines(), &bastion.wanted);
@@ -229,10 +214,7 @@ pub(super) fn candidate_versions<'t>(
     bastion: &BastionSelection<'_>,
 ) -> Vec<(usize, usize, Option<VersionExclusion<'t>>)> {
     let matcher = view.matcher;
-    let Some(machine) = bastion
-        .machine
-        .map(|machine| &matcher.machines()[machine.index])
-    else {
+    let Some(machine) = bastion.machine.map(|machine| &matcher.machines()[machine.index]) else {
         return Vec::new();
     };
     // Later images do not matter once one is chosen.
@@ -259,10 +241,7 @@ pub(super) fn write_quiet(
         let machine = *view.matcher.machines()[resolved.machine].machine_type.name;
         *out += &format!(
             "{lead}{}\n",
-            escape_line(&format!(
-                "{machine} {} {}",
-                resolved.image, resolved.version
-            ))
+            escape_line(&format!("{machine} {} {}", resolved.image, resolved.version))
         );
     }
 }

@@ -31,25 +31,15 @@ pub(super) fn write(
     let mut rows: Vec<(String, &CapabilityRow<'_>)> =
         vec![("machine type".to_owned(), &matcher.machines()[machine].row)];
     rows.extend(flavors.iter().enumerate().map(|(index, row)| {
-        let status = if selection.compatible.contains(&index) {
-            MatchStatus::Yes
-        } else {
-            MatchStatus::No
-        };
+        let status =
+            if selection.compatible.contains(&index) { MatchStatus::Yes } else { MatchStatus::No };
         (format!("flavor {index} {}", status.symbol()), row)
     }));
-    let label_width = rows
-        .iter()
-        .map(|(label, _)| display_width(label))
-        .max()
-        .unwrap_or(0);
+    let label_width = rows.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
     let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \
         capability; the largest number wins.";
     out.paragraph(2, text);
-    let available = options
-        .width
-        .saturating_sub(INDENT + label_width + 2)
-        .max(20);
+    let available = options.width.saturating_sub(INDENT + label_width + 2).max(20);
     for block in split_into_blocks(&matcher.layout().bits().collect::<Vec<_>>(), available) {
         let line = |label: &str, cell: &dyn Fn(&BitColumn<'_>) -> String| {
             let cells = block
@@ -58,23 +48,15 @@ pub(super) fn write(
                 .collect::<Vec<_>>();
             format!("{}  {}", pad_to_width(label, label_width), cells.join(" "))
         };
-        write_line(
-            out,
-            INDENT,
-            &format!("{:label_width$}  {}", "", format_header(&block)),
-        );
+        write_line(out, INDENT, &format!("{:label_width$}  {}", "", format_header(&block)));
         let values = line("", &|column| column.bit.value.to_owned());
         write_line(out, INDENT, &values);
         for (label, row) in &rows {
             let bits = line(label, &|column| u8::from(row.has(column.index)).to_string());
             write_line(out, INDENT, &bits);
         }
-        let step = |column: &BitColumn<'_>| {
-            selection
-                .steps
-                .iter()
-                .position(|step| step.bit == column.bit)
-        };
+        let step =
+            |column: &BitColumn<'_>| selection.steps.iter().position(|step| step.bit == column.bit);
         if block.iter().any(|column| step(column).is_some()) {
             let steps = line("step", &|column| {
                 step(column).map_or_else(String::new, |step| (step + 1).to_string())
@@ -92,11 +74,7 @@ fn split_into_blocks<'t>(bits: &[(usize, Bit<'t>)], available: usize) -> Vec<Vec
         let capability = group[0].1.capability;
         let mut columns: Vec<_> = group
             .iter()
-            .map(|&(index, bit)| BitColumn {
-                index,
-                bit,
-                width: display_width(bit.value) + 1,
-            })
+            .map(|&(index, bit)| BitColumn { index, bit, width: display_width(bit.value) + 1 })
             .collect();
         widen_last_column(&mut columns);
         let total: usize = columns.iter().map(|column| column.width + 1).sum();
@@ -131,10 +109,7 @@ fn format_header(block: &[BitColumn<'_>]) -> String {
 
 /// Widens the last column of a capability until the capability's name fits above them.
 fn widen_last_column(columns: &mut [BitColumn<'_>]) {
-    let Some(name) = columns
-        .first()
-        .map(|column| display_width(column.bit.capability))
-    else {
+    let Some(name) = columns.first().map(|column| display_width(column.bit.capability)) else {
         return;
     };
     let total: usize = columns.iter().map(|column| column.width + 1).sum();

@@ -27,29 +27,17 @@ pub(super) fn write(
     out: &mut Document,
 ) {
     let labels = row_labels(comparison, legacy, has_fallback);
-    let label_width = labels
-        .iter()
-        .map(|(label, _)| display_width(label))
-        .max()
-        .unwrap_or(0);
-    let available = options
-        .width
-        .saturating_sub(INDENT + label_width + 2)
-        .max(20);
+    let label_width = labels.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
+    let available = options.width.saturating_sub(INDENT + label_width + 2).max(20);
     let all_columns: Vec<CapabilityColumn> = (0..comparison.capabilities.len())
-        .map(|index| CapabilityColumn {
-            index,
-            width: natural_width(comparison, index),
-        })
+        .map(|index| CapabilityColumn { index, width: natural_width(comparison, index) })
         .collect();
     // To save space, omit the capabilities that neither side restricts.
     let (shown, unrestricted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
         if total_width(&all_columns) <= available {
             (all_columns, Vec::new())
         } else {
-            all_columns
-                .into_iter()
-                .partition(|column| is_restricted(comparison, column.index))
+            all_columns.into_iter().partition(|column| is_restricted(comparison, column.index))
         };
     for (number, columns) in split_into_blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
@@ -58,14 +46,9 @@ pub(super) fn write(
         write_block(comparison, &labels, label_width, columns, out);
     }
     if !unrestricted.is_empty() {
-        let names: Vec<&str> = unrestricted
-            .iter()
-            .map(|column| comparison.capabilities[column.index])
-            .collect();
-        out.paragraph(
-            INDENT,
-            format!("Not restricted by either side: {}", join_with_and(&names)),
-        );
+        let names: Vec<&str> =
+            unrestricted.iter().map(|column| comparison.capabilities[column.index]).collect();
+        out.paragraph(INDENT, format!("Not restricted by either side: {}", join_with_and(&names)));
     }
     write_legend(comparison, legacy, out);
 }
@@ -78,18 +61,11 @@ struct CapabilityColumn {
 }
 
 fn total_width(columns: &[CapabilityColumn]) -> usize {
-    columns
-        .iter()
-        .map(|column| column.width + 2)
-        .sum::<usize>()
-        .saturating_sub(2)
+    columns.iter().map(|column| column.width + 2).sum::<usize>().saturating_sub(2)
 }
 
 fn is_restricted(comparison: &CapabilityComparison<'_>, index: usize) -> bool {
-    let flavors = comparison
-        .flavors
-        .iter()
-        .map(|flavor| &flavor.values[index]);
+    let flavors = comparison.flavors.iter().map(|flavor| &flavor.values[index]);
     let request = |requested: &Vec<Option<&str>>| requested[index].is_some();
     comparison.worker.as_ref().is_some_and(request)
         || std::iter::once(&comparison.machine[index])
@@ -120,12 +96,7 @@ fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
         .map(|flavor| cell_text(&flavor.values[index], flavor.clashes[index]));
     let cells = flavors
         .chain([cell_text(&comparison.machine[index], false)])
-        .chain(
-            comparison
-                .worker
-                .iter()
-                .map(|requested| requirement_text(requested[index])),
-        )
+        .chain(comparison.worker.iter().map(|requested| requirement_text(requested[index])))
         .map(|text| display_width(&text));
     let name = display_width(comparison.capabilities[index]);
     cells.max().unwrap_or(0).min(MAX_COLUMN_WIDTH).max(name)
@@ -153,11 +124,7 @@ fn row_labels(
             }
             _ => (MatchStatus::Yes, ""),
         };
-        let name = if legacy {
-            "version".to_owned()
-        } else {
-            format!("flavor {index}")
-        };
+        let name = if legacy { "version".to_owned() } else { format!("flavor {index}") };
         labels.push((format!("{name} {}{suffix}", status.symbol()), Some(status)));
     }
     labels
@@ -171,9 +138,7 @@ fn write_block(
     out: &mut Document,
 ) {
     let widths = std::iter::once(label_width).chain(columns.iter().map(|column| column.width));
-    let header = columns
-        .iter()
-        .map(|column| comparison.capabilities[column.index]);
+    let header = columns.iter().map(|column| comparison.capabilities[column.index]);
     let widths = ColumnWidths::Fixed(widths.map(Some).collect());
     let mut table = DocumentTable {
         indent: INDENT,
@@ -193,11 +158,8 @@ fn write_block(
             }
         });
         table.row(
-            std::iter::once(TableCell::new(
-                label,
-                status.map_or(TextStyle::PLAIN, status_style),
-            ))
-            .chain(cells),
+            std::iter::once(TableCell::new(label, status.map_or(TextStyle::PLAIN, status_style)))
+                .chain(cells),
         );
     }
     out.push(DocumentBlock::Table(table));
@@ -205,10 +167,7 @@ fn write_block(
 
 /// Formats a worker pool's requirement for one capability.
 fn requirement_text(requested: Option<&str>) -> String {
-    requested.map_or_else(
-        || "any".to_owned(),
-        |value| messages::format_values(&[value]),
-    )
+    requested.map_or_else(|| "any".to_owned(), |value| messages::format_values(&[value]))
 }
 
 fn cell_text(side: &ComparedValues<'_>, clash: bool) -> String {
@@ -246,12 +205,8 @@ fn status_style(status: MatchStatus) -> TextStyle {
 /// Explains the symbols that appear in the table.
 fn write_legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
     let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
-    let origins: BTreeSet<ValuesOrigin> = comparison
-        .machine
-        .iter()
-        .chain(flavors)
-        .map(|side| side.origin)
-        .collect();
+    let origins: BTreeSet<ValuesOrigin> =
+        comparison.machine.iter().chain(flavors).map(|side| side.origin).collect();
     if origins.contains(&ValuesOrigin::Defaulted) {
         let text = if legacy {
             "* not set; defaults to amd64"

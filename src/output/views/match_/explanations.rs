@@ -6,12 +6,8 @@ use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pa
 use crate::output::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
-const UNABRIDGED: MatchDisplayOptions = MatchDisplayOptions {
-    color: false,
-    width: usize::MAX / 2,
-    expand: true,
-    explain: false,
-};
+const UNABRIDGED: MatchDisplayOptions =
+    MatchDisplayOptions { color: false, width: usize::MAX / 2, expand: true, explain: false };
 
 /// A group of equivalent machine types with a group of equivalent versions.
 #[derive(Clone, Copy, Debug)]
@@ -27,11 +23,7 @@ pub(crate) fn list_pairs<'p, 'm, 'a, 't>(
 ) -> impl Iterator<Item = GroupPair<'p, 'm, 'a, 't>> {
     view.answers.machines.iter().flat_map(|group| {
         group.images.iter().flat_map(move |image| {
-            let pair = move |versions| GroupPair {
-                group,
-                image,
-                versions,
-            };
+            let pair = move |versions| GroupPair { group, image, versions };
             image.groups.iter().map(pair)
         })
     })
@@ -55,10 +47,7 @@ impl GroupPair<'_, '_, '_, '_> {
         width: usize,
         out: &mut Document,
     ) {
-        let options = MatchDisplayOptions {
-            width,
-            ..UNABRIDGED
-        };
+        let options = MatchDisplayOptions { width, ..UNABRIDGED };
         pairs::write_selection(view, self.group, self.versions, options, out);
     }
 

@@ -22,9 +22,7 @@ pub(crate) fn render_flavor(
         "Flavor {flavor} of {} {}: {}",
         *image_version.image.name,
         version_name(matcher, version),
-        written.map_or_else(String::new, |written| format_capabilities(
-            &written.capabilities
-        ))
+        written.map_or_else(String::new, |written| format_capabilities(&written.capabilities))
     );
     out.paragraph(0, StyledText::new(heading, TextStyle::BOLD));
     let names = |machines: &[usize]| {
@@ -48,10 +46,7 @@ pub(crate) fn render_flavor(
     }
     for loss in &usage.loses {
         let because = loss.deciding.map_or_else(String::new, |bit| {
-            format!(
-                " because it lists the preferred value {} of {}",
-                bit.value, bit.capability
-            )
+            format!(" because it lists the preferred value {} of {}", bit.value, bit.capability)
         });
         let text = format!(
             "compatible with {}, but flavor {} is selected{because}",

@@ -18,10 +18,7 @@ pub(super) fn write_images(
 ) {
     for (group, names) in merge_identical_groups(view, 0..view.image_count(), true) {
         out.blank();
-        out.paragraph(
-            0,
-            StyledText::new(options.join_names(&names), TextStyle::BOLD),
-        );
+        out.paragraph(0, StyledText::new(options.join_names(&names), TextStyle::BOLD));
         if !group.usable {
             write_status_line(out, 2, MatchStatus::No, pairs::UNUSABLE);
             continue;
@@ -73,11 +70,7 @@ fn merge_identical_groups<'v, 'm, 'a, 't>(
             } else {
                 status_symbols(view, group, image)
             };
-            (
-                image.fitting.clone(),
-                default_index(matcher, &image.default),
-                description,
-            )
+            (image.fitting.clone(), default_index(matcher, &image.default), description)
         };
         let default = if any_image {
             messages::describe_default(view, group, None, &group.default)
@@ -138,29 +131,21 @@ fn write_entry(
         .flat_map(|group| group.versions.iter().copied())
         .collect();
     let (status, description) = pairs::image_status(view, group, image);
-    let (servable, without_artifact): (Vec<usize>, Vec<usize>) = image
-        .fitting
-        .iter()
-        .partition(|version| view.can_start(group.machines[0], **version));
+    let (servable, without_artifact): (Vec<usize>, Vec<usize>) =
+        image.fitting.iter().partition(|version| view.can_start(group.machines[0], **version));
     if servable.is_empty() {
         return write_status_line(out, 2, status, &format!("{name}: {description}"));
     }
     write_status_line(out, 2, status, name);
-    let (unclear, clear): (Vec<usize>, Vec<usize>) = servable
-        .iter()
-        .partition(|version| unclear.contains(version));
+    let (unclear, clear): (Vec<usize>, Vec<usize>) =
+        servable.iter().partition(|version| unclear.contains(version));
     let default = default_index(matcher, &image.default);
     for (versions, status) in [
         (&clear, MatchStatus::Yes),
         (&unclear, MatchStatus::Caveat),
         (&without_artifact, MatchStatus::No),
     ] {
-        let list = VersionList {
-            versions,
-            status,
-            default,
-            shared_property: None,
-        };
+        let list = VersionList { versions, status, default, shared_property: None };
         versions::write(view, &list, options, 4, out);
     }
     if !without_artifact.is_empty() {
@@ -173,10 +158,7 @@ fn write_entry(
         out.paragraph(6, text);
     }
     if !unclear.is_empty() {
-        out.paragraph(
-            6,
-            "Versions marked ! have ambiguous flavors, so machine creation fails.",
-        );
+        out.paragraph(6, "Versions marked ! have ambiguous flavors, so machine creation fails.");
     }
     let name = view.image_name(image.image);
     if let Some((status @ MatchStatus::No, text)) =
@@ -201,11 +183,7 @@ fn exclusion_reason(
     if !group.usable || newest.verdict == PairVerdict::UnknownArchitecture {
         return description;
     }
-    if let Some(idle) = image
-        .groups
-        .iter()
-        .find(|group| group.verdict == PairVerdict::Fits)
-    {
+    if let Some(idle) = image.groups.iter().find(|group| group.verdict == PairVerdict::Fits) {
         let version = idle.versions[0];
         let (name, state) = (
             *matcher.versions()[version].version.version(),
@@ -228,20 +206,12 @@ fn exclusion_reason(
         format!("{reason} ({})", pluralize(count, "version"))
     } else {
         let name = *matcher.versions()[newest.versions[0]].version.version();
-        format!(
-            "none of {} is compatible; {name}: {reason}",
-            pluralize(count, "version")
-        )
+        format!("none of {} is compatible; {name}: {reason}", pluralize(count, "version"))
     }
 }
 
 fn write_hint(view: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
-    if view
-        .answers
-        .machines
-        .iter()
-        .any(|group| !group.images.is_empty())
-    {
+    if view.answers.machines.iter().any(|group| !group.images.is_empty()) {
         out.remark(|out| {
             out.blank();
             let text = format!("Add {flag} or --explain to see why.");

@@ -22,10 +22,8 @@ pub(super) fn write_heading(view: &MatchView<'_, '_, '_>, out: &mut Document) {
     let heading = format!("{} ({place}) as of {}", view.name, view.answers.now);
     out.paragraph(0, StyledText::new(heading, TextStyle::BOLD));
     if let Some(demand) = view.matcher.demand() {
-        let requested: Vec<String> = demand
-            .values()
-            .map(|(name, value)| format!("{name} {value}"))
-            .collect();
+        let requested: Vec<String> =
+            demand.values().map(|(name, value)| format!("{name} {value}")).collect();
         let requested = join_with_and(&requested);
         let text = format!("For a worker pool that requires {requested} (preview feature).");
         out.paragraph(0, text);
@@ -43,11 +41,7 @@ pub(super) fn plain_machine_names<'t>(
     view: &MatchView<'_, '_, 't>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<&'t str> {
-    group
-        .machines
-        .iter()
-        .map(|index| *view.matcher.machines()[*index].machine_type.name)
-        .collect()
+    group.machines.iter().map(|index| *view.matcher.machines()[*index].machine_type.name).collect()
 }
 
 /// Returns the machine type names of a group, with duplicates numbered.
@@ -56,9 +50,7 @@ pub(super) fn machine_names(
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<String> {
     let machines = group.machines.iter();
-    machines
-        .map(|index| machine_name(view.matcher, *index))
-        .collect()
+    machines.map(|index| machine_name(view.matcher, *index)).collect()
 }
 
 /// Formats values as a YAML flow sequence.
@@ -68,9 +60,7 @@ pub(super) fn format_values(values: &[&str]) -> String {
 
 fn capitalize_first(text: &str) -> String {
     let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| {
-        first.to_uppercase().chain(chars).collect()
-    })
+    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
 }
 
 /// Explains in one clause why no flavor is compatible.
@@ -78,23 +68,13 @@ pub(super) fn describe_incompatibility(
     comparison: &CapabilityComparison<'_>,
     legacy: bool,
 ) -> String {
-    let everywhere = |index: &usize| {
-        comparison
-            .flavors
-            .iter()
-            .all(|flavor| flavor.clashes[*index])
-    };
+    let everywhere = |index: &usize| comparison.flavors.iter().all(|flavor| flavor.clashes[*index]);
     let common: Vec<String> = (0..comparison.capabilities.len())
         .filter(everywhere)
         .map(|index| {
-            let (name, machine) = (
-                comparison.capabilities[index],
-                &comparison.machine[index].values,
-            );
-            let requested = comparison
-                .worker
-                .as_ref()
-                .and_then(|requested| requested[index]);
+            let (name, machine) =
+                (comparison.capabilities[index], &comparison.machine[index].values);
+            let requested = comparison.worker.as_ref().and_then(|requested| requested[index]);
             if let Some(requested) = requested {
                 if machine.contains(&requested) {
                     format!("no flavor has {name} {requested}, which the worker pool requires")
@@ -112,11 +92,7 @@ pub(super) fn describe_incompatibility(
                     .flavors
                     .first()
                     .map_or(&[][..], |flavor| &flavor.values[index].values);
-                format!(
-                    "{name} {} is not in {}",
-                    machine.join(", "),
-                    format_values(version)
-                )
+                format!("{name} {} is not in {}", machine.join(", "), format_values(version))
             } else {
                 format!("no flavor has {name} {}", format_values(machine))
             }
@@ -157,10 +133,9 @@ pub(super) fn write_selection(
     let selection = &comparison.selection;
     match &selection.compatible[..] {
         [] => {}
-        [index] => out.paragraph(
-            2,
-            format!("Gardener selects flavor {index}, the only compatible one."),
-        ),
+        [index] => {
+            out.paragraph(2, format!("Gardener selects flavor {index}, the only compatible one."))
+        }
         _ if selection.steps.is_empty() => write_outcome(&selection.selected, has_fallback, out),
         several => {
             let text = format!(
@@ -208,11 +183,7 @@ fn describe_step(
 ) -> String {
     let matcher = view.matcher;
     let (capability, value) = (step.bit.capability, step.bit.value);
-    let lists = if step.kept.len() == 1 {
-        "lists"
-    } else {
-        "list"
-    };
+    let lists = if step.kept.len() == 1 { "lists" } else { "list" };
     let not = match step.dropped.len() {
         1 => "does not and is eliminated",
         _ => "do not and are eliminated",
@@ -245,11 +216,7 @@ fn write_guide_difference(
         SelectionOutcome::Ambiguous(ties) => format!("none of {}", format_flavor_indices(ties)),
     };
     let reason = documented.steps.last().map_or_else(String::new, |step| {
-        let lists = if step.kept.len() == 1 {
-            "lists"
-        } else {
-            "list"
-        };
+        let lists = if step.kept.len() == 1 { "lists" } else { "list" };
         format!(
             " ({}: {} {lists} {})",
             step.bit.capability,
@@ -285,28 +252,22 @@ pub(super) fn describe_default(
     };
     let (version, only_deprecated) = match default {
         Ok(DefaultImageVersion::Kept) => return None,
-        Ok(DefaultImageVersion::Chosen {
-            version,
-            only_deprecated,
-            ..
-        }) => (version, *only_deprecated),
+        Ok(DefaultImageVersion::Chosen { version, only_deprecated, .. }) => {
+            (version, *only_deprecated)
+        }
         Err(fault) => {
             let reason = describe_rejection(fault, image.is_some());
             return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));
         }
     };
     let (matcher, machine) = (view.matcher, group.machines[0]);
-    let state = version
-        .version
-        .expirable
-        .classification_at(view.answers.now);
+    let state = version.version.expirable.classification_at(view.answers.now);
     let (status, caveat) =
         if state == Classification::Expired || state == Classification::Unavailable {
             let caveat = format!(", which is {state}, so the API server rejects it");
             (MatchStatus::No, caveat)
-        } else if let SelectionOutcome::Ambiguous(_) = matcher
-            .answer(&matcher.machines()[machine], version)
-            .selected
+        } else if let SelectionOutcome::Ambiguous(_) =
+            matcher.answer(&matcher.machines()[machine], version).selected
         {
             let caveat = ", whose flavors are ambiguous, so machine creation fails";
             (MatchStatus::Caveat, caveat.to_owned())
@@ -340,10 +301,7 @@ fn describe_start_failure(
         let clause = format!(", but the machine type is not available in {regions}: {effect}");
         (MatchStatus::No, clause)
     } else if artifacts::is_rejected_by_webhook(view, machine, version) {
-        (
-            MatchStatus::No,
-            no_image("the provider webhook rejects the Shoot"),
-        )
+        (MatchStatus::No, no_image("the provider webhook rejects the Shoot"))
     } else {
         (MatchStatus::Caveat, no_image("machine creation fails"))
     }

@@ -77,10 +77,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
         if let Some(bastion) = &self.bastion {
             return bastion::can_start(self, bastion);
         }
-        self.answers
-            .machines
-            .iter()
-            .any(|group| self.compatible_versions(group).next().is_some())
+        self.answers.machines.iter().any(|group| self.compatible_versions(group).next().is_some())
     }
 
     /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
@@ -90,10 +87,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
 
     /// Returns the number of requested images.
     fn image_count(&self) -> usize {
-        self.answers
-            .machines
-            .first()
-            .map_or(0, |group| group.images.len())
+        self.answers.machines.first().map_or(0, |group| group.images.len())
     }
 
     /// Returns the name of the image at an index in the profile.
@@ -106,10 +100,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
         &'g self,
         group: &'g MachineGroup<'_, '_, '_>,
     ) -> impl Iterator<Item = usize> + 'g {
-        let compatible = group
-            .images
-            .iter()
-            .flat_map(|image| image.fitting.iter().copied());
+        let compatible = group.images.iter().flat_map(|image| image.fitting.iter().copied());
         compatible.filter(|version| self.can_start(group.machines[0], *version))
     }
 
@@ -160,11 +151,7 @@ pub(crate) fn render_text(
             bastion::write(view, bastion, options, &mut out);
             continue;
         }
-        write_machine_types(
-            &regions::describe_machine_types(view),
-            options.expand,
-            &mut out,
-        );
+        write_machine_types(&regions::describe_machine_types(view), options.expand, &mut out);
         let (machines, images) = (view.answers.machines.len(), view.image_count());
         match view.answers.asked {
             _ if options.explain => pairs::write(view, options, &mut out),
@@ -227,9 +214,8 @@ fn quiet_machine_types(view: &MatchView<'_, '_, '_>, lead: &str, out: &mut Strin
     let compatible =
         |group: &&MachineGroup<'_, '_, '_>| view.compatible_versions(group).next().is_some();
     let groups = view.answers.machines.iter().filter(compatible);
-    let mut compatible_indices: Vec<usize> = groups
-        .flat_map(|group| group.machines.iter().copied())
-        .collect();
+    let mut compatible_indices: Vec<usize> =
+        groups.flat_map(|group| group.machines.iter().copied()).collect();
     compatible_indices.sort_unstable();
     for machine in compatible_indices {
         *out += &format!(
@@ -253,11 +239,8 @@ fn quiet_versions(
     machines.stable_sort_by_key(|(_, machine)| **machine);
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
-        let name = if columns.machine_type {
-            format!("{} ", escape_line(name))
-        } else {
-            String::new()
-        };
+        let name =
+            if columns.machine_type { format!("{} ", escape_line(name)) } else { String::new() };
         for version in view.compatible_versions(group) {
             let version = &matcher.versions()[version];
             let image = format!("{} {}", *version.image.name, *version.version.version());

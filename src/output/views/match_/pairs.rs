@@ -89,10 +89,7 @@ pub(super) fn image_status(
     if image.fitting.is_empty() || compatible.any(|version| view.can_start(machine, *version)) {
         (status, description.to_owned())
     } else {
-        (
-            MatchStatus::No,
-            regions::describe_unavailable(view, machine),
-        )
+        (MatchStatus::No, regions::describe_unavailable(view, machine))
     }
 }
 
@@ -122,15 +119,9 @@ fn capability_status(
             "compatible, but the flavors are ambiguous, so machine creation fails",
         )
     } else if any(PairVerdict::Fits) {
-        (
-            MatchStatus::Inactive,
-            "compatible only with inactive versions",
-        )
+        (MatchStatus::Inactive, "compatible only with inactive versions")
     } else if any(PairVerdict::UnknownArchitecture) {
-        (
-            MatchStatus::No,
-            "the machine type does not have exactly one architecture",
-        )
+        (MatchStatus::No, "the machine type does not have exactly one architecture")
     } else {
         (MatchStatus::No, "incompatible")
     }
@@ -211,10 +202,8 @@ pub(super) fn group_status(
     versions: &VersionGroup,
 ) -> MatchStatus {
     let matcher = view.matcher;
-    let result = matcher.answer(
-        &matcher.machines()[group.machines[0]],
-        &matcher.versions()[versions.versions[0]],
-    );
+    let result = matcher
+        .answer(&matcher.machines()[group.machines[0]], &matcher.versions()[versions.versions[0]]);
     match versions.verdict {
         _ if !group.usable => MatchStatus::No,
         PairVerdict::Fits if matches!(result.selected, SelectionOutcome::Ambiguous(_)) => {

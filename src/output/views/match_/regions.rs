@@ -34,9 +34,7 @@ pub(super) fn describe_machine_types<'t>(
     let mut machines: Vec<usize> = groups.flat_map(|group| &group.machines).copied().collect();
     machines.sort_unstable();
     let regions = view.matcher.profile().regions.iter();
-    let regions: Vec<_> = regions
-        .filter(|region| view.regions.contains(&*region.name))
-        .collect();
+    let regions: Vec<_> = regions.filter(|region| view.regions.contains(&*region.name)).collect();
     let describe =
         |index: usize| MachineTypeDetails::new(&view.matcher.machines()[index], &regions);
     machines.into_iter().map(describe).collect()

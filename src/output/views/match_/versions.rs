@@ -63,28 +63,17 @@ pub(super) fn write(
             .collect();
         let fold = group.len() > SHOWN && !options.expand;
         let individual = if fold { &group[..1] } else { &group[..] };
-        lines.extend(
-            individual
-                .iter()
-                .map(|version| version_line(matcher, *version, list, now)),
-        );
+        lines.extend(individual.iter().map(|version| version_line(matcher, *version, list, now)));
         if fold {
             lines.push(summary_line(matcher, &group[1..], state, list, now));
         }
     }
-    let column = lines
-        .iter()
-        .map(|line| display_width(&line.version))
-        .max()
-        .unwrap_or(0);
+    let column = lines.iter().map(|line| display_width(&line.version)).max().unwrap_or(0);
     for line in lines {
         let pad = column + 2 - display_width(&line.version);
         let fits = indent + 4 + column + display_width(&line.description) <= options.width;
-        let description = if fits {
-            format!("{:pad$}{}", "", line.description)
-        } else {
-            String::new()
-        };
+        let description =
+            if fits { format!("{:pad$}{}", "", line.description) } else { String::new() };
         out.line([
             " ".repeat(indent).into(),
             line.status.span(),
@@ -103,15 +92,9 @@ fn version_line(
     now: Time,
 ) -> VersionLine {
     let version = version_name(matcher, index);
-    let lead = if list.default == Some(index) {
-        "default; "
-    } else {
-        ""
-    };
-    let description = format!(
-        "{lead}{}",
-        describe_lifecycle(&matcher.versions()[index].version.expirable, now)
-    );
+    let lead = if list.default == Some(index) { "default; " } else { "" };
+    let description =
+        format!("{lead}{}", describe_lifecycle(&matcher.versions()[index].version.expirable, now));
     VersionLine {
         status: current_status(list.status, matcher.current(index, now)),
         version: escape_line(&version).into_owned(),
@@ -126,12 +109,9 @@ fn summary_line(
     list: &VersionList<'_>,
     now: Time,
 ) -> VersionLine {
-    let same = list
-        .shared_property
-        .map_or_else(String::new, |property| format!(", same {property}"));
-    let last = versions
-        .last()
-        .map_or_else(String::new, |last| version_name(matcher, *last));
+    let same =
+        list.shared_property.map_or_else(String::new, |property| format!(", same {property}"));
+    let last = versions.last().map_or_else(String::new, |last| version_name(matcher, *last));
     let mut description = format!("{}, down to {last}", classification_name(state));
     let dates: BTreeSet<Time> = versions
         .iter()
@@ -146,11 +126,8 @@ fn summary_line(
             description += &format!("; next change {}", format_time(*first));
         }
         (Some(first), Some(last)) => {
-            description += &format!(
-                "; next changes {} to {}",
-                format_time(*first),
-                format_time(*last)
-            );
+            description +=
+                &format!("; next changes {} to {}", format_time(*first), format_time(*last));
         }
         _ => {}
     }
@@ -174,11 +151,7 @@ fn display_rank(state: CurrentClassification<'_>) -> usize {
 }
 
 fn current_status(status: MatchStatus, state: CurrentClassification<'_>) -> MatchStatus {
-    if state.is_active() || status == MatchStatus::No {
-        status
-    } else {
-        MatchStatus::Inactive
-    }
+    if state.is_active() || status == MatchStatus::No { status } else { MatchStatus::Inactive }
 }
 
 fn classification_name(state: CurrentClassification<'_>) -> String {
@@ -193,11 +166,7 @@ fn upcoming_changes<'t>(
     now: Time,
 ) -> Vec<(Time, CurrentClassification<'t>)> {
     // A stage counts once its start is strictly in the past.
-    version
-        .transitions()
-        .into_iter()
-        .filter(|change| change.0 >= now)
-        .collect()
+    version.transitions().into_iter().filter(|change| change.0 >= now).collect()
 }
 
 /// Describes the current classification, its start date and all upcoming changes.
@@ -209,10 +178,7 @@ pub(crate) fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> S
     }
     for (from, to) in upcoming_changes(version, now) {
         text += &if to == Classification::Expired {
-            format!(
-                ", expires {}",
-                format_time(from).trim_end_matches("T23:59:59Z")
-            )
+            format!(", expires {}", format_time(from).trim_end_matches("T23:59:59Z"))
         } else {
             format!(", {} from {}", classification_name(to), format_time(from))
         };
@@ -223,9 +189,7 @@ pub(crate) fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> S
 /// Formats a time, omitting the time of day at midnight.
 fn format_time(time: Time) -> String {
     let text = time.to_string();
-    text.strip_suffix("T00:00:00Z")
-        .map(str::to_owned)
-        .unwrap_or(text)
+    text.strip_suffix("T00:00:00Z").map(str::to_owned).unwrap_or(text)
 }
 
 /// Returns the index of the default version, if there is one.

@@ -181,15 +181,8 @@ impl<'a> Profile<'a> {
             provider_entries: changes.provider_entries,
             lost: &changes.lost,
             optional: &changes.optional,
-            suggestions: migration
-                .suggestions
-                .iter()
-                .map(SuggestionReport::new)
-                .collect(),
-            proof: migration
-                .proof
-                .as_ref()
-                .map(|proof| ProofReport::new(migration, proof)),
+            suggestions: migration.suggestions.iter().map(SuggestionReport::new).collect(),
+            proof: migration.proof.as_ref().map(|proof| ProofReport::new(migration, proof)),
         }
     }
 }
@@ -276,12 +269,7 @@ pub fn lines(migration: &ProfileMigration) -> Vec<String> {
     ));
     suggestions::describe_suggestions(&migration.suggestions, &mut lines);
     lines.extend(changes.lost.iter().map(|lost| format!("dropped: {lost}")));
-    lines.extend(
-        changes
-            .optional
-            .iter()
-            .map(|fields| format!("optional: {fields}")),
-    );
+    lines.extend(changes.optional.iter().map(|fields| format!("optional: {fields}")));
     add_verification(migration, proof, &mut lines);
     lines
 }
@@ -291,10 +279,8 @@ fn add_verification(
     proof: &MigrationVerification,
     lines: &mut Vec<String>,
 ) {
-    let (gained, changed): (Vec<_>, Vec<_>) = proof
-        .differences
-        .iter()
-        .partition(|difference| difference.is_harmless());
+    let (gained, changed): (Vec<_>, Vec<_>) =
+        proof.differences.iter().partition(|difference| difference.is_harmless());
     lines.push(format!(
         "images: compared {} of machine type, image version and region ({} with an image); {}",
         pluralize(proof.compared, "combination"),
@@ -327,10 +313,9 @@ fn add_verification(
     }
     lines.extend(describe_omitted(listed.len()));
     let (update, create) = match &migration.stage {
-        Some(_) => (
-            "as an update of the previous stage",
-            "as a new object (not required for a stage)",
-        ),
+        Some(_) => {
+            ("as an update of the previous stage", "as a new object (not required for a stage)")
+        }
         None => ("as an update of the original", "as a new object"),
     };
     for (operation, errors) in [(update, &proof.update), (create, &proof.create)] {
@@ -338,21 +323,11 @@ fn add_verification(
             lines.push(format!("{operation}: no errors"));
         } else {
             lines.push(format!("{operation}: {}", pluralize(errors.len(), "error")));
-            lines.extend(
-                errors
-                    .iter()
-                    .take(MAX_LISTED)
-                    .map(|error| format!("  {error}")),
-            );
+            lines.extend(errors.iter().take(MAX_LISTED).map(|error| format!("  {error}")));
             lines.extend(describe_omitted(errors.len()));
         }
     }
-    lines.extend(
-        proof
-            .advice
-            .iter()
-            .map(|advice| format!("advice: {advice}")),
-    );
+    lines.extend(proof.advice.iter().map(|advice| format!("advice: {advice}")));
     let (before, after) = proof.size;
     lines.push(format!(
         "size: {before} → {after} bytes (limits: etcd 1.5 MiB, API request 3 MiB, \

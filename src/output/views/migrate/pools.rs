@@ -138,11 +138,7 @@ pub fn pool_lines(pools: &PoolVerification) -> Vec<String> {
 pub fn unjudged_line(pools: &PoolVerification) -> Option<String> {
     let count = pools.unjudged.len();
     let names = messages::truncate_list(&pools.unjudged, MAX_LISTED, "and ").join(", ");
-    let hint = if count > MAX_LISTED {
-        " (see --format json)"
-    } else {
-        ""
-    };
+    let hint = if count > MAX_LISTED { " (see --format json)" } else { "" };
     let shoots = pluralize(count, "Shoot");
     (count > 0).then(|| format!("{shoots} could not be verified: {names}{hint}"))
 }
@@ -154,10 +150,6 @@ fn describe_pool_image(result: &PoolImageResult) -> String {
         Some(Err(reason)) => format!(" without an image reference ({reason})"),
         None => String::new(),
     };
-    let rejected = if result.is_refused {
-        ", rejected in new Shoots"
-    } else {
-        ""
-    };
+    let rejected = if result.is_refused { ", rejected in new Shoots" } else { "" };
     format!("{} {}{artifact}{rejected}", result.image, result.version)
 }

@@ -84,9 +84,7 @@ impl<'a> UnitedReport<'a> {
         Self {
             image: &group.image,
             version: &group.version,
-            members: members
-                .map(|(version, value)| MemberReport { version, value })
-                .collect(),
+            members: members.map(|(version, value)| MemberReport { version, value }).collect(),
             users: &group.users,
         }
     }
@@ -110,9 +108,8 @@ pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: 
         }
         for merge in suggestion.united.iter().take(MAX_LISTED) {
             let members = merge.members.iter();
-            let members: Vec<String> = members
-                .map(|(version, value)| format!("`{version}` ({value})"))
-                .collect();
+            let members: Vec<String> =
+                members.map(|(version, value)| format!("`{version}` ({value})")).collect();
             lines.push(format!(
                 "  image {}: {} become flavors of version `{}`",
                 messages::quoted(&merge.image),
@@ -136,11 +133,7 @@ pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: 
             }
         }
         lines.extend(super::describe_omitted(suggestion.united.len()));
-        lines.extend(
-            suggestion
-                .hurdles
-                .iter()
-                .map(|ambiguity| format!("  ambiguous: {ambiguity}")),
-        );
+        lines
+            .extend(suggestion.hurdles.iter().map(|ambiguity| format!("  ambiguous: {ambiguity}")));
     }
 }

@@ -14,20 +14,15 @@ const HEADING: &str = "file,namespace,shoot,profile,pool,kubernetes,kubernetes_r
 pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
     let mut out = format!("{HEADING}\n");
     for shoot in shoots {
-        let shoot_values: Vec<String> = shoot
-            .rejections(None)
-            .map(messages::describe_rejection)
-            .collect();
+        let shoot_values: Vec<String> =
+            shoot.rejections(None).map(messages::describe_rejection).collect();
         let shoot_values = shoot_values.join("; ");
         for (index, pool) in shoot.pools.iter().enumerate() {
             let rule = |field: ResolvedValue<'_>| field.rule.map_or("", |rule| rule.code());
-            let reasons = shoot
-                .rejections(Some(index))
-                .map(messages::describe_rejection);
+            let reasons = shoot.rejections(Some(index)).map(messages::describe_rejection);
 
-            let reasons: Vec<String> = reasons
-                .chain(messages::pool_warnings(shoot, index))
-                .collect();
+            let reasons: Vec<String> =
+                reasons.chain(messages::pool_warnings(shoot, index)).collect();
             write_record(
                 &mut out,
                 &[

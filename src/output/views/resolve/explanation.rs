@@ -29,10 +29,7 @@ pub(crate) fn explain_pools(
     for (pool, worker) in shoot.pools.iter().zip(manifest.workers.iter()) {
         out.blank();
         let (image, version) = (pool.image.value, pool.version.value);
-        let title = format!(
-            "Pool {}: {} × {image} {version}",
-            pool.name, pool.machine_type
-        );
+        let title = format!("Pool {}: {} × {image} {version}", pool.name, pool.machine_type);
         out.paragraph(0, StyledText::new(title.trim_end(), TextStyle::BOLD));
         let requirements = preview
             .worker_capabilities

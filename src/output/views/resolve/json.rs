@@ -182,15 +182,9 @@ fn convert_shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
         admitted: shoot.admitted == AdmissionResult::Yes,
         verdict: shoot.admitted,
         not_known: messages::describe_unknown(shoot.admitted),
-        refusals: shoot
-            .refusals
-            .iter()
-            .map(|error| convert_rejection(shoot, error))
-            .collect(),
+        refusals: shoot.refusals.iter().map(|error| convert_rejection(shoot, error)).collect(),
         kubernetes: shoot.kubernetes,
-        pools: (0..shoot.pools.len())
-            .map(|index| convert_pool(shoot, index))
-            .collect(),
+        pools: (0..shoot.pools.len()).map(|index| convert_pool(shoot, index)).collect(),
         filled: shoot.filled.iter().map(convert_default).collect(),
     }
 }
@@ -212,10 +206,7 @@ fn convert_pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> 
         flavor: fallback.map(|fallback| fallback.used).or(flavor),
         preferred_flavor: fallback.and(flavor),
         tied_flavors,
-        artifact: pool
-            .artifact
-            .as_ref()
-            .and_then(|lookup| lookup.as_deref().ok()),
+        artifact: pool.artifact.as_ref().and_then(|lookup| lookup.as_deref().ok()),
         no_artifact: pool
             .artifact
             .as_ref()
@@ -237,10 +228,7 @@ fn convert_rejection<'v>(
     error: &'v ShootRejection,
 ) -> JsonRefusal<'v> {
     JsonRefusal {
-        pool: error
-            .pool
-            .and_then(|index| shoot.pools.get(index))
-            .map(|pool| pool.name),
+        pool: error.pool.and_then(|index| shoot.pools.get(index)).map(|pool| pool.name),
         rule: error.rule,
         field: &error.field,
         error_type: error_type_name(error.rule, error.error_type),

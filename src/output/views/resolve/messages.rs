@@ -19,12 +19,12 @@ pub(crate) fn describe_rule(rule: DefaultSource) -> &'static str {
             "the default, because the machine type specifies none"
         }
         DefaultSource::FirstImage => "the profile's first image with a compatible version",
-        DefaultSource::HighestVersion {
-            only_deprecated: false,
-        } => "the highest compatible version that is not in preview or deprecated",
-        DefaultSource::HighestVersion {
-            only_deprecated: true,
-        } => "the highest compatible version that is not in preview (all are deprecated)",
+        DefaultSource::HighestVersion { only_deprecated: false } => {
+            "the highest compatible version that is not in preview or deprecated"
+        }
+        DefaultSource::HighestVersion { only_deprecated: true } => {
+            "the highest compatible version that is not in preview (all are deprecated)"
+        }
     }
 }
 
@@ -72,15 +72,9 @@ fn mark_defaulted(field: ResolvedValue<'_>) -> String {
 pub(super) fn describe_legend(shoots: &[ResolvedShoot<'_>]) -> Option<&'static str> {
     let is_marked = |shoot: &ResolvedShoot<'_>| {
         shoot.kubernetes.rule.is_some()
-            || shoot
-                .pools
-                .iter()
-                .any(|pool| describe_pool_defaults(pool).is_some())
+            || shoot.pools.iter().any(|pool| describe_pool_defaults(pool).is_some())
     };
-    shoots
-        .iter()
-        .any(is_marked)
-        .then_some("* defaulted by the API server")
+    shoots.iter().any(is_marked).then_some("* defaulted by the API server")
 }
 
 /// Returns a pool's table cells, in the order of [`HEADING`].
@@ -126,12 +120,7 @@ pub(super) fn format_artifact(pool: &ResolvedPool<'_>) -> String {
 
 /// `Shoot garden-x/a (shoot.yaml)`
 pub(super) fn format_title(shoot: &ResolvedShoot<'_>) -> String {
-    messages::describe_shoot(
-        shoot.namespace,
-        shoot.name,
-        shoot.place.file,
-        shoot.place.document,
-    )
+    messages::describe_shoot(shoot.namespace, shoot.name, shoot.place.file, shoot.place.document)
 }
 
 /// Describes the profile, the reference time, the region and the control plane version.
@@ -143,9 +132,8 @@ pub(super) fn format_subtitle(shoot: &ResolvedShoot<'_>) -> String {
         shoot.now
     );
     let rule = shoot.kubernetes.rule;
-    let (mark, by) = rule.map_or(("", String::new()), |rule| {
-        ("*", format!(" ({})", describe_rule(rule)))
-    });
+    let (mark, by) =
+        rule.map_or(("", String::new()), |rule| ("*", format!(" ({})", describe_rule(rule))));
     let region = match shoot.region {
         "" => String::new(),
         region => format!("; region {}", escape_name(region)),

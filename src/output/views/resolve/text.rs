@@ -62,17 +62,13 @@ fn write_shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Documen
                 .chain([StyledText::new(admitted, style)])
                 .collect(),
         ));
-        let warnings = messages::pool_warnings(shoot, index)
-            .into_iter()
-            .map(|text| format!("! {text}"));
+        let warnings =
+            messages::pool_warnings(shoot, index).into_iter().map(|text| format!("! {text}"));
         if let Some(rules) = messages::describe_pool_defaults(pool) {
             let rules = vec![wrapped_paragraph(2 * INDENT, rules)];
             rows.push(GridRow::Between(DocumentBlock::Remark(rules)));
         }
-        let below = shoot
-            .rejections(Some(index))
-            .map(format_rejection)
-            .chain(warnings);
+        let below = shoot.rejections(Some(index)).map(format_rejection).chain(warnings);
         rows.extend(below.map(|text| GridRow::Between(wrapped_paragraph(2 * INDENT, text))));
     }
     out.push(DocumentBlock::Grid(Grid {
@@ -90,10 +86,7 @@ fn write_shoot(shoot: &ResolvedShoot<'_>, only: Option<usize>, out: &mut Documen
     // Errors in hidden pools also explain the verdict.
     let hidden = shoot.pools.iter().enumerate();
     for (index, pool) in hidden.filter(|(index, _)| only.is_some_and(|only| only != *index)) {
-        for error in shoot
-            .rejections(Some(index))
-            .map(messages::describe_rejection)
-        {
+        for error in shoot.rejections(Some(index)).map(messages::describe_rejection) {
             out.wrapped(INDENT, format!("✗ worker pool `{}`: {error}", pool.name));
         }
     }

@@ -92,11 +92,7 @@ impl RetireReport<'_> {
 
     /// Describes an unused entry.
     pub(super) fn describe_unused(&self, plan: &Retirement<'_>) -> String {
-        let highest = if plan.is_highest {
-            " It is the highest supported version."
-        } else {
-            ""
-        };
+        let highest = if plan.is_highest { " It is the highest supported version." } else { "" };
         if let Some(blocker) = self.removal_blocker() {
             return format!("No Shoot in the input uses it, but {blocker}.{highest}");
         }

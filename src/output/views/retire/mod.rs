@@ -197,12 +197,7 @@ pub struct EditedObjectJson<'a> {
 impl<'a> EditedObjectJson<'a> {
     pub(crate) fn new(item: &'a DecodedObject<'a>, sources: &'a Sources) -> Self {
         let (kind, namespace, name) = item.key();
-        Self {
-            kind: kind.as_str(),
-            namespace,
-            name,
-            place: DocumentLocation::of(item, sources),
-        }
+        Self { kind: kind.as_str(), namespace, name, place: DocumentLocation::of(item, sources) }
     }
 }
 
@@ -224,11 +219,7 @@ impl RetirementEditJson<'_> {
     /// Explains why the edit cannot be applied.
     fn explain_obstacles(&self, is_last: bool, out: &mut Document) {
         if !self.possible {
-            let note = if is_last {
-                ""
-            } else {
-                " The forecast below does not include this edit."
-            };
+            let note = if is_last { "" } else { " The forecast below does not include this edit." };
             out.wrapped(
                 3,
                 format!(
@@ -335,10 +326,7 @@ impl<'a> RetireReport<'a> {
             self.line
         ));
         out.wrapped(0, self.describe_summary(plan));
-        let warnings = [
-            self.unannounced_removal_warning(),
-            self.upgrade_path_warning(),
-        ];
+        let warnings = [self.unannounced_removal_warning(), self.upgrade_path_warning()];
         for warning in warnings.into_iter().flatten() {
             out.wrapped(0, format!("{}.", capitalize(&warning)));
         }
@@ -377,9 +365,7 @@ impl<'a> RetireReport<'a> {
         let mut lines = Vec::new();
         for shoot in &plan.unjudged {
             let shoot = describe_unquoted(shoot);
-            lines.push(format!(
-                "{shoot} also uses it, but its maintenance cannot be simulated."
-            ));
+            lines.push(format!("{shoot} also uses it, but its maintenance cannot be simulated."));
         }
         for object in &plan.dangling {
             let object = describe_unquoted(object);
@@ -404,9 +390,7 @@ impl<'a> RetireReport<'a> {
         }
         if plan.errors > 0 && plan.remaining == 0 {
             let errors = pluralize(plan.errors, "error");
-            lines.push(format!(
-                "The profile already has {errors}; run `cpcap lint` for details."
-            ));
+            lines.push(format!("The profile already has {errors}; run `cpcap lint` for details."));
         }
         if let Some(namespaces) = describe_partial_fleet(plan.profile, plan.sources) {
             lines.push(format!(
@@ -433,9 +417,8 @@ impl<'a> RetireReport<'a> {
     }
 
     fn describe_summary(&self, plan: &Retirement<'_>) -> String {
-        let is_expired = plan
-            .classification
-            .is_some_and(|current| current == Classification::Expired);
+        let is_expired =
+            plan.classification.is_some_and(|current| current == Classification::Expired);
         let now = match (self.classification, self.expires.map(messages::format_date)) {
             (None, _) => String::new(),
             (_, Some(date)) if is_expired => format!("It expired on {date}. "),

@@ -42,9 +42,7 @@ impl Notifications {
                 namespace: (*shoot.object.meta.namespace).to_owned(),
                 shoot: (*shoot.object.meta.name).to_owned(),
                 profile: report.profile.name.to_owned(),
-                entry: format!("{} {}", report.image, report.name)
-                    .trim()
-                    .to_owned(),
+                entry: format!("{} {}", report.image, report.name).trim().to_owned(),
                 ownership,
                 row,
             });
@@ -114,18 +112,12 @@ impl Notifications {
 fn project_table(group: &[Notification]) -> DocumentTable {
     let has_creators = group.iter().any(|item| item.ownership.created_by.is_some());
     let columns = ["Shoot", "Uses", "Pools", "Date", "Target", "Update"];
-    let columns = columns
-        .into_iter()
-        .chain(has_creators.then_some("Created by"));
+    let columns = columns.into_iter().chain(has_creators.then_some("Created by"));
     let mut table = DocumentTable::new(columns, ColumnWidths::Within);
     for item in group {
         let creator = item.ownership.created_by.as_deref().unwrap_or("—");
         let cells = [item.shoot.clone(), item.entry.clone()].into_iter();
-        table.row(
-            cells
-                .chain(item.row.cells())
-                .chain(has_creators.then(|| creator.to_owned())),
-        );
+        table.row(cells.chain(item.row.cells()).chain(has_creators.then(|| creator.to_owned())));
     }
     table
 }

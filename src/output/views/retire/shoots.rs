@@ -61,11 +61,7 @@ impl RetireReport<'_> {
     }
 
     pub(super) fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
-        let entry = EntryKey {
-            what: self.list,
-            image: self.image,
-            name: self.name,
-        };
+        let entry = EntryKey { what: self.list, image: self.image, name: self.name };
         ShootOutlook::new(entry, user.pools, &user.maintenance)
     }
 
@@ -73,24 +69,18 @@ impl RetireReport<'_> {
     pub(super) fn failing_users(&self) -> Vec<String> {
         let users = self.shoots.iter();
         let failing = users.filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
-        failing
-            .map(|user| user.maintenance.qualified_name())
-            .collect()
+        failing.map(|user| user.maintenance.qualified_name()).collect()
     }
 
     pub(super) fn shoot_row(&self, user: &RetirementShootJson<'_>) -> ShootRow {
         let control_plane = (user.control_plane && self.list == EntryKind::KubernetesVersion)
             .then_some(CONTROL_PLANE);
-        let pools: Vec<&str> = control_plane
-            .into_iter()
-            .chain(user.pools.iter().copied())
-            .collect();
+        let pools: Vec<&str> =
+            control_plane.into_iter().chain(user.pools.iter().copied()).collect();
         let (window, target, update) = match self.outlook(user) {
-            ShootOutlook::Updated(window, targets, outcome) => (
-                Some(window),
-                Some(targets.join(" → ")),
-                outcome.code().to_owned(),
-            ),
+            ShootOutlook::Updated(window, targets, outcome) => {
+                (Some(window), Some(targets.join(" → ")), outcome.code().to_owned())
+            }
             ShootOutlook::Fails(window, reason) => (Some(window), None, format!("fails: {reason}")),
             ShootOutlook::Unchanged if self.is_version() => (None, None, "unchanged".to_owned()),
             ShootOutlook::Unchanged => (None, None, "manual".to_owned()),

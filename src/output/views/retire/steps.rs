@@ -13,11 +13,7 @@ impl RetireReport<'_> {
         let mut steps = Vec::new();
         let mut add = |code, date, text| steps.push(RetirementStep { code, date, text });
         if self.state == RetirementState::Announce {
-            add(
-                RetirementAction::Announce,
-                None,
-                self.describe_deprecation(plan),
-            );
+            add(RetirementAction::Announce, None, self.describe_deprecation(plan));
         }
         let has_users = plan.user_count() > 0;
         if self.is_version() && plan.is_before_expiration() {
@@ -31,9 +27,8 @@ impl RetireReport<'_> {
             add(RetirementAction::Move, date, text);
         }
         let end = plan.notice_end();
-        let after = end.map_or_else(String::new, |end| {
-            format!("after {}, ", messages::format_date(end))
-        });
+        let after =
+            end.map_or_else(String::new, |end| format!("after {}, ", messages::format_date(end)));
         let now = match self.removal_blocker() {
             Some(_) => format!("First {ADD_VERSION}. Then"),
             None => "Now".to_owned(),
@@ -43,11 +38,7 @@ impl RetireReport<'_> {
                 Some(_) => now.clone(),
                 None => format!("Then, {after}when none of their Shoots uses it"),
             };
-            add(
-                RetirementAction::Children,
-                end,
-                self.describe_children_removal(plan, &when),
-            );
+            add(RetirementAction::Children, end, self.describe_children_removal(plan, &when));
         }
         let when = match self.state {
             RetirementState::Removable => now,
@@ -183,19 +174,12 @@ impl RetireReport<'_> {
 
         let mut parts = Vec::new();
         if !next.is_empty() {
-            parts.push(format!(
-                "Now: the next maintenance window upgrades {}.",
-                list_names(&next)
-            ));
+            parts.push(format!("Now: the next maintenance window upgrades {}.", list_names(&next)));
         }
         if !manual.is_empty() {
             parts.push(format!(
                 "{} {} manually, because maintenance will not upgrade {}.",
-                if parts.is_empty() {
-                    "Now: upgrade"
-                } else {
-                    "Upgrade"
-                },
+                if parts.is_empty() { "Now: upgrade" } else { "Upgrade" },
                 list_names(&manual),
                 if manual.len() == 1 { "it" } else { "them" },
             ));
@@ -217,18 +201,13 @@ impl RetireReport<'_> {
     pub(crate) fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
         match (self.state, plan.notice_end()) {
             (RetirementState::InUse, _) if plan.user_count() > 0 => {
-                let verb = if plan.user_count() == 1 {
-                    "uses"
-                } else {
-                    "use"
-                };
+                let verb = if plan.user_count() == 1 { "uses" } else { "use" };
                 format!("{} still {verb} it", pluralize(plan.user_count(), "Shoot"))
             }
             (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
-            (_, Some(end)) => format!(
-                "the notice period runs until {}",
-                messages::format_date(end)
-            ),
+            (_, Some(end)) => {
+                format!("the notice period runs until {}", messages::format_date(end))
+            }
             _ if !self.knows_shoots => {
                 "the input contains no Shoots, so usage is unknown".to_owned()
             }

@@ -48,21 +48,11 @@ fn csv_header(kind: TableKind) -> &'static str {
 /// Writes the records, formatting each row, column and distinct cell only once.
 fn write_records(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<()> {
     if table.kind == TableKind::Regions {
-        return table
-            .rows
-            .iter()
-            .try_for_each(|row| write_artifacts(table, row, out));
+        return table.rows.iter().try_for_each(|row| write_artifacts(table, row, out));
     }
-    let columns: Vec<String> = table
-        .columns
-        .iter()
-        .map(|column| column_text(table, column))
-        .collect();
-    let cells: Vec<String> = table
-        .cells
-        .iter()
-        .map(|cell| cell_text(table.kind, cell))
-        .collect();
+    let columns: Vec<String> =
+        table.columns.iter().map(|column| column_text(table, column)).collect();
+    let cells: Vec<String> = table.cells.iter().map(|cell| cell_text(table.kind, cell)).collect();
     for (index, row) in table.rows.iter().enumerate() {
         let start = row_text(table, row);
         let mut end = String::new();
@@ -100,12 +90,7 @@ fn write_artifacts(
         &format_capabilities(listed.says.as_deref().unwrap_or_default()),
     ]);
     // There is at most one artifact without regions.
-    let everywhere = || {
-        listed
-            .artifacts
-            .first()
-            .filter(|artifact| artifact.regions.is_empty())
-    };
+    let everywhere = || listed.artifacts.first().filter(|artifact| artifact.regions.is_empty());
     let mut by_region: HashMap<&str, &RegionalArtifact<'_>> = HashMap::new();
     for artifact in &listed.artifacts {
         by_region.extend(artifact.regions.iter().map(|region| (*region, artifact)));
@@ -114,9 +99,7 @@ fn write_artifacts(
         let region = column.names.first().copied().unwrap_or_default();
         let artifact = by_region.get(region).copied().or_else(everywhere);
         let availability = artifact.map_or(ArtifactAvailability::None, |artifact| artifact.found);
-        let names = artifact
-            .iter()
-            .flat_map(|artifact| artifact.names.iter().copied());
+        let names = artifact.iter().flat_map(|artifact| artifact.names.iter().copied());
         let (fields, values): (Vec<&str>, Vec<&str>) = names.unzip();
         let (fields, values) = (fields.join(" "), values.join(" "));
         let mut line = start.clone();
@@ -154,10 +137,8 @@ fn column_text(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> String {
 
 /// `architecture=amd64;storageAccess=NVMe,SCSI`
 fn format_capabilities(flavor_values: &[(&str, Vec<&str>)]) -> String {
-    let parts: Vec<String> = flavor_values
-        .iter()
-        .map(|(name, values)| format!("{name}={}", values.join(",")))
-        .collect();
+    let parts: Vec<String> =
+        flavor_values.iter().map(|(name, values)| format!("{name}={}", values.join(","))).collect();
     parts.join(";")
 }
 
@@ -171,14 +152,9 @@ fn cell_text(kind: TableKind, cell: &CellValue<'_>) -> String {
         format!("{},{flavor},{tied},{documented}", result.compatible)
     };
     match (kind, cell) {
-        (
-            _,
-            CellValue::Default {
-                version,
-                classification,
-                fit: result,
-            },
-        ) => format_fields(&[version, classification.as_str()]) + &fit(result),
+        (_, CellValue::Default { version, classification, fit: result }) => {
+            format_fields(&[version, classification.as_str()]) + &fit(result)
+        }
         (TableKind::Versions, _) => fit(cell),
         (TableKind::Images, _) => format!(",,{}", fit(cell)),
         (TableKind::Flavors, CellValue::Unfit) => "false,false".to_owned(),

@@ -285,10 +285,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
         table
             .columns
             .iter()
-            .map(|column| ZoneColumn {
-                region: column.group,
-                zones: &column.names,
-            })
+            .map(|column| ZoneColumn { region: column.group, zones: &column.names })
             .collect()
     };
     let content = match table.kind {
@@ -301,9 +298,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
             rows: machine_rows(table, convert_flavor_cell),
         },
         TableKind::Images => {
-            let columns = columns.map(|column| ImageColumn {
-                image: column.group,
-            });
+            let columns = columns.map(|column| ImageColumn { image: column.group });
             Content::Images {
                 columns: columns.collect(),
                 rows: machine_rows(table, default_version),
@@ -314,22 +309,16 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
             rows: availability_rows(table),
             machine_types: &table.machine_types,
         },
-        TableKind::VolumeTypes => Content::VolumeTypeAvailability {
-            columns: zones(),
-            rows: availability_rows(table),
-        },
+        TableKind::VolumeTypes => {
+            Content::VolumeTypeAvailability { columns: zones(), rows: availability_rows(table) }
+        }
         TableKind::Regions => {
-            let columns = columns.map(|column| RegionColumn {
-                regions: &column.names,
-            });
+            let columns = columns.map(|column| RegionColumn { regions: &column.names });
             let rows = table
                 .rows
                 .iter()
                 .filter_map(|row| Some(listed_row(table, row, row.listed.as_deref()?)));
-            Content::Regions {
-                columns: columns.collect(),
-                rows: rows.collect(),
-            }
+            Content::Regions { columns: columns.collect(), rows: rows.collect() }
         }
     };
     let subject = table.subject;
@@ -346,11 +335,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
 
 fn version_column<'a>(column: &'a TableColumn<'_>) -> VersionColumn<'a> {
     let classification = column.classification.map_or("", |current| current.as_str());
-    VersionColumn {
-        image: column.group,
-        versions: &column.names,
-        classification,
-    }
+    VersionColumn { image: column.group, versions: &column.names, classification }
 }
 
 fn flavor_column<'a>(table: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -> FlavorColumn<'a> {
@@ -365,9 +350,7 @@ fn flavor_column<'a>(table: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -
 
 fn convert_capabilities<'a>(flavor: &'a FlavorText<'_>) -> Vec<JsonCapability<'a>> {
     let capabilities = flavor.iter();
-    capabilities
-        .map(|(name, values)| JsonCapability { name, values })
-        .collect()
+    capabilities.map(|(name, values)| JsonCapability { name, values }).collect()
 }
 
 fn machine_rows<'a, Cell>(
@@ -378,11 +361,7 @@ fn machine_rows<'a, Cell>(
         machine_types: &row.names[..],
         architecture: row.architecture,
         usable: row.usable,
-        cells: table
-            .columns
-            .iter()
-            .map(|column| cell(table.mark(row, column)))
-            .collect(),
+        cells: table.columns.iter().map(|column| cell(table.mark(row, column))).collect(),
     };
     table.rows.iter().map(row).collect()
 }
@@ -454,19 +433,12 @@ fn convert_flavor_cell(cell: &CellValue<'_>) -> FlavorFit {
         CellValue::Tied => "ambiguous",
         _ => "no",
     };
-    FlavorFit {
-        compatible: *cell != CellValue::Unfit,
-        selected,
-    }
+    FlavorFit { compatible: *cell != CellValue::Unfit, selected }
 }
 
 fn default_version<'a>(cell: &'a CellValue<'_>) -> DefaultVersion<'a> {
     match cell {
-        CellValue::Default {
-            version,
-            classification,
-            fit: inner,
-        } => DefaultVersion {
+        CellValue::Default { version, classification, fit: inner } => DefaultVersion {
             version: Some(version),
             classification: Some(classification.as_str()),
             fit: convert_compatibility(inner),

@@ -8,9 +8,7 @@ use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableC
 
 pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
     let mut out = Document::default();
-    tables
-        .iter()
-        .for_each(|table| write_table(table, ascii, &mut out));
+    tables.iter().for_each(|table| write_table(table, ascii, &mut out));
     out
 }
 
@@ -25,10 +23,8 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
     .into_iter()
     .flatten()
     .map(str::to_owned);
-    let columns = profile_table
-        .columns
-        .iter()
-        .map(|column| format_heading(&notation, profile_table, column));
+    let columns =
+        profile_table.columns.iter().map(|column| format_heading(&notation, profile_table, column));
     let mut table = DocumentTable {
         aligned: true,
         ..DocumentTable::new(before.chain(columns), ColumnWidths::Natural)
@@ -52,12 +48,7 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
     }
     out.push(DocumentBlock::Table(table));
     out.remark(|out| {
-        out.list(
-            notation
-                .legend(profile_table)
-                .into_iter()
-                .chain(list_footnotes(profile_table)),
-        );
+        out.list(notation.legend(profile_table).into_iter().chain(list_footnotes(profile_table)));
     });
     write_machine_types(&profile_table.machine_types, false, out);
 }

@@ -81,14 +81,8 @@ pub(crate) fn list_footnotes(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
 pub(crate) fn list_flavor_labels(table: &ProfileTable<'_>) -> Vec<String> {
     let mut names = Vec::new();
     for rows in table.rows.chunk_by(|before, row| row.continues(before)) {
-        let listed: Vec<_> = rows
-            .iter()
-            .filter_map(|row| row.listed.as_deref())
-            .collect();
-        let texts: Vec<String> = listed
-            .iter()
-            .map(|listed| format_flavor_label(listed))
-            .collect();
+        let listed: Vec<_> = rows.iter().filter_map(|row| row.listed.as_deref()).collect();
+        let texts: Vec<String> = listed.iter().map(|listed| format_flavor_label(listed)).collect();
         for (listed, text) in listed.iter().zip(&texts) {
             let several = texts.iter().filter(|other| *other == text).count() > 1;
             names.push(match listed.flavor.filter(|_| several) {
@@ -105,9 +99,8 @@ fn format_flavor_label(listed: &RegionRowDetails<'_>) -> String {
     let Some(flavor_values) = &listed.says else {
         return "any".to_owned();
     };
-    let Some(index) = flavor_values
-        .iter()
-        .position(|(name, values)| *name == ARCHITECTURE && !values.is_empty())
+    let Some(index) =
+        flavor_values.iter().position(|(name, values)| *name == ARCHITECTURE && !values.is_empty())
     else {
         return flavor_text(flavor_values);
     };

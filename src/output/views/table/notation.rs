@@ -77,10 +77,7 @@ impl TableNotation {
 
     /// Like [`Self::new`], but lists all ambiguous flavors.
     pub(crate) fn unabridged(ascii: bool) -> Self {
-        Self {
-            flavors: usize::MAX,
-            ..Self::new(ascii)
-        }
+        Self { flavors: usize::MAX, ..Self::new(ascii) }
     }
 
     /// Formats a cell as one or more lines.
@@ -97,11 +94,7 @@ impl TableNotation {
             CellValue::Listed(ArtifactAvailability::Global) => vec!["global".to_owned()],
             CellValue::Listed(ArtifactAvailability::Nameless) => vec!["?".to_owned()],
             CellValue::Flavor { taken, documented } => {
-                vec![format!(
-                    "{} {}",
-                    self.yes,
-                    self.selected_flavor(*taken, documented)
-                )]
+                vec![format!("{} {}", self.yes, self.selected_flavor(*taken, documented))]
             }
             CellValue::Ambiguous(flavors) => {
                 vec![format!("? flavors {}", self.format_flavors(flavors))]
@@ -109,16 +102,9 @@ impl TableNotation {
             CellValue::Taken => vec![self.selected.to_owned()],
             CellValue::Passed | CellValue::NoDefault => vec!["o".to_owned()],
             CellValue::Tied => vec!["?".to_owned()],
-            CellValue::Default {
-                version,
-                classification,
-                fit,
-            } => {
-                let mut lines = vec![format!(
-                    "{} {}",
-                    escape_name(version),
-                    self.cell(fit).concat()
-                )];
+            CellValue::Default { version, classification, fit } => {
+                let mut lines =
+                    vec![format!("{} {}", escape_name(version), self.cell(fit).concat())];
                 if *classification != Classification::Supported {
                     lines.push(escape_name(classification.as_str()).into_owned());
                 }
@@ -131,11 +117,7 @@ impl TableNotation {
     pub(crate) fn selected_flavor(&self, taken: usize, documented: &[usize]) -> String {
         match documented {
             [] => format!("flavor {taken}"),
-            others => format!(
-                "flavor {taken}{}{}",
-                self.instead_of,
-                self.format_flavors(others)
-            ),
+            others => format!("flavor {taken}{}{}", self.instead_of, self.format_flavors(others)),
         }
     }
 
@@ -165,11 +147,7 @@ impl TableNotation {
     pub(crate) fn row(&self, row: &TableRow<'_>) -> String {
         if let Some(listed) = &row.listed {
             let names = self.row_names(row);
-            return format!(
-                "{} {names} ({})",
-                escape_name(listed.image),
-                Self::note(row)
-            );
+            return format!("{} {names} ({})", escape_name(listed.image), Self::note(row));
         }
         let mut text = self.row_names(row);
         if !row.usable {
@@ -196,11 +174,7 @@ impl TableNotation {
             return format!("{} {} {}", name(lowest), self.to, name(highest));
         }
         // "and 1 more" is not shorter than the name.
-        let shown = if row.names.len() <= NAMES + 1 {
-            row.names.len()
-        } else {
-            NAMES
-        };
+        let shown = if row.names.len() <= NAMES + 1 { row.names.len() } else { NAMES };
         let mut text = (0..shown).map(name).collect::<Vec<_>>().join(", ");
         if shown < row.names.len() {
             let _ = write!(text, ", {}", self.ellipsis);
@@ -231,10 +205,7 @@ impl TableNotation {
 
     /// Returns the column's classification with the number of versions.
     pub(crate) fn classification(column: &TableColumn<'_>) -> Option<String> {
-        Some(format_classification(
-            column.classification?,
-            column.names.len(),
-        ))
+        Some(format_classification(column.classification?, column.names.len()))
     }
 
     /// Returns the column's flavor index with its legend letter.
@@ -295,10 +266,9 @@ impl TableNotation {
         let columns = match table.kind {
             TableKind::Versions => pluralize(columns, "image version"),
             TableKind::Flavors => format!("the flavors of {}", pluralize(columns, "image version")),
-            TableKind::Images => format!(
-                "the default version of {}",
-                pluralize(table.columns.len(), "image")
-            ),
+            TableKind::Images => {
+                format!("the default version of {}", pluralize(table.columns.len(), "image"))
+            }
             TableKind::Regions if columns == 0 => "all regions".to_owned(),
             TableKind::Regions => pluralize(columns, "region"),
             TableKind::MachineTypes | TableKind::VolumeTypes => {
@@ -316,22 +286,15 @@ impl TableNotation {
         let mut meanings = BTreeSet::new();
         for cell in table.visible_cells() {
             meanings.insert(LegendItem::for_cell(cell));
-            if let CellValue::Default {
-                fit,
-                classification,
-                ..
-            } = cell
-            {
+            if let CellValue::Default { fit, classification, .. } = cell {
                 meanings.insert(LegendItem::for_cell(fit));
                 if *classification == Classification::Expired {
                     meanings.insert(LegendItem::Expired);
                 }
             }
         }
-        let mut legend: Vec<DefinitionEntry> = meanings
-            .into_iter()
-            .map(|meaning| self.explain(meaning, table))
-            .collect();
+        let mut legend: Vec<DefinitionEntry> =
+            meanings.into_iter().map(|meaning| self.explain(meaning, table)).collect();
         let rows = table.rows.iter().flat_map(|row| &row.nth);
         let columns = table.columns.iter();
         let columns = columns.flat_map(|column| column.nth.iter().chain([&column.group_nth]));
@@ -355,14 +318,12 @@ impl TableNotation {
         let differs = format!("{selected}{}m", self.instead_of);
         let differs_tied = format!("{differs},k");
         let (symbol, text): (&str, _) = match meaning {
-            LegendItem::Default => (
-                "version",
-                "the default for a pool that specifies only the image name",
-            ),
-            LegendItem::Flavor => (
-                &selected,
-                "compatible; Gardener selects `capabilityFlavors[n]`",
-            ),
+            LegendItem::Default => {
+                ("version", "the default for a pool that specifies only the image name")
+            }
+            LegendItem::Flavor => {
+                (&selected, "compatible; Gardener selects `capabilityFlavors[n]`")
+            }
             LegendItem::DiffersTied => (
                 &differs_tied,
                 "compatible; Gardener selects flavor n, but by the operator guide m and k \
@@ -372,10 +333,9 @@ impl TableNotation {
                 &differs,
                 "compatible; Gardener selects flavor n, but the operator guide predicts m",
             ),
-            LegendItem::Compatible if table.legacy => (
-                yes,
-                "compatible architecture (the profile has no machineCapabilities)",
-            ),
+            LegendItem::Compatible if table.legacy => {
+                (yes, "compatible architecture (the profile has no machineCapabilities)")
+            }
             LegendItem::Compatible => (yes, "compatible (the version has no flavors)"),
             LegendItem::Selected => (taken, "compatible and selected"),
             LegendItem::NotSelected => ("o", "compatible, but Gardener prefers a different flavor"),
@@ -383,30 +343,26 @@ impl TableNotation {
                 "? flavors n,m",
                 "ambiguous: flavors n and m are equally preferred, so machine creation fails",
             ),
-            LegendItem::Tied => (
-                "?",
-                "ambiguous: another flavor is equally preferred, so machine creation fails",
-            ),
-            LegendItem::NoDefault => (
-                "o",
-                "no default; the pool must specify a compatible version",
-            ),
+            LegendItem::Tied => {
+                ("?", "ambiguous: another flavor is equally preferred, so machine creation fails")
+            }
+            LegendItem::NoDefault => {
+                ("o", "no default; the pool must specify a compatible version")
+            }
             LegendItem::Incompatible if table.kind == TableKind::Images => {
                 (no, "no compatible version")
             }
             LegendItem::Incompatible => (no, "incompatible"),
             LegendItem::Available => (yes, "available"),
             LegendItem::Unavailable => (no, "not available"),
-            LegendItem::Expired => (
-                "expired",
-                "the default version has expired, so the API server rejects the pool",
-            ),
+            LegendItem::Expired => {
+                ("expired", "the default version has expired, so the API server rejects the pool")
+            }
             LegendItem::Artifact => (yes, "has a provider image"),
             LegendItem::Global => ("global", "no regional image; workers use the global one"),
-            LegendItem::Nameless => (
-                "?",
-                "the image reference is empty, so machine creation fails",
-            ),
+            LegendItem::Nameless => {
+                ("?", "the image reference is empty, so machine creation fails")
+            }
             LegendItem::NoArtifact => (no, "has no provider image"),
         };
         DefinitionEntry::symbol(symbol, text)
@@ -416,11 +372,7 @@ impl TableNotation {
 /// `5 deprecated`, `deprecated`
 fn format_classification(classification: CurrentClassification<'_>, names: usize) -> String {
     let classification = escape_name(classification.as_str());
-    if names > 1 {
-        format!("{names} {classification}")
-    } else {
-        classification.into_owned()
-    }
+    if names > 1 { format!("{names} {classification}") } else { classification.into_owned() }
 }
 
 /// A legend entry, in display order.

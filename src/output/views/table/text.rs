@@ -89,10 +89,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         notation: &'p TableNotation,
         options: TableDisplayOptions,
     ) -> Self {
-        let headings = table
-            .columns
-            .iter()
-            .map(|column| longest_word(notation, column));
+        let headings = table.columns.iter().map(|column| longest_word(notation, column));
         let versions = table.cells.iter().map(|value| {
             if let CellValue::Default { version, .. } = value {
                 display_width(&escape_name(version))
@@ -102,13 +99,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         });
         let longest = headings.chain(versions).max().unwrap_or(0);
         let lay_out = |names: usize, headings: usize| {
-            Self::with_limits(
-                table,
-                notation,
-                options,
-                names.max(NAMES),
-                headings.max(HEADING),
-            )
+            Self::with_limits(table, notation, options, names.max(NAMES), headings.max(HEADING))
         };
         for (names, heading) in [
             (options.width * 2 / 5, longest),
@@ -160,10 +151,7 @@ impl<'p, 't> TableLayout<'p, 't> {
                 .join("\n")
         };
         let cells: Vec<String> = table.cells.iter().map(cell).collect();
-        let widths: Vec<usize> = cells
-            .iter()
-            .map(|cell| max_line_width(cell.lines()))
-            .collect();
+        let widths: Vec<usize> = cells.iter().map(|cell| max_line_width(cell.lines())).collect();
         let columns = table
             .columns
             .iter()
@@ -234,9 +222,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             out.line([line]);
         }
         let before = 1 + usize::from(self.second_labels.is_some());
-        let columns = self.columns[block.clone()]
-            .iter()
-            .map(|heading| Some(heading.width));
+        let columns = self.columns[block.clone()].iter().map(|heading| Some(heading.width));
         let widths =
             ColumnWidths::Fixed(std::iter::repeat_n(None, before).chain(columns).collect());
         let mut table = DocumentTable {
@@ -244,10 +230,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             ..DocumentTable::new(self.header(block.clone()), widths)
         };
         for (position, row) in self.table.rows.iter().enumerate() {
-            let mut line = vec![TableCell::lines(
-                self.names[position].lines(),
-                TextStyle::PLAIN,
-            )];
+            let mut line = vec![TableCell::lines(self.names[position].lines(), TextStyle::PLAIN)];
             line.extend(
                 self.second_labels.iter().map(|(_, labels)| {
                     TableCell::lines(labels[position].lines(), TextStyle::PLAIN)
@@ -267,33 +250,20 @@ impl<'p, 't> TableLayout<'p, 't> {
 
     fn header(&self, block: Range<usize>) -> Vec<TableCell> {
         let headings = &self.columns[block.clone()];
-        let lines = headings
-            .iter()
-            .map(|heading| heading.names.len())
-            .max()
-            .unwrap_or(0);
-        let mut header = vec![TableCell::new(
-            TableNotation::row_heading(self.table),
-            TextStyle::BOLD,
-        )];
+        let lines = headings.iter().map(|heading| heading.names.len()).max().unwrap_or(0);
+        let mut header =
+            vec![TableCell::new(TableNotation::row_heading(self.table), TextStyle::BOLD)];
         header.extend(
-            self.second_labels
-                .iter()
-                .map(|(heading, _)| TableCell::new(heading, TextStyle::BOLD)),
+            self.second_labels.iter().map(|(heading, _)| TableCell::new(heading, TextStyle::BOLD)),
         );
-        header.extend(
-            headings
-                .iter()
-                .zip(&self.table.columns[block])
-                .map(|(heading, column)| {
-                    // Align the classifications of adjacent columns.
-                    let blank = vec![String::new(); lines - heading.names.len()];
-                    TableCell::lines(
-                        heading.names.iter().chain(&blank).chain(&heading.details),
-                        heading_colour(column.classification),
-                    )
-                }),
-        );
+        header.extend(headings.iter().zip(&self.table.columns[block]).map(|(heading, column)| {
+            // Align the classifications of adjacent columns.
+            let blank = vec![String::new(); lines - heading.names.len()];
+            TableCell::lines(
+                heading.names.iter().chain(&blank).chain(&heading.details),
+                heading_colour(column.classification),
+            )
+        }));
         header
     }
 
@@ -307,13 +277,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         let (mut start, mut first) = (self.label_width, block.start);
         for columns in self.table.columns[block].chunk_by(|left, right| left.group == right.group) {
             let available = self.columns_width(first..first + columns.len());
-            self.write_group(
-                columns[0].group,
-                start,
-                available,
-                columns.len(),
-                &mut lines,
-            );
+            self.write_group(columns[0].group, start, available, columns.len(), &mut lines);
             start += available;
             first += columns.len();
         }
@@ -357,10 +321,7 @@ fn lay_out_heading(
     limit: usize,
 ) -> ColumnHeading {
     let wrapped = |lines: Vec<String>| {
-        lines
-            .iter()
-            .flat_map(|line| wrap_text(line, limit))
-            .collect::<Vec<String>>()
+        lines.iter().flat_map(|line| wrap_text(line, limit)).collect::<Vec<String>>()
     };
     let names = match table.kind {
         TableKind::Images => vec![column_group(column)],
@@ -376,31 +337,18 @@ fn lay_out_heading(
             .collect(),
     );
     let headings = max_line_width(names.iter().chain(&rest).map(String::as_str));
-    let cells = table
-        .rows
-        .iter()
-        .map(|row| widths[table.cell_index(row, column)])
-        .max()
-        .unwrap_or(0);
+    let cells =
+        table.rows.iter().map(|row| widths[table.cell_index(row, column)]).max().unwrap_or(0);
     // A group that has only this column in a block should not break inside a word.
-    let longest_part = column_group(column)
-        .split(['-', '.', '/', '_', ' '])
-        .map(display_width)
-        .max()
-        .unwrap_or(0)
-        + 1;
+    let longest_part =
+        column_group(column).split(['-', '.', '/', '_', ' ']).map(display_width).max().unwrap_or(0)
+            + 1;
     let group = if table.kind == TableKind::Regions {
         0
     } else {
-        longest_part
-            .min(display_width(&column_group(column)))
-            .min(HEADING)
+        longest_part.min(display_width(&column_group(column))).min(HEADING)
     };
-    ColumnHeading {
-        names,
-        details: rest,
-        width: headings.max(cells).max(group),
-    }
+    ColumnHeading { names, details: rest, width: headings.max(cells).max(group) }
 }
 
 /// Returns the heading and cells of the second label column.
@@ -410,10 +358,7 @@ fn second_label_column(
 ) -> Option<(&'static str, Vec<String>)> {
     if let Some(heading) = TableNotation::second_row_heading(table) {
         let text = |name: String| wrap_text(&name, limit).join("\n");
-        return Some((
-            heading,
-            list_flavor_labels(table).into_iter().map(text).collect(),
-        ));
+        return Some((heading, list_flavor_labels(table).into_iter().map(text).collect()));
     }
     let first = table.rows.first().and_then(|row| row.architecture);
     let differ = table.rows.iter().any(|row| row.architecture != first);
@@ -441,11 +386,7 @@ fn longest_word(notation: &TableNotation, column: &TableColumn<'_>) -> usize {
 }
 
 fn max_line_width<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
-    lines
-        .flat_map(str::lines)
-        .map(display_width)
-        .max()
-        .unwrap_or(0)
+    lines.flat_map(str::lines).map(display_width).max().unwrap_or(0)
 }
 
 fn tone_style(tone: CellTone) -> TextStyle {

@@ -15,17 +15,11 @@ pub fn csv(view: UsesView<'_>) -> String {
             let start = entry_fields(profile, entry, &view);
             let may_be_used = format_bool(entry.is_open());
             if entry.users.is_empty() {
-                write_record(
-                    &mut out,
-                    &[&start[..], &[""; 7], &[may_be_used, ""]].concat(),
-                );
+                write_record(&mut out, &[&start[..], &[""; 7], &[may_be_used, ""]].concat());
             }
             for user in &entry.users {
                 let last_fields = [may_be_used, user.item.source.name()];
-                write_record(
-                    &mut out,
-                    &[&start[..], &user_fields(user), &last_fields].concat(),
-                );
+                write_record(&mut out, &[&start[..], &user_fields(user), &last_fields].concat());
             }
         }
     }

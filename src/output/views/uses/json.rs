@@ -151,14 +151,8 @@ struct Referred<'a> {
 pub fn json(view: UsesView<'_>) -> UsesReport<'_> {
     UsesReport {
         schema_version: SCHEMA_VERSION,
-        known: Known {
-            namespaced_cloud_profiles: view.uses.children,
-            shoots: view.uses.shoots,
-        },
-        profiles: view
-            .profiles()
-            .map(|usage| convert_profile(usage, &view))
-            .collect(),
+        known: Known { namespaced_cloud_profiles: view.uses.children, shoots: view.uses.shoots },
+        profiles: view.profiles().map(|usage| convert_profile(usage, &view)).collect(),
         dangling: view.uses.dangling.iter().map(convert_reference).collect(),
     }
 }
@@ -186,11 +180,7 @@ fn convert_profile<'v>(usage: &'v ProfileUses<'v>, view: &UsesView<'v>) -> Profi
         object: convert_object(usage.item),
         document: usage.item.document.index,
         parent: usage.parent,
-        namespaced_cloud_profiles: usage
-            .children
-            .iter()
-            .map(|item| convert_object(item))
-            .collect(),
+        namespaced_cloud_profiles: usage.children.iter().map(|item| convert_object(item)).collect(),
         shoots: usage.shoots.iter().map(shoot).collect(),
         entries: view.entries(usage).map(convert_entry).collect(),
     }
@@ -224,9 +214,6 @@ fn convert_user<'v>(user: &'v EntryUser<'v>) -> JsonUser<'v> {
 fn convert_reference<'v>(dangling: &'v DanglingReference<'v>) -> Reference<'v> {
     Reference {
         object: convert_object(dangling.item),
-        profile: Referred {
-            kind: dangling.kind,
-            name: dangling.name,
-        },
+        profile: Referred { kind: dangling.kind, name: dangling.name },
     }
 }

@@ -42,25 +42,14 @@ pub(super) fn kind_heading(kind: EntryKind) -> &'static str {
 
 /// `NamespacedCloudProfile garden-x/name (parent aws)`
 pub(super) fn format_title(profile: &ProfileUses<'_>) -> String {
-    let parent = profile
-        .parent
-        .map(|parent| format!(" (parent {parent})"))
-        .unwrap_or_default();
-    format!(
-        "{} {}{parent}",
-        profile.item.object.kind.as_str(),
-        profile.item.object.qualified()
-    )
+    let parent = profile.parent.map(|parent| format!(" (parent {parent})")).unwrap_or_default();
+    format!("{} {}{parent}", profile.item.object.kind.as_str(), profile.item.object.qualified())
 }
 
 /// Returns the profile's file and the number of objects that refer to it.
 pub(super) fn format_subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) -> String {
     let file = view.sources.get(profile.item.file).name();
-    let through = profile
-        .shoots
-        .iter()
-        .filter(|shoot| shoot.through.is_some())
-        .count();
+    let through = profile.shoots.iter().filter(|shoot| shoot.through.is_some()).count();
     let mut users = Vec::new();
     if !profile.children.is_empty() {
         users.push(pluralize(profile.children.len(), "NamespacedCloudProfile"));
@@ -71,10 +60,7 @@ pub(super) fn format_subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) ->
             count if count == profile.shoots.len() => " (indirectly)".to_owned(),
             count => format!(" ({count} indirectly)"),
         };
-        users.push(format!(
-            "{}{through}",
-            pluralize(profile.shoots.len(), "Shoot")
-        ));
+        users.push(format!("{}{through}", pluralize(profile.shoots.len(), "Shoot")));
     }
     let place = format_document(file, profile.item.document.index);
     if users.is_empty() {
@@ -90,11 +76,7 @@ pub(super) fn format_subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) ->
 /// `gardenlinux 1592.1.0`
 pub(super) fn entry_name(entry: &EntryUsage<'_>) -> String {
     let name = entry.key.name;
-    if entry.key.image.is_empty() {
-        name.to_owned()
-    } else {
-        format!("{} {name}", entry.key.image)
-    }
+    if entry.key.image.is_empty() { name.to_owned() } else { format!("{} {name}", entry.key.image) }
 }
 
 const MAY_BE_USED: &str = "may be used by Shoots that do not specify a full version";
@@ -108,11 +90,7 @@ pub(super) const UNCERTAINTY_NOTES: [&str; 3] = [MAY_BE_USED, BY_CHILD, HIDDEN];
 
 /// Returns the broadest reason why an entry's usage is uncertain.
 pub(super) fn uncertainty_note(entry: &EntryUsage<'_>) -> Option<&'static str> {
-    let reasons = [
-        entry.may_be_used,
-        entry.may_be_used_by_child,
-        entry.is_hidden,
-    ];
+    let reasons = [entry.may_be_used, entry.may_be_used_by_child, entry.is_hidden];
     let mut reasons = UNCERTAINTY_NOTES.into_iter().zip(reasons).rev();
     reasons.find_map(|(note, applies)| applies.then_some(note))
 }
@@ -201,13 +179,9 @@ pub(super) fn list_children(users: &[EntryUser<'_>], view: UsesView<'_>) -> Stri
 /// Lists the Shoots with their pools, such as `garden-x/a (pool1, pool2)`.
 pub(super) fn list_shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
     let expand = view.expand;
-    let shoot_entries: Vec<&EntryUser<'_>> = users
-        .iter()
-        .filter(|user| matches!(user.how, UsageKind::Shoot { .. }))
-        .collect();
-    let groups: Vec<_> = shoot_entries
-        .chunk_by(|a, b| a.item.is_same_object(b.item))
-        .collect();
+    let shoot_entries: Vec<&EntryUser<'_>> =
+        users.iter().filter(|user| matches!(user.how, UsageKind::Shoot { .. })).collect();
+    let groups: Vec<_> = shoot_entries.chunk_by(|a, b| a.item.is_same_object(b.item)).collect();
     let items: Vec<&DecodedObject<'_>> = groups.iter().map(|group| group[0].item).collect();
     let namer = ObjectNamer::new(view, &items);
     let names = groups.iter().map(|group| {
@@ -223,11 +197,7 @@ pub(super) fn list_shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String
             .map(|written| format!("resolved from {written}"));
         let pools = (!pools.is_empty()).then(|| truncate_list(&pools, limit, "").join(", "));
         let inside: Vec<String> = place.into_iter().chain(pools).chain(written).collect();
-        if inside.is_empty() {
-            name
-        } else {
-            format!("{name} ({})", inside.join("; "))
-        }
+        if inside.is_empty() { name } else { format!("{name} ({})", inside.join("; ")) }
     });
     format_list("Shoot", expand, names)
 }

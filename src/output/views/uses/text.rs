@@ -15,10 +15,7 @@ const INDENT: usize = 4;
 pub(super) fn build_document(view: UsesView<'_>) -> Document {
     let mut document = Document::default();
     for profile in view.ordered_profiles() {
-        document.line([StyledText::new(
-            messages::format_title(profile),
-            TextStyle::BOLD,
-        )]);
+        document.line([StyledText::new(messages::format_title(profile), TextStyle::BOLD)]);
         document.paragraph(2, messages::format_subtitle(profile, &view));
         write_used(profile, view, &mut document);
         write_unused(profile, view, &mut document);
@@ -33,10 +30,7 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
 
 fn write_heading(title: &str, document: &mut Document) {
     document.blank();
-    document.line([
-        StyledText::from("  "),
-        StyledText::new(title, TextStyle::UNDERLINED),
-    ]);
+    document.line([StyledText::from("  "), StyledText::new(title, TextStyle::UNDERLINED)]);
 }
 
 /// Writes the used entries by kind, with unlisted ones last.
@@ -56,10 +50,8 @@ fn write_used(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Docu
     for group in used.chunk_by(|(a, _), (b, _)| a.key.what == b.key.what) {
         write_heading(messages::kind_heading(group[0].0.key.what), document);
         for (entry, name) in group {
-            let mut users = Paragraph::new(
-                INDENT + column + 2,
-                messages::list_users(&entry.users, view),
-            );
+            let mut users =
+                Paragraph::new(INDENT + column + 2, messages::list_users(&entry.users, view));
             if name.width() > column {
                 document.line([StyledText::from(" ".repeat(INDENT)), name.clone()]);
             } else {
@@ -92,11 +84,7 @@ fn write_unused(profile: &ProfileUses<'_>, view: UsesView<'_>, document: &mut Do
         return;
     }
     let mut last = None;
-    let all_kinds = |uncertainty| {
-        EntryKind::ALL
-            .into_iter()
-            .map(move |kind| (kind, uncertainty))
-    };
+    let all_kinds = |uncertainty| EntryKind::ALL.into_iter().map(move |kind| (kind, uncertainty));
     let remarks = std::iter::once(None).chain(messages::UNCERTAINTY_NOTES.map(Some));
     for (kind, uncertainty) in remarks.flat_map(all_kinds) {
         let names: Vec<String> = profile

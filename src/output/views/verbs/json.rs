@@ -59,14 +59,8 @@ pub fn json<'a>(requirements: &'a [RequiredVerbs<'_>]) -> VerbsReport<'a> {
         verbs: required
             .verbs
             .iter()
-            .map(|verb| JsonVerb {
-                field: format!("spec.{}", verb.field),
-                verb: verb.name,
-            })
+            .map(|verb| JsonVerb { field: format!("spec.{}", verb.field), verb: verb.name })
             .collect(),
     });
-    VerbsReport {
-        schema_version: SCHEMA_VERSION,
-        objects: objects.collect(),
-    }
+    VerbsReport { schema_version: SCHEMA_VERSION, objects: objects.collect() }
 }

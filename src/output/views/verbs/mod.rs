@@ -25,9 +25,7 @@ pub struct RequiredVerbs<'a> {
 /// Returns a warning about the spelling of the machine images verb, if it is required.
 fn spelling_note(requirements: &[RequiredVerbs<'_>]) -> Option<&'static str> {
     let is_for_images = |verb: &Verb| verb.field == "machineImages";
-    let matters = requirements
-        .iter()
-        .any(|required| required.verbs.iter().any(is_for_images));
+    let matters = requirements.iter().any(|required| required.verbs.iter().any(is_for_images));
     matters.then_some(
         "GEP-25 spells it modify-spec-machineImages; the API server checks \
          modify-spec-machineimages.",

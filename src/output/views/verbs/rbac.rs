@@ -42,10 +42,7 @@ pub fn rbac(
     subjects: &[&RbacSubject],
 ) -> io::Result<String> {
     let mut namespaces: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for required in requirements
-        .iter()
-        .filter(|required| !required.verbs.is_empty())
-    {
+    for required in requirements.iter().filter(|required| !required.verbs.is_empty()) {
         namespaces
             .entry(*required.item.object.meta.namespace)
             .or_default()
@@ -94,9 +91,6 @@ pub fn rbac(
     if documents.is_empty() {
         return Ok(String::new());
     }
-    let head: String = comments
-        .iter()
-        .map(|comment| format!("# {comment}\n"))
-        .collect();
+    let head: String = comments.iter().map(|comment| format!("# {comment}\n")).collect();
     Ok(head + &documents.join("---\n"))
 }

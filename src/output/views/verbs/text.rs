@@ -18,10 +18,8 @@ pub(crate) fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
     for required in objects {
         *counts.entry(required.item.key()).or_insert(0) += 1;
     }
-    let mut table = DocumentTable::new(
-        ["Object", "Operation", "Field", "Verb"],
-        ColumnWidths::Natural,
-    );
+    let mut table =
+        DocumentTable::new(["Object", "Operation", "Field", "Verb"], ColumnWidths::Natural);
     for required in objects {
         let meta = &required.item.object.meta;
         let name = if meta.name.is_empty() {
@@ -31,9 +29,7 @@ pub(crate) fn render_table(objects: &[RequiredVerbs<'_>]) -> Document {
         };
         let object = qualified_name(*meta.namespace, &name);
         // Objects in different landscapes can have the same name.
-        let repeated = counts
-            .get(&required.item.key())
-            .is_some_and(|number| *number > 1);
+        let repeated = counts.get(&required.item.key()).is_some_and(|number| *number > 1);
         let object = if repeated {
             let place = messages::format_document(required.file, required.item.document.index);
             format!("{object} ({place})")

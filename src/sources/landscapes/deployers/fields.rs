@@ -15,9 +15,7 @@ pub(crate) fn find_unknown_fields(object: &Value, file: &str, known: &[&str]) ->
 
 /// Returns the path of one field of `value` that is not among the `known` ones.
 pub(crate) fn find_unknown_field(value: &Value, known: &[&str]) -> Option<String> {
-    list_unknown_fields(value, known)
-        .pop()
-        .map(|(path, _)| path)
+    list_unknown_fields(value, known).pop().map(|(path, _)| path)
 }
 
 /// `known` has paths such as `sourceRef.name`, each of which covers everything below it. Lists are
@@ -31,9 +29,7 @@ fn list_unknown_fields<'v>(root: &'v Value, known: &[&str]) -> Vec<(String, &'v 
         }
         for (key, value) in value.as_object().into_iter().flatten() {
             let is_known = |path: &&str| {
-                let keys = path
-                    .strip_prefix(&parent)
-                    .filter(|rest| !rest.contains('.'));
+                let keys = path.strip_prefix(&parent).filter(|rest| !rest.contains('.'));
                 keys.is_some_and(|keys| keys.split('|').any(|known| known == key))
             };
             let prefix = format!("{parent}{key}.");
@@ -49,10 +45,7 @@ fn list_unknown_fields<'v>(root: &'v Value, known: &[&str]) -> Vec<(String, &'v 
 
 /// Returns the gap for the field at `path` in the `spec` of `object`.
 pub(crate) fn unsupported_field(object: &Value, file: &str, path: &str, value: &Value) -> UnitGap {
-    let (kind, name) = (
-        string_at(object, "/kind"),
-        string_at(object, "/metadata/name"),
-    );
+    let (kind, name) = (string_at(object, "/kind"), string_at(object, "/metadata/name"));
     UnitGap {
         file: file.to_owned(),
         problem: format!(

@@ -8,11 +8,8 @@ use crate::sources::landscapes::deployers::fields::select_fields;
 use crate::sources::landscapes::deployers::interface::Deployer;
 use crate::sources::repository::split_path;
 
-const RELEASE: DeployerKind = DeployerKind {
-    group: None,
-    name: "release",
-    label: "helmfile release",
-};
+const RELEASE: DeployerKind =
+    DeployerKind { group: None, name: "release", label: "helmfile release" };
 
 pub(super) struct Helmfile;
 
@@ -41,9 +38,7 @@ impl Deployer for Helmfile {
 
     fn classify_template(&self, file: &str, _text: &str) -> Option<DeployerKind> {
         let mut parts = file.split('/');
-        parts
-            .any(|part| part.starts_with("helmfile"))
-            .then_some(RELEASE)
+        parts.any(|part| part.starts_with("helmfile")).then_some(RELEASE)
     }
 }
 
@@ -57,15 +52,8 @@ fn read_release(file: &str, helmfile: &Value, release: &Value) -> Option<Definit
     for text in strings_in(release).into_iter().chain(strings_in(&shared)) {
         definition.add_values_file(directory, text);
     }
-    definition.overrides = select_fields(
-        release,
-        &[
-            "set",
-            "jsonPatches",
-            "strategicMergePatches",
-            "transformers",
-        ],
-    );
+    definition.overrides =
+        select_fields(release, &["set", "jsonPatches", "strategicMergePatches", "transformers"]);
     let inline = list_at(release, "/values").iter();
     let inline: Vec<&Value> = inline.filter(|values| values.is_object()).collect();
     if !inline.is_empty() {

@@ -8,11 +8,8 @@ use crate::sources::landscapes::deployers::fields::select_fields;
 use crate::sources::landscapes::deployers::interface::Deployer;
 use crate::sources::repository::split_path;
 
-const CHART: DeployerKind = DeployerKind {
-    group: None,
-    name: "helmCharts",
-    label: "`helmCharts` entry",
-};
+const CHART: DeployerKind =
+    DeployerKind { group: None, name: "helmCharts", label: "`helmCharts` entry" };
 
 pub(super) struct KustomizeCharts;
 
@@ -42,9 +39,7 @@ impl Deployer for KustomizeCharts {
 fn read_chart(file: &str, kustomization: &Value, chart: &Value) -> Definition {
     let (directory, name) = (split_path(file).0, string_at(chart, "/name"));
     let mut definition = Definition::new(CHART, file, name);
-    let home = kustomization["helmGlobals"]["chartHome"]
-        .as_str()
-        .unwrap_or("charts");
+    let home = kustomization["helmGlobals"]["chartHome"].as_str().unwrap_or("charts");
     definition.add_target(directory, &format!("{home}/{name}"));
     for text in strings_in(chart) {
         definition.add_values_file(directory, text);

@@ -29,12 +29,8 @@ pub(crate) use unit::{
     UnitPolicy,
 };
 
-const DEPLOYERS: &[&dyn Deployer] = &[
-    &helmfile::Helmfile,
-    &kustomize_charts::KustomizeCharts,
-    &flux::Flux,
-    &argo::ArgoCd,
-];
+const DEPLOYERS: &[&dyn Deployer] =
+    &[&helmfile::Helmfile, &kustomize_charts::KustomizeCharts, &flux::Flux, &argo::ArgoCd];
 
 /// Returns the deployer that an item of `sources` follows.
 pub(crate) fn find_configured(source: &ManifestSource) -> Option<&'static dyn Deployer> {
@@ -61,9 +57,7 @@ impl DeployerKind {
 
     pub(crate) fn named(name: &str) -> Option<Self> {
         let mut kinds = DEPLOYERS.iter().flat_map(|deployer| deployer.kinds());
-        kinds
-            .find(|kind| kind.group.is_some() && kind.name == name)
-            .copied()
+        kinds.find(|kind| kind.group.is_some() && kind.name == name).copied()
     }
 
     pub(crate) fn deployer(self) -> &'static dyn Deployer {
@@ -84,9 +78,8 @@ impl Definition {
         let mut definitions = Vec::new();
         for document in documents {
             definitions.extend(Self::from_object(file, document));
-            let patches = ["/patches", "/patchesJson6902"]
-                .iter()
-                .flat_map(|field| list_at(document, field));
+            let patches =
+                ["/patches", "/patchesJson6902"].iter().flat_map(|field| list_at(document, field));
             definitions.extend(patches.filter_map(|patch| Self::from_patch(file, patch)));
         }
         for deployer in DEPLOYERS {
@@ -112,9 +105,7 @@ impl Definition {
         let inline = parse_documents(string_at(patch, "/patch"));
         let target = patch.get("target").or(inline.first())?;
         let kind = DeployerKind::named(string_at(target, "/kind"))?;
-        let name = target["name"]
-            .as_str()
-            .unwrap_or(string_at(target, "/metadata/name"));
+        let name = target["name"].as_str().unwrap_or(string_at(target, "/metadata/name"));
         let name = if name.contains(['*', '|']) { "" } else { name };
         let mut definition = Self::new(kind, file, name);
         definition.add_values_file(split_path(file).0, string_at(patch, "/path"));

@@ -20,9 +20,7 @@ impl ObjectReference {
         let namespace = reference["namespace"].as_str();
         Self {
             kind: string_at(reference, "/kind").to_owned(),
-            namespace: namespace
-                .unwrap_or(string_at(owner, "/metadata/namespace"))
-                .to_owned(),
+            namespace: namespace.unwrap_or(string_at(owner, "/metadata/namespace")).to_owned(),
             name: string_at(reference, "/name").to_owned(),
         }
     }

@@ -12,13 +12,7 @@ use crate::sources::landscapes::loader::ManifestLoader;
 use crate::sources::repository::{is_manifest_name, split_path};
 
 /// The fields below `spec` that other kinds commonly have too.
-const SHARED_FIELDS: &[&str] = &[
-    "limits",
-    "resources",
-    "schedulerName",
-    "tolerations",
-    "type",
-];
+const SHARED_FIELDS: &[&str] = &["limits", "resources", "schedulerName", "tolerations", "type"];
 
 /// What the path of a JSON patch operation suggests about its target, weakest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -85,10 +79,8 @@ impl ManifestLoader<'_> {
         }
         let text = self.head.read_lossy(path);
         let own = object_identities(&text);
-        let mut built = owner
-            .resources
-            .iter()
-            .flat_map(|file| object_identities(&self.head.read_lossy(file)));
+        let mut built =
+            owner.resources.iter().flat_map(|file| object_identities(&self.head.read_lossy(file)));
         let is_patch = parse_documents(&text).iter().any(is_partial_object)
             || built.any(|built| {
                 own.iter().any(|(kind, namespace, name)| {
@@ -136,9 +128,7 @@ fn find_patch_target(text: &str) -> Option<PatchTarget> {
 
 /// Whether a Shoot or a profile has this field below `spec`. A JSON patch does not name its kind.
 fn is_gardener_field(name: &str) -> bool {
-    let roots = ObjectKind::ALL
-        .iter()
-        .filter_map(|kind| schema::root(kind.as_str()));
+    let roots = ObjectKind::ALL.iter().filter_map(|kind| schema::root(kind.as_str()));
     let mut specs = roots.filter_map(|root| root.at(&["spec"]));
     specs.any(|spec| spec.field(name).is_some())
 }

@@ -131,10 +131,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         for loaded in walk.result.0.values() {
             let paths = &loaded.deployer_paths;
-            walk.loader
-                .cache
-                .deployer_paths
-                .extend(paths.iter().cloned());
+            walk.loader.cache.deployer_paths.extend(paths.iter().cloned());
         }
         walk.result
     }
@@ -155,13 +152,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             true => (Vec::new(), BTreeSet::from([entry])),
             false => inventory.generated_resources(tree, entry),
         };
-        let mut parts = vec![PartContent::Files(
-            files.into_iter().map(str::to_owned).collect(),
-        )];
-        for directory in directories
-            .into_iter()
-            .filter(|path| inventory.is_needed(path))
-        {
+        let mut parts = vec![PartContent::Files(files.into_iter().map(str::to_owned).collect())];
+        for directory in directories.into_iter().filter(|path| inventory.is_needed(path)) {
             let job = RenderJob::kustomize_offline(
                 tree,
                 directory,
@@ -171,26 +163,15 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             parts.push(PartContent::Job(Box::new(job)));
         }
         if is_chart {
-            let release = HelmRelease {
-                chart: entry.to_owned(),
-                ..HelmRelease::default()
-            };
-            parts.push(PartContent::Job(Box::new(RenderJob::helm(
-                tree, "", &release,
-            ))));
+            let release = HelmRelease { chart: entry.to_owned(), ..HelmRelease::default() };
+            parts.push(PartContent::Job(Box::new(RenderJob::helm(tree, "", &release))));
         }
-        let parts = parts.into_iter().map(|content| UnitPart {
-            revision: SourceRevision::Current,
-            content,
-        });
+        let parts = parts
+            .into_iter()
+            .map(|content| UnitPart { revision: SourceRevision::Current, content });
         let (revision, loaded) = (self.revision, self.result.0.entry(None).or_default());
-        let UnitOutput {
-            mut manifests,
-            inputs,
-            ..
-        } = self
-            .loader
-            .load_parts(revision, parts.collect(), &[], loaded);
+        let UnitOutput { mut manifests, inputs, .. } =
+            self.loader.load_parts(revision, parts.collect(), &[], loaded);
         let inputs: Vec<&str> = inputs.iter().map(String::as_str).collect();
         if self.configured.is_some() {
             for manifest in &mut manifests {
@@ -211,11 +192,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         self.loaded().units.push(Rc::new(unit));
         // The Kustomization of `flux bootstrap` applies the directory itself, with its own patches.
         let is_bootstrap = |pending: &PendingObject| {
-            pending
-                .definition
-                .targets
-                .iter()
-                .any(|target| target == entry)
+            pending.definition.targets.iter().any(|target| target == entry)
         };
         if self.pending[start..].iter().any(is_bootstrap) {
             for pending in self.pending.split_off(start) {
@@ -250,10 +227,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let (root, origins) = (loader.cache.landscape.clone(), self.list_origins(pending));
         for mut unit in units {
             self.landscape = unit.landscape.clone().or_else(|| pending.landscape.clone());
-            if let Some(name) = self
-                .landscape
-                .as_ref()
-                .filter(|_| self.loader.cache.is_discovering)
+            if let Some(name) = self.landscape.as_ref().filter(|_| self.loader.cache.is_discovering)
             {
                 self.loader.cache.landscape = landscape_name(name);
             }
@@ -268,13 +242,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let (sources, head) = (&self.loader.sources, self.loader.head);
         let files = sources.get(pending.place.file).rendered_from();
         let files = files.filter(|_| pending.definition.kind.deployer().has_destinations());
-        let paths = files
-            .into_iter()
-            .flatten()
-            .map(|file| sources.get(*file).path());
-        let mut paths: Vec<String> = paths
-            .filter_map(|path| head.relative_path(Path::new(path)))
-            .collect();
+        let paths = files.into_iter().flatten().map(|file| sources.get(*file).path());
+        let mut paths: Vec<String> =
+            paths.filter_map(|path| head.relative_path(Path::new(path))).collect();
         paths.retain(|path| {
             self.inventory.fragments.contains(path) || self.loader.cache.values_paths.contains(path)
         });
@@ -295,36 +265,24 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let [file, other] = files;
         if self.revision.is_head && file != other && first.object["spec"] != pending.object["spec"]
         {
-            let (name, is_changed) = (
-                self.loader.display_name(other),
-                self.loader.has_changed_data(file),
-            );
-            let problem = format!(
-                "has {}, which {name} defines differently",
-                definition.describe()
-            );
-            self.loader
-                .add_gap(file, &problem, "rename one of them", is_changed);
+            let (name, is_changed) =
+                (self.loader.display_name(other), self.loader.has_changed_data(file));
+            let problem =
+                format!("has {}, which {name} defines differently", definition.describe());
+            self.loader.add_gap(file, &problem, "rename one of them", is_changed);
         }
     }
 
     fn load_unit(&mut self, mut unit: DeploymentUnit, pending: &PendingObject) {
         let (revision, definition) = (self.revision, &pending.definition);
         let loaded = self.result.0.entry(self.landscape.clone()).or_default();
-        let output = self
-            .loader
-            .render_unit(revision, &mut unit, definition, loaded);
+        let output = self.loader.render_unit(revision, &mut unit, definition, loaded);
         let inputs: Vec<&str> = match output.is_chart {
             true => vec![&definition.file],
             false => output.inputs.iter().map(String::as_str).collect(),
         };
-        let Batch {
-            manifests,
-            children,
-        } = self.collect(output.manifests, &inputs);
-        let mut outlines = manifests
-            .iter()
-            .map(|manifest| self.loader.outline(*manifest));
+        let Batch { manifests, children } = self.collect(output.manifests, &inputs);
+        let mut outlines = manifests.iter().map(|manifest| self.loader.outline(*manifest));
         unit.apply.prunes &=
             unit.policy.prunes_everything() || outlines.any(|found| !found.is_empty());
         for manifest in &manifests {
@@ -332,9 +290,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             let secrets = output.withheld.get(&manifest.file).filter(|_| {
                 contains_gardener_objects(text)
                     || !children.is_empty()
-                        && parse_documents(text)
-                            .iter()
-                            .any(|object| children.contains(object))
+                        && parse_documents(text).iter().any(|object| children.contains(object))
             });
             if let Some((names, variables)) = secrets.zip(unit.variables.as_ref()) {
                 unit.gaps.extend(list_secret_gaps(names, variables));
@@ -350,10 +306,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             }
         }
         self.loaded().units.push(Rc::new(LoadedUnit {
-            apply: ApplyUnit {
-                definition: Some(pending.place),
-                ..unit.apply
-            },
+            apply: ApplyUnit { definition: Some(pending.place), ..unit.apply },
             file: definition.file.clone(),
             gaps: unit.gaps,
             manifests,
@@ -368,10 +321,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         for manifest in &manifests {
             let (mut has_objects, mut has_release) = (false, false);
             for document in self.loader.outline(*manifest).iter() {
-                let place = Place {
-                    file: manifest.file,
-                    span: document.name_span,
-                };
+                let place = Place { file: manifest.file, span: document.name_span };
                 if document.gardener_key().is_some() {
                     has_objects = true;
                 } else if let Some(is_release) = self.follow(&document.object, place, &inputs) {
@@ -386,10 +336,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 probe.releases.push(*manifest);
             }
         }
-        Batch {
-            manifests,
-            children,
-        }
+        Batch { manifests, children }
     }
 
     /// Queues a deployer's object that may lead to Gardener objects, and returns whether it installs
@@ -402,14 +349,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let written = inventory.deployers_named(definition.kind, &definition.name);
         let files = written.map(|written| written.file.as_str());
         let file = files.filter(|file| inputs.contains(file)).last();
-        file.or(inputs.iter().copied().min())?
-            .clone_into(&mut definition.file);
+        file.or(inputs.iter().copied().min())?.clone_into(&mut definition.file);
         let origin = self.loader.origin();
-        definition.resolve(&SourceContext {
-            tree,
-            origin,
-            objects: &inventory.sources,
-        });
+        definition.resolve(&SourceContext { tree, origin, objects: &inventory.sources });
         let targets = &definition.targets;
         let has_destinations = definition.kind.deployer().has_destinations();
         // The search for gaps covers a remote source only if a file has its definition.
@@ -427,12 +369,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             |target: &String| inventory.chart_directories.contains(target) || tree.contains(target);
         let is_release = targets.iter().any(is_chart);
         let landscape = self.landscape.clone();
-        let pending = PendingObject {
-            object: object.clone(),
-            definition,
-            place,
-            landscape,
-        };
+        let pending = PendingObject { object: object.clone(), definition, place, landscape };
         if has_destinations {
             self.report_namesake(&pending);
         }

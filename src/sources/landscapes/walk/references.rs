@@ -20,10 +20,7 @@ impl DeployerWalk<'_, '_> {
             let stem = reference.name.rsplit_once('-').map_or("", |(stem, _)| stem);
             let found = [&reference.name, stem].map(|name| self.inventory.files_defining(name));
             files.extend_from_slice(
-                found
-                    .into_iter()
-                    .find(|files| !files.is_empty())
-                    .unwrap_or_default(),
+                found.into_iter().find(|files| !files.is_empty()).unwrap_or_default(),
             );
         } else if is_source_object(object) {
             let written = self.inventory.sources.list(&reference).into_iter();
@@ -61,22 +58,15 @@ impl DeployerWalk<'_, '_> {
         }
         if ready.is_empty() {
             let has_values = |pending: &mut PendingObject| {
-                !self
-                    .find_missing(pending)
-                    .iter()
-                    .any(ObjectReference::is_value_object)
+                !self.find_missing(pending).iter().any(ObjectReference::is_value_object)
             };
             ready.extend(waiting.extract_if(.., has_values));
         }
         if ready.is_empty() {
             ready = std::mem::take(&mut waiting);
-            ready
-                .iter()
-                .for_each(|pending| self.read_undeployed_values(pending));
+            ready.iter().for_each(|pending| self.read_undeployed_values(pending));
         }
-        ready
-            .iter()
-            .for_each(|pending| self.read_undeployed_sources(pending));
+        ready.iter().for_each(|pending| self.read_undeployed_sources(pending));
         self.pending = waiting;
         ready
     }
@@ -87,16 +77,10 @@ impl DeployerWalk<'_, '_> {
             let values = self.inventory.value_object_files(&pending.definition);
             values.chain(&pending.definition.source_files)
         });
-        let is_read = |file: &String| {
-            self.result
-                .0
-                .values()
-                .any(|part| part.deployer_paths.contains(file))
-        };
-        let unread: HashSet<&str> = files
-            .filter(|file| !is_read(file))
-            .map(String::as_str)
-            .collect();
+        let is_read =
+            |file: &String| self.result.0.values().any(|part| part.deployer_paths.contains(file));
+        let unread: HashSet<&str> =
+            files.filter(|file| !is_read(file)).map(String::as_str).collect();
         waiting.iter().position(|pending| {
             pending.definition.targets.first().is_some_and(|target| {
                 let inputs = self.inventory.list_inputs(self.revision.tree, target);
@@ -114,8 +98,7 @@ impl DeployerWalk<'_, '_> {
             .iter()
             .find_map(|reference| sources.find_near(reference, file))
         {
-            self.objects
-                .insert(source.object.clone(), source.files.clone());
+            self.objects.insert(source.object.clone(), source.files.clone());
         }
     }
 
@@ -125,9 +108,7 @@ impl DeployerWalk<'_, '_> {
         let (inventory, directory) = (self.inventory, split_path(&pending.definition.file).0);
         let list_missing = |walk: &Self| {
             let missing = walk.find_missing(pending).into_iter();
-            missing
-                .filter(ObjectReference::is_value_object)
-                .map(|reference| reference.name)
+            missing.filter(ObjectReference::is_value_object).map(|reference| reference.name)
         };
         self.landscape.clone_from(&pending.landscape);
         for name in list_missing(self) {

@@ -12,12 +12,8 @@ use crate::ops::diff::{DryRunAnswer, DryRunFailure, DryRunRequest, DryRunVerb};
 use crate::sources::flags::StoredArgs;
 
 /// A flag on the command line overrides its default in a `kuberc` file.
-const COMMON_FLAGS: [&str; 4] = [
-    "--dry-run=server",
-    "--filename=-",
-    "--validate=strict",
-    "--output=name",
-];
+const COMMON_FLAGS: [&str; 4] =
+    ["--dry-run=server", "--filename=-", "--validate=strict", "--output=name"];
 const APPLY_FLAGS: [&str; 3] = ["--prune=false", "--selector=", "--force=false"];
 /// An error message may quote the whole object twice.
 const MAX_STDERR: usize = 16 << 20;
@@ -36,9 +32,7 @@ impl DryRunClient {
         let result = self.run(request, &mut stderr);
         let stderr = String::from_utf8_lossy(&stderr);
         match result {
-            Ok(()) => DryRunAnswer::Accepted {
-                warnings: list_warnings(&stderr),
-            },
+            Ok(()) => DryRunAnswer::Accepted { warnings: list_warnings(&stderr) },
             Err(ProcessError::Failed(_)) => classify_failure(&stderr),
             Err(error @ ProcessError::TimedOut(_)) => DryRunAnswer::Failed(format!(
                 "kubectl {error}; raise the limit with --live-timeout"
@@ -81,10 +75,7 @@ fn list_arguments(verb: &DryRunVerb) -> Vec<String> {
         DryRunVerb::ClientSideApply => {
             arguments.extend(["--server-side=false", "--force-conflicts=false"].map(str::to_owned));
         }
-        DryRunVerb::ServerSideApply {
-            forces_conflicts,
-            manager,
-        } => {
+        DryRunVerb::ServerSideApply { forces_conflicts, manager } => {
             arguments.push("--server-side".to_owned());
             arguments.push(match forces_conflicts {
                 true => "--force-conflicts".to_owned(),

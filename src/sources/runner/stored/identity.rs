@@ -58,10 +58,7 @@ impl ManifestIndex {
                 keys.for_each(|key| index.files.entry(key).or_default().push(file.file));
                 continue;
             }
-            let input = InputFile {
-                file: file.file,
-                fault: None,
-            };
+            let input = InputFile { file: file.file, fault: None };
             // Exports in different directories may describe different landscapes.
             let identity = file.file.0.into();
             index.exports.push(LoadedExport {
@@ -133,16 +130,9 @@ impl ManifestIndex {
         let inline = self.exports.iter().map(|export| export.shoots.file.0);
         loaded.sources.deployment_mut().stored_files.extend(inline);
         for (_, export) in exports {
-            let roles = [
-                (export.profiles, shows_profiles),
-                (export.shoots, shows_shoots),
-            ];
+            let roles = [(export.profiles, shows_profiles), (export.shoots, shows_shoots)];
             for (input, is_primary) in roles {
-                loaded
-                    .sources
-                    .deployment_mut()
-                    .stored_files
-                    .push(input.file.0);
+                loaded.sources.deployment_mut().stored_files.push(input.file.0);
                 if is_primary && !loaded.sources.get(input.file).text().is_empty() {
                     loaded.primary.push(input);
                 } else {
@@ -162,12 +152,7 @@ impl ManifestIndex {
             let mut summary = ExportSummary::new(&export.name, export.namespaces.clone());
             for ExportedObject { key, identity } in &export.objects {
                 let is_shoot = key.is_shoot();
-                let file = if is_shoot {
-                    export.shoots
-                } else {
-                    export.profiles
-                }
-                .file;
+                let file = if is_shoot { export.shoots } else { export.profiles }.file;
                 let mut supersede = |file: FileId| {
                     superseded.entry(file).or_default().insert(key.clone());
                 };

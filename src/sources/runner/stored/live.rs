@@ -52,10 +52,9 @@ impl LiveError {
     /// Whether the object or its kind does not exist.
     fn is_absent(&self) -> bool {
         match self {
-            Self::Kubectl {
-                error: ProcessError::Failed(stderr),
-                ..
-            } => stderr.contains("(NotFound)") || stderr.contains("have a resource type"),
+            Self::Kubectl { error: ProcessError::Failed(stderr), .. } => {
+                stderr.contains("(NotFound)") || stderr.contains("have a resource type")
+            }
             Self::Output(ExportError::OnlyOtherKinds | ExportError::Empty) => true,
             _ => false,
         }
@@ -74,9 +73,7 @@ impl KubectlOptions {
         let names = ["PATH", "HOME", "KUBECONFIG"].into_iter();
         Self {
             context: args.kube_context.clone(),
-            variables: names
-                .filter_map(|name| Some((name, (io.env)(name)?)))
-                .collect(),
+            variables: names.filter_map(|name| Some((name, (io.env)(name)?))).collect(),
             timeout: Duration::from_secs(args.live_timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
         }
     }
@@ -94,10 +91,7 @@ impl fmt::Display for LiveError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("--live: ")?;
         match self {
-            Self::Kubectl {
-                error,
-                has_shown_text,
-            } => match error {
+            Self::Kubectl { error, has_shown_text } => match error {
                 ProcessError::TimedOut(_) if *has_shown_text => write!(
                     f,
                     "kubectl {error}; log in first if it asked you to, or raise the limit with \
@@ -112,10 +106,7 @@ impl fmt::Display for LiveError {
                 ProcessError::Failed(message)
                     if self.is_forbidden() && !message.contains("in the namespace") =>
                 {
-                    write!(
-                        f,
-                        "kubectl {error}; select what you may list with --namespace"
-                    )
+                    write!(f, "kubectl {error}; select what you may list with --namespace")
                 }
                 _ => write!(f, "kubectl {error}"),
             },
@@ -159,12 +150,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
         reader: &'a mut ExportReader<'r>,
         io: &'a mut Io<'io>,
     ) -> Self {
-        Self {
-            args,
-            reader,
-            io,
-            started: Instant::now(),
-        }
+        Self { args, reader, io, started: Instant::now() }
     }
 
     /// The name of the cluster in reports.
@@ -196,8 +182,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
         match self.get_objects(objects, scope) {
             Err(error) if !error.is_forbidden() && !error.is_absent() => {
                 let name = objects.join(" ");
-                self.io
-                    .complain(&format!("warning: {error}; continuing without {name}"));
+                self.io.complain(&format!("warning: {error}; continuing without {name}"));
             }
             _ => {}
         }
@@ -310,14 +295,10 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
             });
         }
         if !stderr.errors.is_empty() {
-            self.io
-                .complain(&format!("warning: kubectl: {}", stderr.errors));
+            self.io.complain(&format!("warning: kubectl: {}", stderr.errors));
         }
         result
-            .map_err(|error| LiveError::Kubectl {
-                error,
-                has_shown_text,
-            })?
+            .map_err(|error| LiveError::Kubectl { error, has_shown_text })?
             .map_err(LiveError::Output)
     }
 }
@@ -329,8 +310,5 @@ fn list_get_arguments(objects: &[&str], scope: Scope<'_>) -> Vec<String> {
         Scope::AllNamespaces => Some("--all-namespaces".to_owned()),
     };
     let words = ["get"].iter().chain(objects).copied().map(str::to_owned);
-    words
-        .chain(scope)
-        .chain(GET_FLAGS.map(str::to_owned))
-        .collect()
+    words.chain(scope).chain(GET_FLAGS.map(str::to_owned)).collect()
 }

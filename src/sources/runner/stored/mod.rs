@@ -50,18 +50,15 @@ pub(super) fn load_stored_objects(
         return Ok(());
     }
     validate_requests(reader, landscapes)?;
-    let names: Vec<Option<String>> = landscapes
-        .iter()
-        .map(|loaded| find_landscape(loaded, requests, io))
-        .collect();
+    let names: Vec<Option<String>> =
+        landscapes.iter().map(|loaded| find_landscape(loaded, requests, io)).collect();
     let indexes: Vec<ManifestIndex> = landscapes
         .iter()
         .map(|loaded| ManifestIndex::new(loaded, command.validates_files))
         .collect();
     let flags = command.gates.cloned().unwrap_or_default();
-    let needs_version = landscapes
-        .iter()
-        .any(|loaded| chosen_release(&flags, loaded.reader.config()).is_none());
+    let needs_version =
+        landscapes.iter().any(|loaded| chosen_release(&flags, loaded.reader.config()).is_none());
     let mut source = ExportSource::new(reader, &indexes, command, needs_version);
     let mut selected = Vec::new();
     for name in &names {
@@ -95,21 +92,15 @@ pub(super) fn load_stored_objects(
         index.add_exports(loaded, &exports, command.subject, named);
         let summaries = loaded.sources.deployment().exports.iter();
         let stored: usize = summaries.map(|export| export.shoots_without_manifest).sum();
-        loaded.coverage = Some(ShootCounts::new(
-            &loaded.sources,
-            index.count_shoots() + stored,
-        ));
+        loaded.coverage = Some(ShootCounts::new(&loaded.sources, index.count_shoots() + stored));
     }
     Ok(())
 }
 
 /// Fails if a flag names an unknown landscape, or none although there are several.
 fn validate_requests(reader: &InputReader<'_>, landscapes: &[LoadedInputs<'_>]) -> CliResult<()> {
-    let configured: Vec<&str> = reader
-        .landscapes()
-        .iter()
-        .map(|landscape| landscape.name.as_str())
-        .collect();
+    let configured: Vec<&str> =
+        reader.landscapes().iter().map(|landscape| landscape.name.as_str()).collect();
     for request in &reader.exports().requests {
         let subject = match (&request.landscape, request.precedence) {
             (Some(name), _) if !configured.contains(&name.as_str()) => {

@@ -46,9 +46,7 @@ pub(super) fn shorten_message(text: &str) -> String {
 
 /// Returns the server's warnings in what a successful kubectl has printed.
 pub(super) fn list_warnings(stderr: &str) -> Vec<String> {
-    let warnings = stderr
-        .lines()
-        .filter_map(|line| line.strip_prefix("Warning: "));
+    let warnings = stderr.lines().filter_map(|line| line.strip_prefix("Warning: "));
     // That one is kubectl's own, and not about the manifest.
     let warnings = warnings.filter(|warning| !warning.contains("last-applied-configuration"));
     warnings.take(MAX_REASONS).map(shorten_message).collect()
@@ -98,10 +96,7 @@ pub(super) fn classify_failure(stderr: &str) -> DryRunAnswer {
 /// Skips warnings and log lines.
 fn skip_to_error(stderr: &str) -> &str {
     let mut rest = stderr;
-    while !["Error ", "error: ", "The ", "Unable "]
-        .iter()
-        .any(|start| rest.starts_with(start))
-    {
+    while !["Error ", "error: ", "The ", "Unable "].iter().any(|start| rest.starts_with(start)) {
         match rest.split_once('\n') {
             Some((_, tail)) => rest = tail,
             None => return stderr,
@@ -159,11 +154,7 @@ fn list_conflicts(text: &str) -> Vec<String> {
 
 /// Whether kubectl itself finds fault with the object, so that applying it would fail too.
 fn is_invalid_data(error: &str) -> bool {
-    [
-        "ValidationError(",
-        "strict decoding error",
-        "resource name may not be empty",
-    ]
-    .iter()
-    .any(|text| error.contains(text))
+    ["ValidationError(", "strict decoding error", "resource name may not be empty"]
+        .iter()
+        .any(|text| error.contains(text))
 }

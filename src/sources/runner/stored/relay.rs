@@ -88,11 +88,7 @@ impl<'a> StderrRelay<'a> {
         let bytes = std::mem::take(&mut self.pending);
         let text = String::from_utf8_lossy(&bytes);
         let text = escape_line(text.trim_end_matches(['\r', '\n'])).into_owned();
-        let prefix = if self.is_line_open || text.is_empty() {
-            ""
-        } else {
-            "kubectl: "
-        };
+        let prefix = if self.is_line_open || text.is_empty() { "" } else { "kubectl: " };
         self.is_line_open = !bytes.ends_with(b"\n");
         self.has_shown_text = true;
         let end = if self.is_line_open { "" } else { "\n" };

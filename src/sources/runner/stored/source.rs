@@ -46,15 +46,9 @@ enum ExportInput {
 impl ExportInput {
     fn is_same(&self, other: &Self) -> bool {
         match (self, other) {
-            (
-                Self::File {
-                    absolute_name: one, ..
-                },
-                Self::File {
-                    absolute_name: other,
-                    ..
-                },
-            ) => one == other,
+            (Self::File { absolute_name: one, .. }, Self::File { absolute_name: other, .. }) => {
+                one == other
+            }
             _ => self == other,
         }
     }
@@ -211,12 +205,7 @@ impl<'r> ExportSource<'r> {
                 let name = &options.stdin_filename;
                 (ExportLabel::new(name, name), reader.read(io.stdin))
             }
-            ExportInput::File {
-                absolute_name,
-                is_optional,
-                name,
-                path,
-            } => {
+            ExportInput::File { absolute_name, is_optional, name, path } => {
                 let mut skip = |reason: &str| {
                     io.complain(&format!("warning: skipped {name}: {reason}"));
                     Ok(None)
@@ -260,10 +249,9 @@ fn list_inputs(requests: &[&ExportRequest], cwd: &Path) -> CliResult<Vec<ExportI
         match &request.origin {
             ExportOrigin::Cluster => found.push(ExportInput::Cluster),
             ExportOrigin::Stdin => found.push(ExportInput::Stdin),
-            ExportOrigin::Committed { name, bytes } => found.push(ExportInput::Committed {
-                name: name.clone(),
-                bytes: Rc::clone(bytes),
-            }),
+            ExportOrigin::Committed { name, bytes } => {
+                found.push(ExportInput::Committed { name: name.clone(), bytes: Rc::clone(bytes) })
+            }
             ExportOrigin::Path(argument) => {
                 let files = inputs::find_files(argument, cwd)
                     .map_err(|failure| CliError::input(failure.to_string()))?;
@@ -290,9 +278,7 @@ fn is_named_like_export(path: &Path) -> bool {
 }
 
 fn open_export(path: &Path, cwd: &Path) -> Result<File, ExportError> {
-    Confinement::new(cwd)
-        .check(path)
-        .map_err(io::Error::other)?;
+    Confinement::new(cwd).check(path).map_err(io::Error::other)?;
     let file = File::open(path)?;
     match file.metadata()?.len() > MAX_BYTES {
         true => Err(ExportError::TooLarge),
@@ -323,13 +309,8 @@ fn add_files(
             let source = section.into_source(&label.file_name, has_shoots);
             let source = source.at(format!("{}#{fragment}", label.path));
             let ids = landscapes.iter_mut();
-            let ids: Vec<_> = ids
-                .map(|loaded| loaded.sources.add(source.clone()))
-                .collect();
-            InputFile {
-                file: ids[0],
-                fault: None,
-            }
+            let ids: Vec<_> = ids.map(|loaded| loaded.sources.add(source.clone())).collect();
+            InputFile { file: ids[0], fault: None }
         };
         added.push(Rc::new(LoadedExport {
             profiles: add(export.profiles, false),

@@ -35,9 +35,7 @@ fn shoot_without_namespace() -> String {
 fn failing(report: &Value) -> Vec<&str> {
     let findings = report["findings"].as_array().unwrap().iter();
     let failing = findings.filter(|finding| finding["fails"] == true);
-    let mut rules: Vec<&str> = failing
-        .map(|finding| finding["rule"].as_str().unwrap())
-        .collect();
+    let mut rules: Vec<&str> = failing.map(|finding| finding["rule"].as_str().unwrap()).collect();
     rules.sort_unstable();
     rules.dedup();
     rules
@@ -83,10 +81,8 @@ fn generators_yield_one_application_for_each_parameter_set() {
     let git = |fields: &str| format!("{{git: {{repoURL: '{URL}', {fields}}}}}");
     let list =
         "{list: {elements: [{a: p, values: {b: q}}], elementsYaml: '[{a: r, values: {b: s}}]'}}";
-    let (directories, files) = (
-        git("directories: [{path: teams/*}]"),
-        git("files: [{path: teams/*/config.json}]"),
-    );
+    let (directories, files) =
+        (git("directories: [{path: teams/*}]"), git("files: [{path: teams/*/config.json}]"));
     let excluding = git("directories: [{path: teams/R*, exclude: true}, {path: teams/*}]");
     let prefixed = |value: &str| {
         git(&format!(
@@ -100,56 +96,16 @@ fn generators_yield_one_application_for_each_parameter_set() {
     let cases: [(bool, &str, &str, &[&str]); 12] = [
         (true, list, "{{.a}}-{{ .values.b }}", &["p-q", "r-s"]),
         (false, list, "{{ a }}", &["p", "r"]),
-        (
-            true,
-            &directories,
-            "{{.path.basenameNormalized}}",
-            &["blue", "red-team"],
-        ),
-        (
-            false,
-            &excluding,
-            "{{path[0]}}-{{path.basename}}",
-            &["teams-blue"],
-        ),
-        (
-            true,
-            &excluding,
-            "a {{- index .path.segments 1}}",
-            &["ablue"],
-        ),
+        (true, &directories, "{{.path.basenameNormalized}}", &["blue", "red-team"]),
+        (false, &excluding, "{{path[0]}}-{{path.basename}}", &["teams-blue"]),
+        (true, &excluding, "a {{- index .path.segments 1}}", &["ablue"]),
         (true, &files, "a{{.id.k}}", &["a1.5", "a2", "ax"]),
         (false, &files, "a{{id.k}}", &["a1.5", "a2", "ax"]),
-        (
-            true,
-            &prefixed("{{.t.path.basename}}"),
-            "{{.values.v}}",
-            &["blue"],
-        ),
-        (
-            false,
-            &prefixed("{{t.path.basename}}"),
-            "{{values.v}}",
-            &["blue"],
-        ),
-        (
-            true,
-            &matrix("{{.team}}"),
-            "{{.team}}{{.id.k}}",
-            &["blue2", "bluex"],
-        ),
-        (
-            false,
-            &matrix("{{team}}"),
-            "{{team}}{{id.k}}",
-            &["blue2", "bluex"],
-        ),
-        (
-            false,
-            "{list: {elements: [{values: {b: q}}]}}",
-            "{{values.b}}",
-            &["q"],
-        ),
+        (true, &prefixed("{{.t.path.basename}}"), "{{.values.v}}", &["blue"]),
+        (false, &prefixed("{{t.path.basename}}"), "{{values.v}}", &["blue"]),
+        (true, &matrix("{{.team}}"), "{{.team}}{{.id.k}}", &["blue2", "bluex"]),
+        (false, &matrix("{{team}}"), "{{team}}{{id.k}}", &["blue2", "bluex"]),
+        (false, "{list: {elements: [{values: {b: q}}]}}", "{{values.b}}", &["q"]),
     ];
     for (is_go, generator, namespace, expected) in cases {
         let set = application_set(is_go, generator, namespace);
@@ -159,18 +115,8 @@ fn generators_yield_one_application_for_each_parameter_set() {
         (true, list, "{{ .a | upper }}", "`{{ .a | upper }}`"),
         (true, list, "same", "more than once"),
         (true, "{clusters: {}}", "{{.name}}", "`clusters`"),
-        (
-            false,
-            "{list: {elements: [{a: 1}]}}",
-            "{{a}}",
-            "not a string",
-        ),
-        (
-            true,
-            "{list: {elements: [{a: b}]}, selector: {}}",
-            "{{.a}}",
-            "`selector`",
-        ),
+        (false, "{list: {elements: [{a: 1}]}}", "{{a}}", "not a string"),
+        (true, "{list: {elements: [{a: b}]}, selector: {}}", "{{.a}}", "`selector`"),
     ] {
         let set = application_set(is_go, generator, namespace);
         // Manifests that the Application does not modify would be validated as plain files.
@@ -195,10 +141,7 @@ fn a_directory_source_reads_the_files_that_argo_cd_reads() {
             (("garden/team/api.tmp.yaml", "", &invalid), &[]),
             (("garden/api.yaml", "", &skipped), &[]),
             (("garden/api.jsonnet", "", "{}"), &[UNKNOWN]),
-            (
-                ("apps/garden.yaml", "path: garden", "path: gardn"),
-                &[UNKNOWN],
-            ),
+            (("apps/garden.yaml", "path: garden", "path: gardn"), &[UNKNOWN]),
             (("apps/garden.yaml", "name: live", "name: next"), &[UNKNOWN]),
         ],
     );
@@ -234,10 +177,7 @@ fn unsupported_settings_are_unknown_only_if_their_application_is_affected() {
             (("garden/web.yaml", "metadata:\n", annotated), &[UNKNOWN]),
             (("apps/all.yaml", "v1.0.0", "v1.1.0"), &[UNKNOWN]),
             (("apps/all.yaml", "sops", "vault"), &[UNKNOWN]),
-            (
-                ("apps/all.yaml", "project: default", "future: true"),
-                &[UNKNOWN],
-            ),
+            (("apps/all.yaml", "project: default", "future: true"), &[UNKNOWN]),
             (("apps/all.yaml", "project: default", "project: shop"), &[]),
             (("apps/all.yaml", "7.0.0", "8.0.0"), &[]),
             (("apps/all.yaml", "tanka", "jsonnet"), &[]),
@@ -247,15 +187,8 @@ fn unsupported_settings_are_unknown_only_if_their_application_is_affected() {
 
 #[test]
 fn a_source_is_this_repository_only_if_a_remote_has_its_url() {
-    let dir = repository(&[(
-        "apps/garden.yaml",
-        &application("garden", "path: garden", ""),
-    )]);
-    let edit = (
-        "apps/garden.yaml",
-        "garden}",
-        "garden, directory: {recurse: true}}",
-    );
+    let dir = repository(&[("apps/garden.yaml", &application("garden", "path: garden", ""))]);
+    let edit = ("apps/garden.yaml", "garden}", "garden, directory: {recurse: true}}");
     git(&dir, &["remote", "add", "origin", URL]);
     for (url, expected) in [
         ("git@Git.Example:acme/garden", &[][..]),
@@ -270,10 +203,8 @@ fn a_source_is_this_repository_only_if_a_remote_has_its_url() {
 #[test]
 fn each_destination_is_a_landscape() {
     let deploy = |name: &str| {
-        application(name, &format!("path: {name}"), "").replace(
-            "{name: live, namespace: garden-shop}",
-            &format!("{{name: {name}}}"),
-        )
+        application(name, &format!("path: {name}"), "")
+            .replace("{name: live, namespace: garden-shop}", &format!("{{name: {name}}}"))
     };
     let dir = repository(&[
         ("apps/garden.yaml", &deploy("garden")),
@@ -294,10 +225,7 @@ fn each_destination_is_a_landscape() {
 
 #[test]
 fn a_new_application_needs_no_change_to_the_proposed_configuration() {
-    let dir = repository(&[(
-        "apps/garden.yaml",
-        &application("garden", "path: garden", ""),
-    )]);
+    let dir = repository(&[("apps/garden.yaml", &application("garden", "path: garden", ""))]);
     dir.run(&["init"]);
     commit(&dir);
     dir.write("apps/lab.yaml", application("lab", "path: lab", ""));
@@ -305,10 +233,7 @@ fn a_new_application_needs_no_change_to_the_proposed_configuration() {
     dir.write("lab/shoot.yaml", &lab);
     assert!(failures(&dir).is_empty());
     dir.write("lab/shoot.yaml", lab.replace("m5.large", "m0.large"));
-    assert_eq!(
-        Vec::from_iter(failures(&dir)),
-        ["shoot/unknown-machine-type"]
-    );
+    assert_eq!(Vec::from_iter(failures(&dir)), ["shoot/unknown-machine-type"]);
 }
 
 #[test]
@@ -326,73 +251,34 @@ fn helm_values_have_the_precedence_of_argo_cd() {
         ("valueFiles: [../env/web.yaml]".to_owned(), true),
         ("valueFiles: [/env/$ARGOCD_APP_NAME.yaml]".to_owned(), true),
         ("valueFiles: ['/env/*.yaml']".to_owned(), false),
-        (
-            "valueFiles: [/env/web.yaml, '/env/*.yaml', /env/web.yaml]".to_owned(),
-            true,
-        ),
-        (
-            "valueFiles: [none.yaml], ignoreMissingValueFiles: true".to_owned(),
-            false,
-        ),
-        (
-            format!("valueFiles: [/env/web.yaml], values: '{new}'"),
-            false,
-        ),
+        ("valueFiles: [/env/web.yaml, '/env/*.yaml', /env/web.yaml]".to_owned(), true),
+        ("valueFiles: [none.yaml], ignoreMissingValueFiles: true".to_owned(), false),
+        (format!("valueFiles: [/env/web.yaml], values: '{new}'"), false),
         (format!("values: '{old}', valuesObject: {{a: b}}"), false),
-        (
-            format!("valuesObject: {{{new}}}, {}", parameter("1.32.9")),
-            true,
-        ),
-        (
-            format!("valuesObject: {{{old}}}, {}", parameter("1.33.4")),
-            false,
-        ),
+        (format!("valuesObject: {{{new}}}, {}", parameter("1.32.9")), true),
+        (format!("valuesObject: {{{old}}}, {}", parameter("1.33.4")), false),
         (parameter("'1.33.4,version=1.33.4'"), false),
-        (
-            "fileParameters: [{name: version, path: /env/version.txt}]".to_owned(),
-            true,
-        ),
+        ("fileParameters: [{name: version, path: /env/version.txt}]".to_owned(), true),
     ] {
-        let report = check_edits(
-            &dir,
-            &[("app.yaml", "helm: {}", &format!("helm: {{{helm}}}"))],
-        );
+        let report = check_edits(&dir, &[("app.yaml", "helm: {}", &format!("helm: {{{helm}}}"))]);
         let rules = failing(&report);
-        assert_eq!(
-            rules.contains(&DOWNGRADE),
-            is_downgrade,
-            "{helm}: {rules:?}"
-        );
-        assert_eq!(
-            rules.is_empty(),
-            !is_downgrade && !helm.contains(",version"),
-            "{helm}"
-        );
+        assert_eq!(rules.contains(&DOWNGRADE), is_downgrade, "{helm}: {rules:?}");
+        assert_eq!(rules.is_empty(), !is_downgrade && !helm.contains(",version"), "{helm}");
     }
     let overrides = format!("helm: {{{}}}", parameter("1.32.9"));
     let escaping = "helm: {fileParameters: [{name: 'a=../x,b', path: /env/z.yaml}]}";
     assert_failures(
         &dir,
         &[
-            (
-                ("chart/.argocd-source-web.yaml", "", &overrides),
-                &[DOWNGRADE],
-            ),
+            (("chart/.argocd-source-web.yaml", "", &overrides), &[DOWNGRADE]),
             (("chart/.argocd-source-api.yaml", "", &overrides), &[]),
             (("app.yaml", "helm: {}", escaping), &[UNKNOWN]),
-            (
-                ("app.yaml", "helm: {}", "helm: {releaseName: '{{ now }}'}"),
-                &[UNKNOWN],
-            ),
+            (("app.yaml", "helm: {}", "helm: {releaseName: '{{ now }}'}"), &[UNKNOWN]),
         ],
     );
     dir.write("chart/values.schema.json", r#"{"required": ["owner"]}"#);
     let ran = dir.run(&["check", "--base", "main"]);
-    assert!(
-        ran.exit.code() == 2 && ran.stderr.contains("owner"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.exit.code() == 2 && ran.stderr.contains("owner"), "{}", ran.stderr);
 }
 
 #[test]
@@ -408,10 +294,7 @@ fn applications_in_a_chart_are_followed_and_unrelated_ones_pass() {
     let broken = format!(
         "{CHART}dependencies: [{{name: lib, version: 1.0.0, repository: 'https://charts.example'}}]\n"
     );
-    let roots = [
-        application("root", "path: apps", ""),
-        application("tools", "path: tools", ""),
-    ];
+    let roots = [application("root", "path: apps", ""), application("tools", "path: tools", "")];
     let dir = chart_repository(&[
         ("root.yaml", &roots.concat()),
         ("apps/Chart.yaml", CHART),
@@ -419,10 +302,7 @@ fn applications_in_a_chart_are_followed_and_unrelated_ones_pass() {
         ("apps/templates/apps.yaml", &template),
         ("site/Chart.yaml", &broken),
         ("tools/Chart.yaml", &broken),
-        (
-            "tools/templates/app.yaml",
-            &application("{{ .Values.a }}", "chart: redis", ""),
-        ),
+        ("tools/templates/app.yaml", &application("{{ .Values.a }}", "chart: redis", "")),
     ]);
     assert_failures(
         &dir,

@@ -12,31 +12,11 @@ fn links_do_not_lead_out_of_the_repository() {
     let check = ["check", "--base", "main"];
     for (link, target, config, args) in [
         (".cpcap.yaml", "file.yaml", "", &check[..]),
-        (
-            "data/link.yaml",
-            "file.yaml",
-            "with: ['d*']\nexclude: [data]",
-            &check,
-        ),
-        (
-            "base.json",
-            "file.yaml",
-            "baseline: base.json",
-            &["lint", "garden"],
-        ),
+        ("data/link.yaml", "file.yaml", "with: ['d*']\nexclude: [data]", &check),
+        ("base.json", "file.yaml", "baseline: base.json", &["lint", "garden"]),
         ("garden/link.yaml", "file.yaml", "", &["lint", "garden"]),
-        (
-            "note.md",
-            "file.yaml",
-            "",
-            &["check", "--base", "main", "-f", "markdown=note.md"],
-        ),
-        (
-            "note.md",
-            "new.md",
-            "",
-            &["check", "--base", "main", "-o", "note.md"],
-        ),
+        ("note.md", "file.yaml", "", &["check", "--base", "main", "-f", "markdown=note.md"]),
+        ("note.md", "new.md", "", &["check", "--base", "main", "-o", "note.md"]),
         ("out", "", "", &["lint", "garden", "-o", "out/new.md"]),
         ("out", "", "", &["report", "garden", "-o", "out/site"]),
     ] {
@@ -48,16 +28,10 @@ fn links_do_not_lead_out_of_the_repository() {
         let ran = dir.run(args);
         let output = ran.stdout + &ran.stderr;
         assert_eq!(ran.exit.code(), 2, "{link}: {output}");
-        assert!(
-            output.contains("a symbolic link leads out of the repository"),
-            "{output}"
-        );
+        assert!(output.contains("a symbolic link leads out of the repository"), "{output}");
         assert!(!output.contains("outside-text"), "{output}");
         assert_eq!(std::fs::read_dir(outside.path()).unwrap().count(), 1);
-        assert_eq!(
-            std::fs::read_to_string(outside.path().join("file.yaml")).unwrap(),
-            contents
-        );
+        assert_eq!(std::fs::read_to_string(outside.path().join("file.yaml")).unwrap(), contents);
     }
 }
 
@@ -65,12 +39,7 @@ fn links_do_not_lead_out_of_the_repository() {
 fn a_report_cannot_overwrite_the_git_directory() {
     let dir = repository(&[]);
     symlink(".git/config", dir.path().join("note.md")).unwrap();
-    assert_eq!(
-        dir.run(&["check", "--base", "main", "-o", "note.md"])
-            .exit
-            .code(),
-        2
-    );
+    assert_eq!(dir.run(&["check", "--base", "main", "-o", "note.md"]).exit.code(), 2);
 }
 
 #[test]
@@ -93,25 +62,13 @@ fn secret_values_are_masked_in_excerpts_and_renderer_errors() {
     };
     for (dir, expected) in [
         (chart(("README", "")), "login: *******"),
-        (
-            chart(("live.yaml", "login: a\nversion: 1.33.9 # hunter2\n")),
-            "version: 1.33.9*",
-        ),
-        (
-            chart(("chart/templates/fail.yaml", failing)),
-            "invalid login ***",
-        ),
-        (
-            repository(&[("garden/kustomization.yaml", generator)]),
-            "invalid literal source ***",
-        ),
+        (chart(("live.yaml", "login: a\nversion: 1.33.9 # hunter2\n")), "version: 1.33.9*"),
+        (chart(("chart/templates/fail.yaml", failing)), "invalid login ***"),
+        (repository(&[("garden/kustomization.yaml", generator)]), "invalid literal source ***"),
     ] {
         let ran = dir.run(&["lint", "--render"]);
         let output = ran.stdout + &ran.stderr;
-        assert!(
-            output.contains(expected) && !output.contains("hunter2"),
-            "{output}"
-        );
+        assert!(output.contains(expected) && !output.contains("hunter2"), "{output}");
     }
 }
 
@@ -139,32 +96,16 @@ fn settings_stay_in_the_repository_unless_a_flag_replaces_them() {
     let (check, baseline) = (&["check", "--base", "main"][..], ["--baseline", "own.json"]);
     dir.run(&[lint, &baseline, &["--write-baseline"]].concat());
     for (setting, commands, flag) in [
-        (
-            "with: [../NAME]",
-            &[lint, uses, check][..],
-            ["--with", "empty.yaml"],
-        ),
-        (
-            "with: ['.*/NAME/*.yaml']",
-            &[lint],
-            ["--with", "empty.yaml"],
-        ),
-        (
-            "stored: ../NAME/file.yaml",
-            &[lint, uses, check],
-            ["--stored", "empty.yaml"],
-        ),
+        ("with: [../NAME]", &[lint, uses, check][..], ["--with", "empty.yaml"]),
+        ("with: ['.*/NAME/*.yaml']", &[lint], ["--with", "empty.yaml"]),
+        ("stored: ../NAME/file.yaml", &[lint, uses, check], ["--stored", "empty.yaml"]),
         ("baseline: ../NAME/file.yaml", &[lint, check], baseline),
     ] {
         dir.write(".cpcap.yaml", setting.replace("NAME", name));
         for command in commands {
             let ran = dir.run(command);
             assert_eq!(ran.exit.code(), 2, "{setting}: {command:?}");
-            assert!(
-                ran.stderr.contains("it is outside the repository"),
-                "{}",
-                ran.stderr
-            );
+            assert!(ran.stderr.contains("it is outside the repository"), "{}", ran.stderr);
             let ran = dir.run(&[command, &flag[..]].concat());
             assert_ne!(ran.exit.code(), 2, "{setting}: {}", ran.stderr);
             assert!(!ran.stdout.contains("outside-text"), "{}", ran.stdout);
@@ -183,10 +124,7 @@ fn yaml_errors_do_not_quote_a_part_of_a_secret() {
     let config =
         "landscapes: [{name: live, sources: [{helm: {chart: chart, values: [live.yaml]}}]}]";
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: {{ .Values.password }}\n";
-    let dir = chart_repository(&[
-        (".cpcap.yaml", config),
-        ("chart/templates/secret.yaml", secret),
-    ]);
+    let dir = chart_repository(&[(".cpcap.yaml", config), ("chart/templates/secret.yaml", secret)]);
     for value in [
         "'*marmalade'",
         "*marmalade",
@@ -201,9 +139,6 @@ fn yaml_errors_do_not_quote_a_part_of_a_secret() {
         dir.write("live.yaml", format!("password: {value}\n"));
         let ran = dir.run(&["lint"]);
         let output = ran.stdout + &ran.stderr;
-        assert!(
-            ran.exit.code() == 2 && !output.contains("marm"),
-            "{value}: {output}"
-        );
+        assert!(ran.exit.code() == 2 && !output.contains("marm"), "{value}: {output}");
     }
 }

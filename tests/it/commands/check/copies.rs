@@ -10,23 +10,15 @@ const DUPLICATE: &str = "check/duplicate-object";
 
 /// An export with the Shoot fixture.
 pub(super) fn export(shoot: &str) -> String {
-    shoot.replace(
-        "  name: web\n",
-        "  name: web\n  uid: a\n  resourceVersion: \"1\"\n",
-    )
+    shoot.replace("  name: web\n", "  name: web\n  uid: a\n  resourceVersion: \"1\"\n")
 }
 
 #[test]
 fn a_copy_of_a_stored_shoot_is_one_error() {
     let original = shoot("1.33.4");
-    for copy in [
-        original.clone(),
-        original.replace("maximum: 2", "maximum: 3"),
-    ] {
-        let dir = repository(&[
-            (".cpcap.yaml", "stored: live.yaml"),
-            ("live.yaml", &export(&original)),
-        ]);
+    for copy in [original.clone(), original.replace("maximum: 2", "maximum: 3")] {
+        let dir =
+            repository(&[(".cpcap.yaml", "stored: live.yaml"), ("live.yaml", &export(&original))]);
         dir.write("garden/qa.yaml", copy);
         assert_eq!(failures(&dir), BTreeSet::from([DUPLICATE.to_owned()]));
     }
@@ -37,10 +29,7 @@ fn landscapes_that_share_an_export_are_one_garden() {
     let landscapes = "landscapes:\n- {name: live, sources: [{path: garden}]}\n";
     let web = shoot("1.33.4");
     let added = "landscapes:\n- {name: qa, sources: [{path: garden/profile.yaml}, {path: qa}]}\n";
-    let copy = [
-        (".cpcap.yaml", "landscapes:\n", added),
-        ("qa/web.yaml", "", &web),
-    ];
+    let copy = [(".cpcap.yaml", "landscapes:\n", added), ("qa/web.yaml", "", &web)];
     let separate = check_edits(&repository(&[(".cpcap.yaml", landscapes)]), &copy);
     assert!(messages(&separate, DUPLICATE).is_empty() && !fails(&separate));
 
@@ -63,14 +52,8 @@ fn releases_are_told_from_the_sources_that_lead_to_them() {
     let dir = repository(&[
         (".cpcap.yaml", config),
         ("chart/Chart.yaml", CHART),
-        (
-            "chart/templates/shoot.yaml",
-            &shoot("{{ quote .Values.version }}"),
-        ),
-        (
-            "cluster/shoots.yaml",
-            &flux_kustomization("shoots", "./shoots", variables),
-        ),
+        ("chart/templates/shoot.yaml", &shoot("{{ quote .Values.version }}")),
+        ("cluster/shoots.yaml", &flux_kustomization("shoots", "./shoots", variables)),
         ("shoots/kustomization.yaml", "resources: [web.yaml]\n"),
         ("shoots/web.yaml", &release("web")),
     ]);
@@ -80,31 +63,22 @@ fn releases_are_told_from_the_sources_that_lead_to_them() {
     let copy = ("shoots/qa.yaml", "", &*release("qa"));
     let unlisted = check_edits(&dir, &[copy]).to_string();
     assert!(unlisted.contains("add `qa.yaml` to `resources` in shoots/kustomization.yaml"));
-    let listed = check_edits(
-        &dir,
-        &[copy, ("shoots/kustomization.yaml", "]", ", qa.yaml]")],
-    );
+    let listed = check_edits(&dir, &[copy, ("shoots/kustomization.yaml", "]", ", qa.yaml]")]);
     assert!(messages(&listed, DUPLICATE)[0].ends_with("with the same contents"));
     assert_eq!(listed["coverage"]["complete"], false);
 }
 
 #[test]
 fn an_unlisted_overlay_is_one_problem() {
-    let dir = repository(&[(
-        ".cpcap.yaml",
-        "landscapes: [{name: live, sources: [{path: garden}]}]",
-    )]);
+    let dir =
+        repository(&[(".cpcap.yaml", "landscapes: [{name: live, sources: [{path: garden}]}]")]);
     let kustomization =
         "resources: [web.yaml]\npatches: [{path: patch.yaml, target: {kind: Shoot}}]\n";
     let report = check_edits(
         &dir,
         &[
             ("qa/kustomization.yaml", "", kustomization),
-            (
-                "qa/patch.yaml",
-                "",
-                "- {op: replace, path: /metadata/name, value: qa}\n",
-            ),
+            ("qa/patch.yaml", "", "- {op: replace, path: /metadata/name, value: qa}\n"),
             ("qa/web.yaml", "", &shoot("1.33.4")),
         ],
     );

@@ -37,9 +37,7 @@ pub(super) fn check_edits(dir: &Dir, edits: &[Edit<'_>]) -> Value {
 pub(super) fn messages<'r>(report: &'r Value, rule: &str) -> Vec<&'r str> {
     let findings = report["findings"].as_array().unwrap().iter();
     let findings = findings.filter(|finding| finding["rule"] == rule);
-    findings
-        .map(|finding| finding["message"].as_str().unwrap())
-        .collect()
+    findings.map(|finding| finding["message"].as_str().unwrap()).collect()
 }
 
 pub(super) fn fails(report: &Value) -> bool {
@@ -51,9 +49,7 @@ pub(super) fn fails(report: &Value) -> bool {
 fn assert_unrendered(dir: &Dir, edits: &[Edit<'_>], expected: &[&str]) {
     let report = check_edits(dir, edits);
     let found = messages(&report, "input/unrendered-edit").into_iter();
-    let found: Vec<&str> = found
-        .map(|message| message.split(" changes").next().unwrap())
-        .collect();
+    let found: Vec<&str> = found.map(|message| message.split(" changes").next().unwrap()).collect();
     assert_eq!(found, expected, "{edits:?}");
 }
 
@@ -89,10 +85,7 @@ fn edits_to_a_chart_are_traced_by_line() {
             &[("live.yaml", "name: web\n", "name: web\npurpos: testing\n")],
             &["the edit to line 2 of live.yaml"],
         ),
-        (
-            &[live, (DEFAULTS, "1.32.9", "1.33.5")],
-            &["the edit to line 2 of chart/values.yaml"],
-        ),
+        (&[live, (DEFAULTS, "1.32.9", "1.33.5")], &["the edit to line 2 of chart/values.yaml"]),
         // Formatting.
         (
             &[
@@ -113,10 +106,7 @@ fn edits_to_a_chart_are_traced_by_line() {
             &[],
         ),
         // A value that is spelled out, moved to the values, or set in two places.
-        (
-            &[("live.yaml", "name: web\n", "name: web\nmaximum: 3\n")],
-            &[],
-        ),
+        (&[("live.yaml", "name: web\n", "name: web\nmaximum: 3\n")], &[]),
         (
             &[
                 (TEMPLATE, "region: eu", "region: {{ .Values.region }}"),
@@ -150,11 +140,7 @@ fn an_edit_that_reaches_any_landscape_is_rendered() {
     dir.write("chart/values.yaml", "name: default\nversion: 1.32.9\nmaximum: 3\npurpose: evaluation\nsleeps: false\nbedtime: 0 21 * * 1\nteam: shop\n");
     for args in [&[][..], &["--landscape", "live"]] {
         let ran = dir.run(&[&["check", "--base", "main", "-f", "compact"], args].concat());
-        assert!(
-            ran.exit.code() == 0 && !ran.stdout.contains("unrendered-edit"),
-            "{}",
-            ran.stdout
-        );
+        assert!(ran.exit.code() == 0 && !ran.stdout.contains("unrendered-edit"), "{}", ran.stdout);
     }
 }
 
@@ -174,10 +160,7 @@ fn patches_and_variables_without_effect_are_named() {
     let patch = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: any}\nspec: {purpose: testing}\n";
     assert_unrendered(
         &sample("kustomize"),
-        &[
-            ("live/kustomization.yaml", "patches:\n", entry),
-            ("live/purpose.yaml", "", patch),
-        ],
+        &[("live/kustomization.yaml", "patches:\n", entry), ("live/purpose.yaml", "", patch)],
         &[
             "the edit to line 5 of live/kustomization.yaml",
             "the edit to lines 1-4 of live/purpose.yaml",

@@ -13,11 +13,7 @@ fn downgrade(file: &str) -> (&str, &str, &str) {
 }
 
 fn values(kind: &str, data: &str) -> String {
-    let field = if kind == "Secret" {
-        "stringData"
-    } else {
-        "data"
-    };
+    let field = if kind == "Secret" { "stringData" } else { "data" };
     format!(
         "apiVersion: v1\nkind: {kind}\nmetadata: {{name: settings, namespace: flux-system}}\n{field}: {data}\n"
     )
@@ -26,11 +22,8 @@ fn values(kind: &str, data: &str) -> String {
 #[test]
 fn variables_come_from_the_kustomization_and_from_config_maps() {
     let template = shoot("'${VERSION}'");
-    let inline = flux_kustomization(
-        "garden",
-        "./garden",
-        "postBuild: {substitute: {VERSION: 1.33.4}}",
-    );
+    let inline =
+        flux_kustomization("garden", "./garden", "postBuild: {substitute: {VERSION: 1.33.4}}");
     let dir = repository(&[("garden/web.yaml", &template), (GARDEN, &inline)]);
     assert_edit(&dir, downgrade(GARDEN), &[DOWNGRADE]);
     assert_edit(&dir, (GARDEN, "10m", "5m"), &[]);
@@ -40,19 +33,10 @@ fn variables_come_from_the_kustomization_and_from_config_maps() {
     let from = "postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}";
     let dir = repository(&[
         ("garden/web.yaml", &template),
-        (
-            "cluster/root.yaml",
-            &flux_kustomization("root", "cluster", ""),
-        ),
+        ("cluster/root.yaml", &flux_kustomization("root", "cluster", "")),
         (GARDEN, &flux_kustomization("garden", "garden", from)),
-        (
-            "cluster/settings.yaml",
-            &flux_kustomization("settings", "settings", ""),
-        ),
-        (
-            "settings/live.yaml",
-            &values("ConfigMap", "{VERSION: 1.33.4}"),
-        ),
+        ("cluster/settings.yaml", &flux_kustomization("settings", "settings", "")),
+        ("settings/live.yaml", &values("ConfigMap", "{VERSION: 1.33.4}")),
     ]);
     assert_edit(&dir, downgrade("settings/live.yaml"), &[DOWNGRADE]);
 }
@@ -63,16 +47,9 @@ fn a_variable_from_a_secret_is_unknown_and_is_not_printed() {
     let dir = repository(&[
         ("garden/web.yaml", &shoot("'${VERSION}'")),
         (GARDEN, &flux_kustomization("garden", "garden", from)),
-        (
-            "cluster/secret.yaml",
-            &values("Secret", "{VERSION: hunter2}"),
-        ),
+        ("cluster/secret.yaml", &values("Secret", "{VERSION: hunter2}")),
     ]);
-    assert_edit(
-        &dir,
-        ("cluster/secret.yaml", "hunter2", "hunter3"),
-        &[UNKNOWN],
-    );
+    assert_edit(&dir, ("cluster/secret.yaml", "hunter2", "hunter3"), &[UNKNOWN]);
     let ran = dir.run(&["lint", "--render", "--level", "note"]);
     assert!(!(ran.stdout + &ran.stderr).contains("hunter2"));
 }
@@ -132,11 +109,7 @@ fn patches_components_and_namespaces_are_applied() {
     assert_edit(&dir, downgrade("upgrade/kustomization.yaml"), &[DOWNGRADE]);
     assert_edit(&dir, ("cluster/kustomization.yaml", "v1", "v2"), &[]);
     let ran = dir.run(&["resolve", "--render"]);
-    assert!(
-        ran.stdout.starts_with("Shoot garden-other/web "),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.starts_with("Shoot garden-other/web "), "{}", ran.stdout);
 }
 
 #[test]
@@ -149,19 +122,13 @@ fn releases_get_their_values_and_post_renderers() {
 
     let dir = chart_repository(&[(
         GARDEN,
-        &release(&format!(
-            "postRenderers: [{{kustomize: {{patches: {PATCH}}}}}]"
-        )),
+        &release(&format!("postRenderers: [{{kustomize: {{patches: {PATCH}}}}}]")),
     )]);
     assert_edit(&dir, downgrade(GARDEN), &[DOWNGRADE]);
 
     for (kind, reference, data) in [
         ("ConfigMap", "", "{values.yaml: 'version: 1.33.4'}"),
-        (
-            "Secret",
-            ", valuesKey: kube, targetPath: version",
-            "{kube: 1.33.4}",
-        ),
+        ("Secret", ", valuesKey: kube, targetPath: version", "{kube: 1.33.4}"),
     ] {
         let spec = format!("valuesFrom: [{{kind: {kind}, name: settings{reference}}}]");
         let dir = chart_repository(&[
@@ -178,15 +145,9 @@ fn an_overlay_can_patch_a_release() {
     let patch = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n\
                  metadata: {name: web, namespace: flux-system}\nspec: {values: {version: 1.33.4}}\n";
     let dir = chart_repository(&[
-        (
-            "base/release.yaml",
-            &helm_release("web", "chart", "values: {version: 1.32.9}"),
-        ),
+        ("base/release.yaml", &helm_release("web", "chart", "values: {version: 1.32.9}")),
         ("base/kustomization.yaml", "resources: [release.yaml]\n"),
-        (
-            "live/kustomization.yaml",
-            "resources: [../base]\npatches: [{path: patch.yaml}]\n",
-        ),
+        ("live/kustomization.yaml", "resources: [../base]\npatches: [{path: patch.yaml}]\n"),
         ("live/patch.yaml", patch),
         (GARDEN, &flux_kustomization("garden", "live", "")),
     ]);
@@ -199,14 +160,8 @@ fn a_remote_chart_is_unknown_if_its_values_look_like_a_profile() {
         helm_release(name, name, spec).replace("GitRepository", "HelmRepository")
     };
     let dir = repository(&[
-        (
-            "cluster/cache.yaml",
-            &remote("redis", "values: {size: small}"),
-        ),
-        (
-            GARDEN,
-            &remote("landscape", "values: {machineTypes: [small]}"),
-        ),
+        ("cluster/cache.yaml", &remote("redis", "values: {size: small}")),
+        (GARDEN, &remote("landscape", "values: {machineTypes: [small]}")),
     ]);
     assert_edit(&dir, ("cluster/cache.yaml", "small", "large"), &[]);
     assert_edit(&dir, (GARDEN, "small", "large"), &[UNKNOWN]);
@@ -216,10 +171,7 @@ fn a_remote_chart_is_unknown_if_its_values_look_like_a_profile() {
 #[test]
 fn a_config_map_that_flux_does_not_deploy_is_used_if_it_is_the_only_one() {
     let from = "postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}";
-    let (template, garden) = (
-        shoot("'${VERSION}'"),
-        flux_kustomization("garden", "garden", from),
-    );
+    let (template, garden) = (shoot("'${VERSION}'"), flux_kustomization("garden", "garden", from));
     let settings = values("ConfigMap", "{VERSION: 1.33.4}");
     let files = [
         ("garden/web.yaml", &*template),
@@ -227,16 +179,8 @@ fn a_config_map_that_flux_does_not_deploy_is_used_if_it_is_the_only_one() {
         ("a/settings.yaml", &settings),
         ("b/settings.yaml", &settings),
     ];
-    assert_edit(
-        &repository(&files[..3]),
-        downgrade("a/settings.yaml"),
-        &[DOWNGRADE],
-    );
-    assert_edit(
-        &repository(&files),
-        downgrade("a/settings.yaml"),
-        &[UNKNOWN],
-    );
+    assert_edit(&repository(&files[..3]), downgrade("a/settings.yaml"), &[DOWNGRADE]);
+    assert_edit(&repository(&files), downgrade("a/settings.yaml"), &[UNKNOWN]);
 }
 
 #[test]

@@ -21,10 +21,8 @@ fn git_repository(name: &str, owner: &str, spec: &str) -> String {
 
 /// A repository whose Kustomization reads `garden` from the GitRepository `other`.
 fn with_source(owner: &str, spec: &str, files: &[(&str, &str)]) -> Dir {
-    let kustomization = flux_kustomization("garden", "garden", "").replace(
-        "GitRepository, name: flux-system",
-        "GitRepository, name: other",
-    );
+    let kustomization = flux_kustomization("garden", "garden", "")
+        .replace("GitRepository, name: flux-system", "GitRepository, name: other");
     let sources = git_repository("flux-system", "acme", "ref: {branch: main}")
         + &git_repository("other", owner, spec);
     repository(&[&[(GARDEN, &*kustomization), (SOURCE, &sources)], files].concat())
@@ -44,44 +42,25 @@ fn assert_caveat(dir: &Dir, expected: &str) {
     let ran = dir.run(&["check", "--base", "main"]);
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     let words = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(
-        words.starts_with('!') && words.contains(expected),
-        "{}",
-        ran.stdout
-    );
+    assert!(words.starts_with('!') && words.contains(expected), "{}", ran.stdout);
 }
 
 #[test]
 fn an_unknown_field_matters_only_for_the_objects_of_its_unit() {
     let dir = repository(&[
-        (
-            GARDEN,
-            &flux_kustomization("garden", "garden", "future: one"),
-        ),
+        (GARDEN, &flux_kustomization("garden", "garden", "future: one")),
         ("cluster/team.yaml", &flux_kustomization("team", "team", "")),
         ("team/api.yaml", &shoot("1.33.4").replace("web", "api")),
     ]);
     assert_edit(&dir, RESIZE, &[UNKNOWN]);
     assert_edit(&dir, (GARDEN, "one", "two"), &[UNKNOWN]);
     assert_edit(&dir, (GARDEN, "10m", "5m"), &[]);
-    assert_edit(
-        &dir,
-        ("cluster/team.yaml", "name: flux-system", "name: flux"),
-        &[UNKNOWN],
-    );
-    assert_edit(
-        &dir,
-        ("garden/web.yaml", "spec:", "# A comment\nspec:"),
-        &[],
-    );
+    assert_edit(&dir, ("cluster/team.yaml", "name: flux-system", "name: flux"), &[UNKNOWN]);
+    assert_edit(&dir, ("garden/web.yaml", "spec:", "# A comment\nspec:"), &[]);
     assert_edit(&dir, ("team/api.yaml", RESIZE.1, RESIZE.2), &[]);
 
     assert_edit(&with_source("acme", "future: one", &[]), RESIZE, &[UNKNOWN]);
-    assert_edit(
-        &with_source("acme", "suspend: true", &[]),
-        RESIZE,
-        &[UNKNOWN],
-    );
+    assert_edit(&with_source("acme", "suspend: true", &[]), RESIZE, &[UNKNOWN]);
 }
 
 #[test]
@@ -89,20 +68,8 @@ fn a_file_that_the_artifact_lacks_is_removed() {
     let in_use = ["check/deleted-in-use"];
     let dir = with_source("acme", "ignore: '/docs'", &[(".sourceignore", "/other\n")]);
     assert_edit(&dir, (SOURCE, "/docs", "profile.*"), &in_use);
-    assert_edit(
-        &dir,
-        (
-            ".sourceignore",
-            "/other",
-            "/*\n!/cluster\n!/garden/web.yaml",
-        ),
-        &in_use,
-    );
-    assert_edit(
-        &dir,
-        (".sourceignore", "/other", "/*\n!/cluster\n!/garden"),
-        &[],
-    );
+    assert_edit(&dir, (".sourceignore", "/other", "/*\n!/cluster\n!/garden/web.yaml"), &in_use);
+    assert_edit(&dir, (".sourceignore", "/other", "/*\n!/cluster\n!/garden"), &[]);
     #[cfg(unix)]
     {
         git(&dir, &["mv", "garden/profile.yaml", "profile.yaml"]);
@@ -119,10 +86,7 @@ fn an_included_directory_gets_the_variables_of_the_kustomization() {
     let api = shoot("${VERSION}").replace("web", "api");
     let dir = with_source("acme", include, &[("team/api.yaml", &api)]);
     let text = std::fs::read_to_string(dir.path().join(GARDEN)).unwrap();
-    dir.write(
-        GARDEN,
-        text + "  postBuild: {substitute: {VERSION: 1.33.4}}\n",
-    );
+    dir.write(GARDEN, text + "  postBuild: {substitute: {VERSION: 1.33.4}}\n");
     commit(&dir);
     assert_edit(&dir, (GARDEN, "1.33.4", "1.32.9"), &[DOWNGRADE]);
 }
@@ -146,15 +110,7 @@ fn a_tag_is_checked_when_the_source_moves_to_it() {
 fn the_repository_of_another_owner_does_not_see_the_change() {
     let dir = with_source("platform", "ref: {branch: main}", &[]);
     assert_edit(&dir, RESIZE, &[UNKNOWN]);
-    git(
-        &dir,
-        &[
-            "remote",
-            "add",
-            "upstream",
-            "git@git.example:platform/garden",
-        ],
-    );
+    git(&dir, &["remote", "add", "upstream", "git@git.example:platform/garden"]);
     assert_edit(&dir, RESIZE, &[]);
 }
 
@@ -167,14 +123,8 @@ fn a_file_that_flux_cannot_build_stops_the_change_that_adds_it() {
         ("garden/a.yaml", config_map),
     ]);
     for (text, expected) in [
-        (
-            config_map,
-            "the ConfigMap `a` is in both garden/a.yaml and garden/b.yaml",
-        ),
-        (
-            &fixture("profile.yaml"),
-            "is in both garden/b.yaml and garden/profile.yaml",
-        ),
+        (config_map, "the ConfigMap `a` is in both garden/a.yaml and garden/b.yaml"),
+        (&fixture("profile.yaml"), "is in both garden/b.yaml and garden/profile.yaml"),
         (secret, "`decryption` is not set"),
         ("a: [", "garden/b.yaml is not valid YAML"),
         ("owner: me", "garden/b.yaml has a document without `kind`"),
@@ -204,11 +154,7 @@ fn an_undefined_variable_fails_since_flux_2_9() {
         ("garden/web.yaml", &template),
     ]);
     assert_edit(&dir, (GARDEN, "v1.33.4", "v1.32.9"), &[DOWNGRADE]);
-    assert_edit(
-        &dir,
-        ("garden/web.yaml", "spec:", "# ${UNUSED}\nspec:"),
-        &[],
-    );
+    assert_edit(&dir, ("garden/web.yaml", "spec:", "# ${UNUSED}\nspec:"), &[]);
     dir.write("garden/web.yaml", shoot("${VERSION#v}${SUFFIX}"));
     assert_undeployable(&dir, "the variable `SUFFIX` is not set");
     dir.write(
@@ -227,24 +173,11 @@ fn an_undefined_variable_fails_since_flux_2_9() {
 #[test]
 fn renaming_or_suspending_a_parent_affects_the_units_below_it() {
     let dir = repository(&[
-        (
-            "cluster/all.yaml",
-            &flux_kustomization("all", "units", "prune: true"),
-        ),
-        (
-            "units/garden.yaml",
-            &flux_kustomization("garden", "garden", ""),
-        ),
+        ("cluster/all.yaml", &flux_kustomization("all", "units", "prune: true")),
+        ("units/garden.yaml", &flux_kustomization("garden", "garden", "")),
     ]);
-    assert_edit(
-        &dir,
-        ("cluster/all.yaml", "name: all", "name: units"),
-        &[UNKNOWN],
-    );
-    dir.write(
-        "cluster/all.yaml",
-        flux_kustomization("all", "units", "suspend: true"),
-    );
+    assert_edit(&dir, ("cluster/all.yaml", "name: all", "name: units"), &[UNKNOWN]);
+    dir.write("cluster/all.yaml", flux_kustomization("all", "units", "suspend: true"));
     commit(&dir);
     assert_edit(&dir, ("units/garden.yaml", "10m", "5m"), &[UNKNOWN]);
     assert_edit(&dir, ("cluster/all.yaml", "name: all", "name: units"), &[]);
@@ -257,16 +190,10 @@ fn a_patch_for_another_kind_can_fail_the_build() {
         r#"patches: [{target: {kind: Service}, patch: '[{"op": "remove", "path": "/spec"}]'}]"#;
     let dir = repository(&[
         (GARDEN, &flux_kustomization("garden", "garden", patch)),
-        (
-            "garden/service.yaml",
-            "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {}\n",
-        ),
+        ("garden/service.yaml", "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {}\n"),
     ]);
     assert_edit(&dir, RESIZE, &[]);
-    dir.write(
-        GARDEN,
-        flux_kustomization("garden", "garden", &patch.replace("/spec", "/status")),
-    );
+    dir.write(GARDEN, flux_kustomization("garden", "garden", &patch.replace("/spec", "/status")));
     assert_undeployable(&dir, "`kustomize` failed");
 }
 
@@ -290,10 +217,7 @@ fn values_must_match_a_schema_that_refers_to_nothing_else() {
         (GARDEN, &helm_release("web", "chart", "values: {size: 1}")),
         ("chart/values.schema.json", schema),
     ]);
-    dir.write(
-        GARDEN,
-        helm_release("web", "chart", "values: {size: large}"),
-    );
+    dir.write(GARDEN, helm_release("web", "chart", "values: {size: large}"));
     assert_undeployable(&dir, "size");
     dir.write("chart/values.schema.json", r#"{"$ref": "other.json"}"#);
     assert!(failures(&dir).is_empty());
@@ -314,20 +238,8 @@ fn a_release_can_read_the_output_of_another() {
         ("settings/Chart.yaml", CHART),
         ("settings/templates/secret.yaml", secret),
     ]);
-    assert_edit(
-        &dir,
-        ("cluster/settings.yaml", "1.33.4", "1.32.9"),
-        &[DOWNGRADE],
-    );
-    assert_edit(
-        &dir,
-        (
-            GARDEN,
-            "valuesFrom",
-            "storageNamespace: other\n  valuesFrom",
-        ),
-        &[UNKNOWN],
-    );
+    assert_edit(&dir, ("cluster/settings.yaml", "1.33.4", "1.32.9"), &[DOWNGRADE]);
+    assert_edit(&dir, (GARDEN, "valuesFrom", "storageNamespace: other\n  valuesFrom"), &[UNKNOWN]);
 }
 
 /// Returns how often `cpcap check` runs `program`.
@@ -338,25 +250,11 @@ fn count_runs(dir: &Dir, program: &str) -> usize {
     let bin = Dir::with(&[("script", &script)]);
     // A file that this process wrote can still be open in a child that another test has forked.
     let mut install = std::process::Command::new("install");
-    assert!(
-        install
-            .args(["script", program])
-            .current_dir(bin.path())
-            .status()
-            .unwrap()
-            .success()
-    );
-    let path = format!(
-        "{}:{}",
-        bin.path().display(),
-        std::env::var("PATH").unwrap()
-    );
+    assert!(install.args(["script", program]).current_dir(bin.path()).status().unwrap().success());
+    let path = format!("{}:{}", bin.path().display(), std::env::var("PATH").unwrap());
     let ran = dir.run_with(&["check", "--base", "main"], "", &[("PATH", &path)]);
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
-    std::fs::read_to_string(bin.path().join("runs"))
-        .unwrap()
-        .lines()
-        .count()
+    std::fs::read_to_string(bin.path().join("runs")).unwrap().lines().count()
 }
 
 #[cfg(unix)]
@@ -375,10 +273,7 @@ fn a_source_that_did_not_change_is_rendered_once() {
         ("base/kustomization.yaml", "resources: [web.yaml]\n"),
     ]);
     for index in 0..12 {
-        dir.write(
-            &format!("overlays/{index}/kustomization.yaml"),
-            overlay(index, 20),
-        );
+        dir.write(&format!("overlays/{index}/kustomization.yaml"), overlay(index, 20));
     }
     commit(&dir);
     dir.write("overlays/5/kustomization.yaml", overlay(5, 30));
@@ -401,10 +296,7 @@ fn a_source_that_did_not_change_is_rendered_once() {
         shoot("{{ .Values.version }}").replace("garden-shop", "{{ .Release.Namespace }}");
     let dir = chart_repository(&[
         ("chart/templates/shoot.yaml", &template),
-        (
-            "chart/templates/_random.tpl",
-            "{{ define \"password\" }}{{ randAlpha 8 }}{{ end }}",
-        ),
+        ("chart/templates/_random.tpl", "{{ define \"password\" }}{{ randAlpha 8 }}{{ end }}"),
     ]);
     for index in 0..4 {
         dir.write(&format!("cluster/{index}.yaml"), release(index, "1.32.9"));

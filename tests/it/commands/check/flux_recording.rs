@@ -46,15 +46,7 @@ fn compare(case: &Value) -> Agreement {
     }
     git(&dir, &["checkout", "-qb", "change"]);
     commit_files(&dir, &case["change"]);
-    let args = [
-        "check",
-        "--base",
-        "main",
-        "--now",
-        "2026-12-26T00:00:00Z",
-        "--format",
-        "json",
-    ];
+    let args = ["check", "--base", "main", "--now", "2026-12-26T00:00:00Z", "--format", "json"];
     let ran = dir.run(&[&args[..], &strings("args")].concat());
     let is_harmless = case["expected"] == "pass";
     let has_error = || {
@@ -88,8 +80,5 @@ fn no_verdict_contradicts_flux_and_few_are_unknown() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(
-        unknown.len() * 100 <= MAX_UNKNOWN_PERCENT * sample.len(),
-        "{unknown:?}"
-    );
+    assert!(unknown.len() * 100 <= MAX_UNKNOWN_PERCENT * sample.len(), "{unknown:?}");
 }

@@ -15,30 +15,15 @@ const SEEDS: u64 = 40;
 const PROFILE_EDITS: [(&str, &str); 11] = [
     ("    - {version: 1.32.9}\n", ""),
     ("    - {version: 1.33.4}\n", ""),
-    (
-        "{version: 1.31.7}",
-        "{version: 1.31.7, expirationDate: \"2026-12-01T00:00:00Z\"}",
-    ),
-    (
-        "{version: 1.32.9}",
-        "{version: 1.32.9, expirationDate: \"2027-06-01T00:00:00Z\"}",
-    ),
+    ("{version: 1.31.7}", "{version: 1.31.7, expirationDate: \"2026-12-01T00:00:00Z\"}"),
+    ("{version: 1.32.9}", "{version: 1.32.9, expirationDate: \"2027-06-01T00:00:00Z\"}"),
     ("values: [uefi, bios]", "values: [bios, uefi]"),
-    (
-        "  - {name: m4.large, cpu: \"2\", gpu: \"0\", memory: 8Gi}\n",
-        "",
-    ),
+    ("  - {name: m4.large, cpu: \"2\", gpu: \"0\", memory: 8Gi}\n", ""),
     ("  - {name: gp3, class: standard}\n", ""),
     ("    - {name: eu-west-1a}\n", ""),
     ("ami-0000002a", "ami-0000002c"),
-    (
-        "{name: eu-west-1, ami: ami-0000001a}",
-        "{name: us-east-1, ami: ami-0000001a}",
-    ),
-    (
-        "  type: aws\n",
-        "  type: aws\n  seedSelector: {matchLabels: {tier: a}}\n",
-    ),
+    ("{name: eu-west-1, ami: ami-0000001a}", "{name: us-east-1, ami: ami-0000001a}"),
+    ("  type: aws\n", "  type: aws\n  seedSelector: {matchLabels: {tier: a}}\n"),
 ];
 
 /// Replacements in the first Shoot.
@@ -57,18 +42,13 @@ const POLICIES: [&str; 3] = [
 /// Creates a repository with some Shoots, and an uncommitted change.
 fn generate(rng: &mut Rng) -> Dir {
     let mut profile = fixture("profile.yaml");
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile),
-        (".cpcap.yaml", rng.choice(POLICIES).unwrap()),
-    ]);
+    let dir =
+        Dir::with(&[("profile.yaml", &profile), (".cpcap.yaml", rng.choice(POLICIES).unwrap())]);
     let mut first = String::new();
     for number in (0..rng.usize(0..7)).rev() {
         first = fixture("shoot.yaml")
             .replace("name: web", &format!("name: web{number}"))
-            .replace(
-                "1.32.9",
-                rng.choice(["1.33.4", "1.32.9", "1.31.7"]).unwrap(),
-            )
+            .replace("1.32.9", rng.choice(["1.33.4", "1.32.9", "1.31.7"]).unwrap())
             .replace("m5.large", rng.choice(["m5.large", "m4.large"]).unwrap())
             .replace("2.0.0", rng.choice(["2.0.0", "1.0.0"]).unwrap());
         dir.write(&format!("web{number}.yaml"), &first);
@@ -104,36 +84,22 @@ fn listed(output: &str, pattern: &str) -> Vec<(String, bool)> {
 }
 
 fn assert_same_annotations(findings: &[Value], read: &dyn Fn(&str) -> String, context: &str) {
-    let expected = sorted(
-        findings
-            .iter()
-            .map(|finding| (text(&finding["rule"]), finding["fails"] == true)),
-    );
+    let expected =
+        sorted(findings.iter().map(|finding| (text(&finding["rule"]), finding["fails"] == true)));
     let sarif: Value = serde_json::from_str(&read("sarif")).unwrap();
     let results = sarif["runs"][0]["results"].as_array().unwrap().iter();
     let results = results.map(|result| (text(&result["ruleId"]), result["level"] == "error"));
     assert_eq!(sorted(results), expected, "{context}");
     let gitlab: Vec<Value> = serde_json::from_str(&read("gitlab")).unwrap();
-    let issues = gitlab
-        .iter()
-        .map(|issue| (text(&issue["check_name"]), issue["severity"] == "major"));
+    let issues =
+        gitlab.iter().map(|issue| (text(&issue["check_name"]), issue["severity"] == "major"));
     assert_eq!(sorted(issues), expected, "{context}");
-    let github = listed(
-        &read("github"),
-        r"(?m)^::(?<level>\w+) title=cpcap \((?<rule>[^)]+)\)",
-    );
+    let github = listed(&read("github"), r"(?m)^::(?<level>\w+) title=cpcap \((?<rule>[^)]+)\)");
     assert_eq!(github, expected, "{context}");
-    let compact = listed(
-        &read("compact"),
-        r"(?m)^\S+ (?<level>\w+)\[(?<rule>[^\]]+)\]",
-    );
+    let compact = listed(&read("compact"), r"(?m)^\S+ (?<level>\w+)\[(?<rule>[^\]]+)\]");
     assert_eq!(compact, expected, "{context}");
     let failing = expected.iter().filter(|(_, fails)| *fails).count();
-    assert_eq!(
-        read("junit").matches("<failure ").count(),
-        failing,
-        "{context}"
-    );
+    assert_eq!(read("junit").matches("<failure ").count(), failing, "{context}");
 }
 
 /// Compares the headline and the entries of an expanded report with the JSON output.
@@ -142,10 +108,7 @@ fn assert_same_report(json: &Value, report: &str, context: &str) {
     let report = report.split_whitespace().collect::<Vec<_>>().join(" ");
     let letters = |text: &str| text.replace(|c: char| !c.is_alphanumeric(), "");
     let headline = text(&json["headline"]);
-    assert!(
-        letters(&report).contains(&letters(&headline)),
-        "{context}\n{report}"
-    );
+    assert!(letters(&report).contains(&letters(&headline)), "{context}\n{report}");
     assert_eq!(
         headline.starts_with("Failed: "),
         findings.iter().any(|finding| finding["fails"] == true),
@@ -161,16 +124,10 @@ fn assert_same_report(json: &Value, report: &str, context: &str) {
         names.extend(list.split(", ").map(str::to_owned));
     }
     let expected = findings.iter().filter_map(|finding| {
-        let rule = finding["rule"]
-            .as_str()
-            .filter(|rule| !rule.starts_with("check/"));
+        let rule = finding["rule"].as_str().filter(|rule| !rule.starts_with("check/"));
         finding["risk"].as_str().or(rule).map(str::to_owned)
     });
-    assert_eq!(
-        sorted(names.into_iter()),
-        sorted(expected),
-        "{context}\n{report}"
-    );
+    assert_eq!(sorted(names.into_iter()), sorted(expected), "{context}\n{report}");
 }
 
 /// Returns the text of a page, without its embedded data.
@@ -182,10 +139,7 @@ fn page_text(page: &str) -> String {
 /// Returns the affected Shoots by the category and name of their risk.
 fn risks(findings: &[Value]) -> BTreeMap<(String, String), BTreeSet<String>> {
     let mut risks: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for finding in findings
-        .iter()
-        .filter(|finding| finding["risk"].is_string())
-    {
+    for finding in findings.iter().filter(|finding| finding["risk"].is_string()) {
         let shoots = finding["shoots"].as_array().into_iter().flatten().map(text);
         let key = (text(&finding["category"]), text(&finding["risk"]));
         risks.entry(key).or_default().extend(shoots);
@@ -199,9 +153,7 @@ fn formats_and_commands_agree() {
     let mut categories = BTreeSet::new();
     for seed in 0..SEEDS {
         let (dir, out) = (generate(&mut Rng::with_seed(seed)), Dir::new());
-        let formats = [
-            "json", "sarif", "gitlab", "github", "compact", "junit", "markdown", "html",
-        ];
+        let formats = ["json", "sarif", "gitlab", "github", "compact", "junit", "markdown", "html"];
         let files =
             formats.map(|format| format!("-f{format}={}", out.path().join(format).display()));
         let mut args = vec!["check", "--base", "main", "--expand", "-fhuman"];
@@ -217,26 +169,15 @@ fn formats_and_commands_agree() {
         assert_eq!(ran.exit.code(), u8::from(fails), "{context}");
         assert_eq!(json["verdict"] != "passed", fails, "{context}");
         assert_same_annotations(findings, &read, &context);
-        for report in [
-            ran.stdout.clone(),
-            read("markdown"),
-            page_text(&read("html")),
-        ] {
+        for report in [ran.stdout.clone(), read("markdown"), page_text(&read("html"))] {
             assert_same_report(&json, &report, &context);
         }
 
         let diff = dir.run(&["diff", "--git", "main", "-f", "json"]);
         let diff: Value = serde_json::from_str(&diff.stdout).expect(&context);
-        assert_eq!(
-            risks(diff["findings"].as_array().unwrap()),
-            risks(findings),
-            "{context}"
-        );
+        assert_eq!(risks(diff["findings"].as_array().unwrap()), risks(findings), "{context}");
     }
     for category in ["error", "risk", "unknown", "accepted", "warning"] {
-        assert!(
-            categories.contains(category),
-            "no change has a finding of category {category}"
-        );
+        assert!(categories.contains(category), "no change has a finding of category {category}");
     }
 }

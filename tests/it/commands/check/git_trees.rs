@@ -9,20 +9,12 @@ use crate::common::Dir;
 
 /// Creates a profile and a Shoot that is not affected by the removal.
 fn landscape() -> Dir {
-    let other = fixture("shoot.yaml")
-        .replace("web", "other")
-        .replace("1.32.9", "1.33.4");
-    Dir::with(&[
-        ("profile.yaml", &fixture("profile.yaml")),
-        ("other.yaml", &other),
-    ])
+    let other = fixture("shoot.yaml").replace("web", "other").replace("1.32.9", "1.33.4");
+    Dir::with(&[("profile.yaml", &fixture("profile.yaml")), ("other.yaml", &other)])
 }
 
 fn remove_version(dir: &Dir) {
-    dir.write(
-        "profile.yaml",
-        fixture("profile.yaml").replace("1.32.9", "1.32.10"),
-    );
+    dir.write("profile.yaml", fixture("profile.yaml").replace("1.32.9", "1.32.10"));
 }
 
 fn diff_last_commit(dir: &Dir, args: &[&str]) -> Value {
@@ -50,11 +42,9 @@ fn symbolic_links_are_followed() {
     let dir = landscape();
     dir.write("teams/shoot.yaml", fixture("shoot.yaml"));
     dir.write("live/README", "");
-    for (target, link) in [
-        ("../profile.yaml", "live/profile.yaml"),
-        ("../teams", "live/teams"),
-        ("..", "live/up"),
-    ] {
+    for (target, link) in
+        [("../profile.yaml", "live/profile.yaml"), ("../teams", "live/teams"), ("..", "live/up")]
+    {
         symlink(target, dir.path().join(link)).unwrap();
     }
     assert_removal_is_rejected(&dir, &["live"]);
@@ -63,11 +53,7 @@ fn symbolic_links_are_followed() {
 #[test]
 fn a_link_that_leaves_the_repository_is_reported() {
     let (dir, outside) = (landscape(), landscape());
-    symlink(
-        outside.path().join("other.yaml"),
-        dir.path().join("link.yaml"),
-    )
-    .unwrap();
+    symlink(outside.path().join("other.yaml"), dir.path().join("link.yaml")).unwrap();
     commit(&dir);
     remove_version(&dir);
     commit(&dir);
@@ -80,10 +66,7 @@ fn a_link_that_leaves_the_repository_is_reported() {
 
 #[test]
 fn submodules_are_read_or_reported() {
-    let (dir, team) = (
-        landscape(),
-        Dir::with(&[("shoot.yaml", &fixture("shoot.yaml"))]),
-    );
+    let (dir, team) = (landscape(), Dir::with(&[("shoot.yaml", &fixture("shoot.yaml"))]));
     commit(&team);
     commit(&dir);
     git(
@@ -99,11 +82,7 @@ fn submodules_are_read_or_reported() {
     );
     assert_removal_is_rejected(&dir, &[]);
     git(&dir, &["submodule", "deinit", "team"]);
-    assert_unknown(
-        &dir,
-        &[],
-        "team was skipped: the submodule's commit is not available",
-    );
+    assert_unknown(&dir, &[], "team was skipped: the submodule's commit is not available");
 }
 
 #[test]
@@ -129,10 +108,7 @@ fn hidden_directories_are_read_or_reported() {
     let dir = landscape();
     dir.write(".gardener/shoot.yaml", fixture("shoot.yaml"));
     assert_removal_is_rejected(&dir, &["--no-ignore"]);
-    assert_eq!(
-        diff_last_commit(&dir, &[".gardener", "profile.yaml"])["verdict"],
-        "refused"
-    );
+    assert_eq!(diff_last_commit(&dir, &[".gardener", "profile.yaml"])["verdict"], "refused");
     assert_unknown(&dir, &[], ".gardener/shoot.yaml was skipped: it is hidden");
 }
 

@@ -48,10 +48,7 @@ landscapes:
 /// Writes a chart that renders a profile, and returns the values for `profile`.
 fn write_chart(dir: &Dir, profile: &str) -> String {
     let (header, spec) = profile.split_once("spec:\n").unwrap();
-    dir.write(
-        "chart/Chart.yaml",
-        "apiVersion: v2\nname: profiles\nversion: 1.0.0\n",
-    );
+    dir.write("chart/Chart.yaml", "apiVersion: v2\nname: profiles\nversion: 1.0.0\n");
     dir.write(
         "chart/templates/profile.yaml",
         [header, "spec: {{- toYaml .Values.profile | nindent 2 }}\n"].concat(),
@@ -71,16 +68,9 @@ impl Layout {
                 }
                 text
             };
-            let shoot = apply(
-                fixture("shoot.yaml").replace("1.32.9", version),
-                &change.shoot,
-            );
+            let shoot = apply(fixture("shoot.yaml").replace("1.32.9", version), &change.shoot);
             dir.write(&format!("{landscape}/projects/web.yaml"), shoot);
-            self.write_profile(
-                dir,
-                landscape,
-                &apply(fixture("profile.yaml"), &change.profile),
-            );
+            self.write_profile(dir, landscape, &apply(fixture("profile.yaml"), &change.profile));
         }
     }
 
@@ -100,10 +90,7 @@ impl Layout {
             }
             Self::Helm => {
                 dir.write(".cpcap.yaml", HELM_LANDSCAPES);
-                dir.write(
-                    &format!("{landscape}/values.yaml"),
-                    write_chart(dir, profile),
-                );
+                dir.write(&format!("{landscape}/values.yaml"), write_chart(dir, profile));
             }
             Self::ArgoCd => {
                 let source = if landscape == "canary" {
@@ -120,9 +107,8 @@ impl Layout {
                     [("profiles", source), ("projects", projects)].map(|(name, source)| {
                         application(&format!("{landscape}-{name}"), &source, PRUNE)
                     });
-                let text = applications
-                    .concat()
-                    .replace("{name: live,", &format!("{{name: {landscape},"));
+                let text =
+                    applications.concat().replace("{name: live,", &format!("{{name: {landscape},"));
                 dir.write(&format!("apps/{landscape}.yaml"), text);
             }
             Self::Flux => {
@@ -147,10 +133,7 @@ impl Layout {
     fn check_changes(self) -> Vec<(String, BTreeSet<String>)> {
         let changes: Vec<Change> =
             serde_json::from_value(crate::system::ci::yaml(&fixture("changes.yaml"))).unwrap();
-        let harmful = changes
-            .iter()
-            .filter(|change| change.fails.is_some())
-            .count();
+        let harmful = changes.iter().filter(|change| change.fails.is_some()).count();
         assert!(harmful >= 15 && changes.len() - harmful >= 15);
         let dir = Dir::new();
         self.write(&dir, &Change::default());
@@ -168,9 +151,8 @@ impl Layout {
                 Self::Rendered => failures_with(&dir, &rendered),
                 _ => failures(&dir),
             };
-            let is_expected = change
-                .fails
-                .map_or(reasons.is_empty(), |reason| reasons.contains(&reason));
+            let is_expected =
+                change.fails.map_or(reasons.is_empty(), |reason| reasons.contains(&reason));
             assert!(is_expected, "{self:?}: {}: {reasons:?}", change.name);
             (change.name, reasons)
         };
@@ -180,10 +162,7 @@ impl Layout {
 
 #[test]
 fn good_changes_pass_and_harmful_changes_fail() {
-    assert_eq!(
-        Layout::Rendered.check_changes(),
-        Layout::Plain.check_changes()
-    );
+    assert_eq!(Layout::Rendered.check_changes(), Layout::Plain.check_changes());
 }
 
 #[test]

@@ -59,19 +59,10 @@ fn failures(dir: &Dir) -> BTreeSet<String> {
 fn failures_with(dir: &Dir, args: &[&str]) -> BTreeSet<String> {
     let ran = dir.run(&[&["check", "--format", "json"], args].concat());
     let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
-    let failing = report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|finding| finding["fails"] == true);
+    let failing =
+        report["findings"].as_array().unwrap().iter().filter(|finding| finding["fails"] == true);
     let names: BTreeSet<String> = failing
-        .map(|finding| {
-            finding["risk"]
-                .as_str()
-                .or(finding["rule"].as_str())
-                .unwrap()
-                .to_owned()
-        })
+        .map(|finding| finding["risk"].as_str().or(finding["rule"].as_str()).unwrap().to_owned())
         .collect();
     assert_eq!(ran.exit.code(), u8::from(!names.is_empty()));
     names
@@ -80,10 +71,7 @@ fn failures_with(dir: &Dir, args: &[&str]) -> BTreeSet<String> {
 /// Creates a repository whose work tree replaces a Kubernetes version in use.
 pub(crate) fn rejected_change() -> Dir {
     let profile = fixture("profile.yaml");
-    let dir = Dir::with(&[
-        ("profile.yaml", &profile),
-        ("shoot.yaml", &fixture("shoot.yaml")),
-    ]);
+    let dir = Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &fixture("shoot.yaml"))]);
     commit(&dir);
     dir.write("profile.yaml", profile.replace("1.32.9", "1.32.10"));
     dir
@@ -112,11 +100,6 @@ fn diff_names_an_unrendered_patch_in_every_format() {
     for format in crate::common::formats("diff") {
         let ran = dir.run(&["diff", "--git", "HEAD", "--deny-unchecked", "-f", &format]);
         assert_eq!(ran.exit.code(), 1, "{format}");
-        assert!(
-            ran.stdout
-                .contains("versions.yaml can affect Gardener objects"),
-            "{}",
-            ran.stdout
-        );
+        assert!(ran.stdout.contains("versions.yaml can affect Gardener objects"), "{}", ran.stdout);
     }
 }

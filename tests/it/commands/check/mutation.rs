@@ -35,41 +35,28 @@ const LAYOUTS: [(&str, &[Deployment]); 5] = [
     ("kustomize", &[Kustomize("live")]),
     ("helm", &[File("profile.yaml"), Helm("chart", "live.yaml")]),
     ("flux", &[Flux("cluster/flux.yaml")]),
-    (
-        "argo-cd",
-        &[ArgoCd("argocd/garden.yaml", "clusters/api/config.yaml")],
-    ),
+    ("argo-cd", &[ArgoCd("argocd/garden.yaml", "clusters/api/config.yaml")]),
 ];
 
 const BRANCH: [&str; 2] = ["--base", "main"];
 
 /// The words in which a report describes a field instead of naming it.
-const EFFECTS: [(&str, &str); 2] = [
-    ("hibernation", "hibernat"),
-    ("autoUpdate", "automatic updates"),
-];
+const EFFECTS: [(&str, &str); 2] =
+    [("hibernation", "hibernat"), ("autoUpdate", "automatic updates")];
 
 /// The scalars of the Gardener objects, by the object's position and the field's path.
 type Fields = BTreeMap<String, String>;
 
 fn parse(text: &str) -> Vec<Value> {
     let documents = yaml::read(text);
-    let values = documents
-        .iter()
-        .filter_map(|document| Some(document.tree.to_json(document.tree.root()?)));
+    let values =
+        documents.iter().filter_map(|document| Some(document.tree.to_json(document.tree.root()?)));
     values.collect()
 }
 
 fn run(directory: &Path, program: &str, args: &[&str]) -> Option<String> {
-    let output = Command::new(program)
-        .args(args)
-        .current_dir(directory)
-        .output()
-        .expect(program);
-    output
-        .status
-        .success()
-        .then(|| String::from_utf8(output.stdout).unwrap())
+    let output = Command::new(program).args(args).current_dir(directory).output().expect(program);
+    output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
 }
 
 /// Returns `None` if the deployment fails.
@@ -88,9 +75,8 @@ fn render(directory: &Path, deployment: &Deployment) -> Option<String> {
         }
         Flux(path) => {
             let objects = parse(&fs::read_to_string(directory.join(path)).ok()?);
-            let outputs = objects
-                .iter()
-                .map(|object| reconcile(directory, object, &objects[0]["data"]));
+            let outputs =
+                objects.iter().map(|object| reconcile(directory, object, &objects[0]["data"]));
             Some(outputs.collect::<Option<Vec<_>>>()?.join("\n---\n"))
         }
     }
@@ -102,11 +88,7 @@ fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<Stri
     if let Some(chart) = spec["chart"]["spec"]["chart"].as_str() {
         scratch.write("values.json", spec["values"].to_string());
         let chart = directory.join(chart);
-        return run(
-            scratch.path(),
-            "helm",
-            &["template", chart.to_str()?, "-f", "values.json"],
-        );
+        return run(scratch.path(), "helm", &["template", chart.to_str()?, "-f", "values.json"]);
     }
     let Some(path) = spec["path"].as_str().filter(|_| spec["patches"].is_array()) else {
         return Some(String::new());
@@ -118,10 +100,7 @@ fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<Stri
     let substitute = |found: &Captures<'_>| {
         let sources = [&spec["postBuild"]["substitute"], variables];
         let value = sources.iter().find_map(|source| source[&found[1]].as_str());
-        value
-            .or(found.get(2).map(|default| default.as_str()))
-            .unwrap_or_default()
-            .to_owned()
+        value.or(found.get(2).map(|default| default.as_str())).unwrap_or_default().to_owned()
     };
     let variable = Regex::new(r"\$\{(\w+)(?::=([^}]*))?\}").unwrap();
     Some(variable.replace_all(&built, substitute).into_owned())
@@ -129,20 +108,14 @@ fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<Stri
 
 /// Renders the source of an Application or a filled ApplicationSet, as Argo CD does.
 fn sync(directory: &Path, object: &Value) -> Option<String> {
-    let spec = object
-        .pointer("/spec/template/spec")
-        .unwrap_or(&object["spec"]);
+    let spec = object.pointer("/spec/template/spec").unwrap_or(&object["spec"]);
     let (source, scratch) = (&spec["source"], Dir::new());
     let Some(path) = source["path"].as_str() else {
         return Some(String::new());
     };
     if let Some(parameter) = source.pointer("/helm/parameters/0") {
         scratch.write("values.json", source["helm"]["valuesObject"].to_string());
-        let set = format!(
-            "--set={}={}",
-            parameter["name"].as_str()?,
-            parameter["value"].as_str()?
-        );
+        let set = format!("--set={}={}", parameter["name"].as_str()?, parameter["value"].as_str()?);
         let chart = directory.join(path);
         return run(
             scratch.path(),
@@ -231,30 +204,21 @@ fn check(dir: &Dir, input: &[&str]) -> Report {
 /// Returns what is wrong with the report of a change.
 fn find_mistake(old: &Fields, new: Option<&Fields>, report: &Report) -> Option<String> {
     let Some(new) = new.filter(|new| *new != old) else {
-        return report
-            .is_green
-            .then(|| "no object changes, but the verdict is green".to_owned());
+        return report.is_green.then(|| "no object changes, but the verdict is green".to_owned());
     };
     if report.has_unrendered_edit {
         return Some("an object changes, but the edit is called unrendered".to_owned());
     }
     let paths = old.keys().chain(new.keys());
-    let changed: Vec<&String> = paths
-        .filter(|path| old.get(*path) != new.get(*path))
-        .collect();
+    let changed: Vec<&String> = paths.filter(|path| old.get(*path) != new.get(*path)).collect();
     let text = report.text.to_lowercase();
     let is_named = |path: &&String| {
         let key = path.rsplit('/').next().unwrap().split('[').next().unwrap();
         // A short value could appear by chance.
         let values = [old.get(*path), new.get(*path)].into_iter().flatten();
-        let mut names = values
-            .map(String::as_str)
-            .filter(|value| value.len() > 2)
-            .chain([key]);
+        let mut names = values.map(String::as_str).filter(|value| value.len() > 2).chain([key]);
         names.any(|name| text.contains(&name.to_lowercase()))
-            || EFFECTS
-                .iter()
-                .any(|(field, effect)| path.contains(field) && text.contains(effect))
+            || EFFECTS.iter().any(|(field, effect)| path.contains(field) && text.contains(effect))
     };
     (!changed.iter().any(is_named)).then(|| format!("the report does not name {changed:?}"))
 }
@@ -267,10 +231,7 @@ fn write_rendered(
     directory: &str,
 ) -> Option<()> {
     for (index, deployment) in deployments.iter().enumerate() {
-        output.write(
-            &format!("{directory}/{index}.yaml"),
-            render(dir.path(), deployment)?,
-        );
+        output.write(&format!("{directory}/{index}.yaml"), render(dir.path(), deployment)?);
     }
     Some(())
 }
@@ -297,12 +258,7 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
         let (sample, dir) = (root().join("testdata/mutation").join(layout), Dir::new());
         let mut files = Vec::new();
         for file in files_below(sample.to_str().unwrap()) {
-            let name = file
-                .strip_prefix(&sample)
-                .unwrap()
-                .to_str()
-                .unwrap()
-                .to_owned();
+            let name = file.strip_prefix(&sample).unwrap().to_str().unwrap().to_owned();
             let text = fs::read_to_string(&file).unwrap();
             dir.write(&name, &text);
             // The files in `apps` are other workloads.
@@ -338,19 +294,12 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
                 find_rendered_mistake(&old, new.as_ref().filter(|new| !new.is_empty())?, &output)
             });
             mistakes.extend(mistake.map(|mistake| {
-                format!(
-                    "{layout}/{name}:{}: `{mutated}`: {mistake}\n{}",
-                    index + 1,
-                    report.text
-                )
+                format!("{layout}/{name}:{}: `{mutated}`: {mistake}\n{}", index + 1, report.text)
             }));
             dir.write(name, text);
         }
         for (name, text) in &files {
-            dir.write(
-                name,
-                format!("# A comment.\n\n{}", text.replace(" # harmless", "")),
-            );
+            dir.write(name, format!("# A comment.\n\n{}", text.replace(" # harmless", "")));
         }
         let report = check(&dir, &BRANCH);
         mistakes.extend(

@@ -29,9 +29,7 @@ fn assert_outcomes(dir: &Dir, cases: &[(Edit<'_>, Outcome)]) {
 }
 
 fn indent(text: &str, prefix: &str) -> String {
-    text.lines()
-        .map(|line| format!("{prefix}{line}\n"))
-        .collect()
+    text.lines().map(|line| format!("{prefix}{line}\n")).collect()
 }
 
 #[test]
@@ -66,10 +64,7 @@ fn an_edit_to_an_inline_object_is_unknown() {
             (("create.sh", "echo done", "echo done # A comment."), Green),
             (("settings.sh", "A=1", "A=2"), Failed),
             (("Makefile", "spec:", "sepc:"), Failed),
-            (
-                (".github/workflows/test.yml", "maximum: 2", "maximum: 0"),
-                Failed,
-            ),
+            ((".github/workflows/test.yml", "maximum: 2", "maximum: 0"), Failed),
             ((".github/workflows/test.yml", "@v4", "@v5"), Incomplete),
             (("create.py", "'eu'", "'us'"), Failed),
             (("new.sh", "", &script), Failed),
@@ -93,43 +88,21 @@ fn an_edit_to_the_variable_of_a_template_is_unknown() {
             "role/tasks/main.yml",
             "- name: Apply\n  template: {src: shoot.yaml.j2}\n  loop: '{{ clusters }}'\n",
         ),
-        (
-            "role/defaults/main.yml",
-            "shoot_version: '1.{{ minor }}.4'\nminor: 33\nretries: 3\n",
-        ),
+        ("role/defaults/main.yml", "shoot_version: '1.{{ minor }}.4'\nminor: 33\nretries: 3\n"),
         ("group_vars/all.yml", "clusters:\n- name: api\n"),
         ("terraform/main.tf", &terraform),
-        (
-            "terraform/live.tfvars",
-            "release = \"1.33.4\"\nbucket = \"a\"\n",
-        ),
-        (
-            "package.json",
-            "{\n  \"name\": \"a\",\n  \"release\": 1\n}\n",
-        ),
+        ("terraform/live.tfvars", "release = \"1.33.4\"\nbucket = \"a\"\n"),
+        ("package.json", "{\n  \"name\": \"a\",\n  \"release\": 1\n}\n"),
     ]);
     assert_outcomes(
         &dir,
         &[
             (("role/defaults/main.yml", "}}.4", "}}.5"), Failed),
             (("role/defaults/main.yml", "minor: 33", "minor: 3"), Failed),
-            (
-                ("role/defaults/main.yml", "retries: 3", "retries: 4"),
-                Green,
-            ),
+            (("role/defaults/main.yml", "retries: 3", "retries: 4"), Green),
             (("group_vars/all.yml", "api", "other"), Failed),
-            (
-                ("role/tasks/main.yml", "name: Apply", "name: Create"),
-                Green,
-            ),
-            (
-                (
-                    "role/templates/shoot.yaml.j2",
-                    "spec:",
-                    "{# A comment. #}\nspec:",
-                ),
-                Green,
-            ),
+            (("role/tasks/main.yml", "name: Apply", "name: Create"), Green),
+            (("role/templates/shoot.yaml.j2", "spec:", "{# A comment. #}\nspec:"), Green),
             (("terraform/live.tfvars", "1.33.4", "1.3.4"), Failed),
             (("terraform/live.tfvars", "\"a\"", "\"b\""), Green),
             (("package.json", "1", "2"), Green),

@@ -20,10 +20,7 @@ fn reports() -> Vec<(String, String)> {
 fn reports_are_short_and_their_locations_are_files() {
     let reports = reports();
     assert!(reports.len() >= 15);
-    for (_, report) in reports
-        .iter()
-        .filter(|(arguments, _)| !arguments.contains("--format"))
-    {
+    for (_, report) in reports.iter().filter(|(arguments, _)| !arguments.contains("--format")) {
         let limit = if report.starts_with('✗') { 60 } else { 30 };
         assert!(report.lines().count() <= limit, "{report}");
         assert!(!report.contains("#CloudProfile/"), "{report}");
@@ -33,14 +30,9 @@ fn reports_are_short_and_their_locations_are_files() {
 #[test]
 fn the_readme_shows_the_routine_release_in_25_lines() {
     let reports = reports();
-    let (_, release) = reports
-        .iter()
-        .find(|(arguments, _)| arguments == " --now 2027-01-11")
-        .unwrap();
+    let (_, release) =
+        reports.iter().find(|(arguments, _)| arguments == " --now 2027-01-11").unwrap();
     assert!(release.lines().count() <= 25, "{release}");
     let readme = std::fs::read_to_string(root().join("README.md")).unwrap();
-    assert!(
-        readme.contains(release),
-        "README.md should show:\n{release}"
-    );
+    assert!(readme.contains(release), "README.md should show:\n{release}");
 }

@@ -33,10 +33,7 @@ landscapes:
     for file in ["live/web.yaml", "live.yaml"] {
         fs::remove_file(dir.path().join(file)).unwrap();
     }
-    assert_eq!(
-        Vec::from_iter(failures(&dir)),
-        ["deletionRejected", "shootRemoved"]
-    );
+    assert_eq!(Vec::from_iter(failures(&dir)), ["deletionRejected", "shootRemoved"]);
 }
 
 #[test]
@@ -46,11 +43,7 @@ fn a_shoot_may_move_out_of_a_removed_landscape() {
     let api = shoot("1.33.4").replace("name: web", "name: api");
     let dir = repository(&[(".cpcap.yaml", &config), ("old/api.yaml", &api)]);
     dir.write(".cpcap.yaml", kept);
-    fs::rename(
-        dir.path().join("old/api.yaml"),
-        dir.path().join("garden/api.yaml"),
-    )
-    .unwrap();
+    fs::rename(dir.path().join("old/api.yaml"), dir.path().join("garden/api.yaml")).unwrap();
     let report = check(&dir);
     assert!(report.contains("its objects are not compared"), "{report}");
 }
@@ -67,10 +60,7 @@ fn a_removed_pool_is_located_in_the_manifest() {
     ]);
     dir.write("garden/web.yaml", &web);
     let report = check(&dir);
-    assert!(
-        report.contains("the pool is removed (garden/web.yaml:"),
-        "{report}"
-    );
+    assert!(report.contains("the pool is removed (garden/web.yaml:"), "{report}");
     assert!(!report.contains("(live.yaml:"), "{report}");
 }
 
@@ -97,10 +87,7 @@ spec:
 fn an_unlisted_shoot_is_located_in_the_kustomization() {
     let kustomization = "resources:\n- web.yaml\n- profile.yaml\n";
     let dir = repository(&[("garden/kustomization.yaml", kustomization)]);
-    dir.write(
-        "garden/kustomization.yaml",
-        kustomization.replace("- web.yaml\n", ""),
-    );
+    dir.write("garden/kustomization.yaml", kustomization.replace("- web.yaml\n", ""));
     let report = check(&dir);
     assert!(
         report.contains("removed Shoot garden-shop/web (garden/kustomization.yaml:2"),

@@ -13,17 +13,12 @@ const PRINT_ARGUMENTS: &str = "echo \"$@\" >&2; exit 1";
 fn load_error(dir: &Dir, (program, script): (&str, &str), args: &[&str]) -> String {
     let bin = Dir::with(&[("script", &format!("#!/bin/sh\n{script}\n"))]);
     // A file that this process wrote can still be open in a child that another test has forked.
-    let copied = std::process::Command::new("cp")
-        .args(["script", program])
-        .current_dir(bin.path())
-        .status();
+    let copied =
+        std::process::Command::new("cp").args(["script", program]).current_dir(bin.path()).status();
     assert!(copied.unwrap().success());
     fs::set_permissions(bin.path().join(program), fs::Permissions::from_mode(0o755)).unwrap();
-    let ran = dir.run_with(
-        &[&["lint"], args].concat(),
-        "",
-        &[("PATH", bin.path().to_str().unwrap())],
-    );
+    let ran =
+        dir.run_with(&[&["lint"], args].concat(), "", &[("PATH", bin.path().to_str().unwrap())]);
     assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""));
     ran.stderr
         .strip_prefix("cpcap: cannot load landscape `live`: ")
@@ -33,10 +28,7 @@ fn load_error(dir: &Dir, (program, script): (&str, &str), args: &[&str]) -> Stri
 }
 
 fn overlay(kustomization: &str) -> Dir {
-    Dir::with(&[
-        (".cpcap.yaml", KUSTOMIZE),
-        ("live/kustomization.yaml", kustomization),
-    ])
+    Dir::with(&[(".cpcap.yaml", KUSTOMIZE), ("live/kustomization.yaml", kustomization)])
 }
 
 #[test]
@@ -47,20 +39,13 @@ fn kustomize_falls_back_to_kubectl() {
         ("kubectl", "`kubectl` failed: kustomize ./live"),
         ("helm", "`kustomize` was not found in PATH"),
     ] {
-        assert_eq!(
-            load_error(&dir, (installed, PRINT_ARGUMENTS), &[]),
-            expected
-        );
+        assert_eq!(load_error(&dir, (installed, PRINT_ARGUMENTS), &[]), expected);
     }
 }
 
 #[test]
 fn helm_gets_a_fixed_argument_list() {
-    let dir = Dir::with(&[
-        ("--chart/Chart.yaml", "name: chart"),
-        ("a.yaml", ""),
-        ("a,b.yaml", ""),
-    ]);
+    let dir = Dir::with(&[("--chart/Chart.yaml", "name: chart"), ("a.yaml", ""), ("a,b.yaml", "")]);
     for (values, expected) in [
         (
             "a.yaml",
@@ -69,14 +54,8 @@ fn helm_gets_a_fixed_argument_list() {
          core.gardener.cloud/v1beta1/CloudProfile,core.gardener.cloud/v1beta1/NamespacedCloudProfile,\
          core.gardener.cloud/v1beta1/Shoot,example.com/v1 --kube-version=1.33.0 --values=./a.yaml",
         ),
-        (
-            "a,b.yaml",
-            "Helm does not support commas or quotes in the file name `a,b.yaml`",
-        ),
-        (
-            "../a.yaml",
-            "`../a.yaml` is absolute or outside the repository",
-        ),
+        ("a,b.yaml", "Helm does not support commas or quotes in the file name `a,b.yaml`"),
+        ("../a.yaml", "`../a.yaml` is absolute or outside the repository"),
     ] {
         dir.write(
             ".cpcap.yaml",
@@ -93,11 +72,7 @@ fn helm_gets_a_fixed_argument_list() {
 fn time_and_output_are_limited() {
     let dir = overlay("resources: []");
     assert_eq!(
-        load_error(
-            &dir,
-            ("kustomize", "exec /bin/sleep 60"),
-            &["--render-timeout", "0"]
-        ),
+        load_error(&dir, ("kustomize", "exec /bin/sleep 60"), &["--render-timeout", "0"]),
         "`kustomize` did not finish within 0s; raise the limit with --render-timeout"
     );
     assert_eq!(
@@ -112,10 +87,7 @@ fn time_and_output_are_limited() {
 
 #[test]
 fn remote_references_require_a_flag() {
-    let (url, mock) = (
-        "https://example.invalid/base",
-        ("kustomize", PRINT_ARGUMENTS),
-    );
+    let (url, mock) = ("https://example.invalid/base", ("kustomize", PRINT_ARGUMENTS));
     for kustomization in [
         "resources: ['URL']",
         "Components: ['URL']",
@@ -130,10 +102,7 @@ fn remote_references_require_a_flag() {
             load_error(&dir, mock, &[]),
             format!("`{url}` is remote; use --allow-remote if you trust it")
         );
-        assert_eq!(
-            load_error(&dir, mock, &["--allow-remote"]),
-            "`kustomize` failed: build ./live"
-        );
+        assert_eq!(load_error(&dir, mock, &["--allow-remote"]), "`kustomize` failed: build ./live");
     }
 }
 
@@ -166,10 +135,7 @@ fn copies_are_private_and_do_not_survive_a_signal() {
     assert!(modes.contains("drwx------"), "{modes}");
     // The mock signals the cpcap that started it.
     let (bin, temporary) = (Dir::new(), Dir::new());
-    bin.write(
-        "script",
-        "#!/bin/sh\nkill -TERM $PPID\nexec /bin/sleep 60\n",
-    );
+    bin.write("script", "#!/bin/sh\nkill -TERM $PPID\nexec /bin/sleep 60\n");
     let installed = std::process::Command::new("install")
         .args(["script", "kustomize"])
         .current_dir(bin.path())

@@ -63,12 +63,7 @@ pub(super) fn assert_edit(dir: &Dir, (file, from, to): (&str, &str, &str), expec
     assert!(text.contains(from), "{file} lacks {from}");
     dir.write(file, text.replace(from, to));
     let report = || dir.run(&["check", "--base", "main"]).stdout;
-    assert_eq!(
-        Vec::from_iter(failures(dir)),
-        expected,
-        "{file}: {to}\n{}",
-        report()
-    );
+    assert_eq!(Vec::from_iter(failures(dir)), expected, "{file}: {to}\n{}", report());
     dir.write(file, text);
 }
 
@@ -140,14 +135,8 @@ fn an_unchanged_file_matters_only_if_it_may_hide_a_user() {
     for file in [
         ("team/other.yaml", shoot("1.32.9").as_str()),
         ("team/other.yaml.j2", shoot("{{ version }}").as_str()),
-        (
-            "cluster/garden.yaml",
-            flux_kustomization("garden", "garden", patch).as_str(),
-        ),
-        (
-            "garden/kustomization.yaml",
-            format!("resources: [web.yaml]\n{patch}").as_str(),
-        ),
+        ("cluster/garden.yaml", flux_kustomization("garden", "garden", patch).as_str()),
+        ("garden/kustomization.yaml", format!("resources: [web.yaml]\n{patch}").as_str()),
     ] {
         let dir = repository(&[(".cpcap.yaml", config), ("empty.yaml", ""), file]);
         assert_edit(&dir, RESIZE, &[]);
@@ -168,16 +157,10 @@ fn a_nested_checkout_may_hide_a_user_until_it_is_passed_as_context() {
 #[test]
 fn unrelated_sources_never_fail_the_check() {
     let dir = repository(&[
-        (
-            "addon/kustomization.yaml",
-            "resources: ['https://example.invalid/v1/install.yaml']\n",
-        ),
+        ("addon/kustomization.yaml", "resources: ['https://example.invalid/v1/install.yaml']\n"),
         ("broken/kustomization.yaml", "resources: [a\n"),
         ("chart/Chart.yaml", CHART),
-        (
-            "chart/values.yaml",
-            "# Not for kind: Shoot\nmachineImages: []\n",
-        ),
+        ("chart/values.yaml", "# Not for kind: Shoot\nmachineImages: []\n"),
         ("chart/templates/settings.yaml", CONFIG_MAP),
     ]);
     for edit in [
@@ -212,20 +195,11 @@ fn a_failing_source_stops_only_the_changes_that_touch_it() {
 #[ignore = "slow sweep"]
 fn a_change_in_a_large_monorepo_gets_a_short_report() {
     let dir = repository(&[
-        (
-            "cluster/root.yaml",
-            &flux_kustomization("root", "cluster", ""),
-        ),
-        (
-            "cluster/garden.yaml",
-            &flux_kustomization("garden", "garden", ""),
-        ),
+        ("cluster/root.yaml", &flux_kustomization("root", "cluster", "")),
+        ("cluster/garden.yaml", &flux_kustomization("garden", "garden", "")),
     ]);
     for number in 0..250 {
-        let (chart, overlay) = (
-            format!("charts/app{number}"),
-            format!("overlays/app{number}"),
-        );
+        let (chart, overlay) = (format!("charts/app{number}"), format!("overlays/app{number}"));
         dir.write(&format!("{chart}/Chart.yaml"), CHART);
         dir.write(&format!("{chart}/values.yaml"), "global: {region: eu}\n");
         dir.write(&format!("{chart}/templates/settings.yaml"), CONFIG_MAP);
@@ -240,34 +214,22 @@ fn a_change_in_a_large_monorepo_gets_a_short_report() {
     }
     commit(&dir);
     dir.write("charts/app7/values.yaml", "global: {region: us}\n");
-    dir.write(
-        "overlays/app7/settings.yaml",
-        CONFIG_MAP.replace("settings", "other"),
-    );
+    dir.write("overlays/app7/settings.yaml", CONFIG_MAP.replace("settings", "other"));
     // No renderer may be needed.
     let run = |format| {
-        dir.run_with(
-            &["check", "--base", "main", "-f", format],
-            "",
-            &[("PATH", "/nonexistent")],
-        )
+        dir.run_with(&["check", "--base", "main", "-f", format], "", &[("PATH", "/nonexistent")])
     };
     let ran = run("human");
     assert!(
-        ran.stdout
-            .starts_with("✓ Passed: no Gardener object changed\n"),
+        ran.stdout.starts_with("✓ Passed: no Gardener object changed\n"),
         "{}{}",
         ran.stdout,
         ran.stderr
     );
     assert!(ran.stdout.lines().count() <= 3, "{}", ran.stdout);
     let report: Value = serde_json::from_str(&run("json").stdout).unwrap();
-    let decisions: Vec<&Value> = report["files"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|file| &file["decision"])
-        .collect();
+    let decisions: Vec<&Value> =
+        report["files"].as_array().unwrap().iter().map(|file| &file["decision"]).collect();
     assert_eq!(decisions, ["unrelated", "unrelated"]);
 }
 
@@ -279,12 +241,7 @@ fn a_tag_cannot_replace_the_remote_branch() {
     commit(&dir);
     git(&dir, &["tag", "origin/main"]);
     assert_eq!(dir.run(&["check", "--base", "origin/main"]).exit.code(), 1);
-    assert_eq!(
-        dir.run_with(&["check"], "", &[("GITHUB_BASE_REF", "main")])
-            .exit
-            .code(),
-        1
-    );
+    assert_eq!(dir.run_with(&["check"], "", &[("GITHUB_BASE_REF", "main")]).exit.code(), 1);
 }
 
 #[test]
@@ -300,26 +257,15 @@ fn helm_renders_as_the_deployment_does() {
     let dir = chart_repository(&[
         (".cpcap.yaml", &config),
         ("a.yaml", "version: 1.32.9\n"),
-        (
-            "chart/Chart.yaml",
-            &format!("{CHART}kubeVersion: '>=1.20.0-0 <1.22.0-0'\n"),
-        ),
+        ("chart/Chart.yaml", &format!("{CHART}kubeVersion: '>=1.20.0-0 <1.22.0-0'\n")),
         ("chart/templates/shoot.yaml", &guarded),
         ("chart/values-unused.yaml", "version: 1.33.4\n"),
     ]);
     assert_edit(&dir, ("a.yaml", "1.32.9", "1.33.4"), &[]);
-    assert_edit(
-        &dir,
-        ("chart/values-unused.yaml", "1.33.4", "1.32.9"),
-        &[UNKNOWN],
-    );
+    assert_edit(&dir, ("chart/values-unused.yaml", "1.33.4", "1.32.9"), &[UNKNOWN]);
     // Without their namespaces, the two Shoots would seem to have swapped places.
     dir.write("a.yaml", "version: 1.33.4\n");
-    assert_edit(
-        &dir,
-        ("chart/values.yaml", "1.33.4", "1.32.9"),
-        &[DOWNGRADE],
-    );
+    assert_edit(&dir, ("chart/values.yaml", "1.33.4", "1.32.9"), &[DOWNGRADE]);
 }
 
 #[test]
@@ -332,24 +278,15 @@ fn packaged_dependencies_follow_their_range_and_lock() {
     };
     let umbrella = |range: &str| CHART.replace("chart", "umbrella") + &dependency(range);
     let dir = chart_repository(&[
-        (
-            ".cpcap.yaml",
-            &(landscape("{helm: {chart: umbrella}}") + "exclude: [/chart]\n"),
-        ),
+        (".cpcap.yaml", &(landscape("{helm: {chart: umbrella}}") + "exclude: [/chart]\n")),
         (".gitignore", "*.tgz\n"),
         ("umbrella/Chart.yaml", &umbrella("~1.0.0")),
         ("umbrella/values.yaml", "chart: {version: 1.33.4}\n"),
     ]);
     let mut package = std::process::Command::new("helm");
-    package
-        .args(["package", "chart", "-d", "umbrella/charts"])
-        .current_dir(dir.path());
+    package.args(["package", "chart", "-d", "umbrella/charts"]).current_dir(dir.path());
     assert!(package.output().unwrap().status.success());
-    assert_edit(
-        &dir,
-        ("umbrella/values.yaml", "1.33.4", "1.32.9"),
-        &[DOWNGRADE],
-    );
+    assert_edit(&dir, ("umbrella/values.yaml", "1.33.4", "1.32.9"), &[DOWNGRADE]);
     dir.write("umbrella/Chart.lock", dependency("1.0.0"));
     dir.write("umbrella/Chart.yaml", umbrella("~1.1.0"));
     assert_eq!(
@@ -363,18 +300,13 @@ fn packaged_dependencies_follow_their_range_and_lock() {
 #[ignore = "requires helm"]
 fn a_repair_and_an_adoption_pass() {
     let config = landscape("{helm: {chart: chart}}");
-    let dir = chart_repository(&[
-        (".cpcap.yaml", &config),
-        ("chart/templates/broken.yaml", "{{ broken"),
-    ]);
+    let dir =
+        chart_repository(&[(".cpcap.yaml", &config), ("chart/templates/broken.yaml", "{{ broken")]);
     assert_edit(&dir, ("chart/templates/broken.yaml", "{{ broken", ""), &[]);
 
     let dir = chart_repository(&[("chart/values.yaml", "")]);
     dir.write("live.yaml", "version: 1.99.0\n");
-    dir.write(
-        ".cpcap.yaml",
-        landscape("{helm: {chart: chart, values: [live.yaml]}}"),
-    );
+    dir.write(".cpcap.yaml", landscape("{helm: {chart: chart, values: [live.yaml]}}"));
     assert_eq!(failures(&dir).len(), 0);
 }
 

@@ -27,19 +27,10 @@ fn other_shoot() -> String {
 fn flux_repository(dependencies: &str) -> Dir {
     let shoots = flux_kustomization("shoots", "shoots", &format!("dependsOn: [{dependencies}]"));
     repository(&[
-        (
-            "cluster/sync.yaml",
-            &flux_kustomization("flux-system", "cluster", ""),
-        ),
-        (
-            "cluster/garden.yaml",
-            &flux_kustomization("garden", "garden", "prune: true"),
-        ),
+        ("cluster/sync.yaml", &flux_kustomization("flux-system", "cluster", "")),
+        ("cluster/garden.yaml", &flux_kustomization("garden", "garden", "prune: true")),
         ("cluster/shoots.yaml", &shoots),
-        (
-            "cluster/infra.yaml",
-            &flux_kustomization("infra", "infra", ""),
-        ),
+        ("cluster/infra.yaml", &flux_kustomization("infra", "infra", "")),
         ("infra/dns.yaml", &flux_kustomization("dns", "dns", "")),
         ("shoots/api.yaml", &other_shoot()),
     ])
@@ -50,15 +41,9 @@ fn argo_repository(shoots: &str) -> Dir {
     let confirmed = "name: api\n  annotations: {confirmation.gardener.cloud/deletion: 'true'}";
     repository(&[
         ("root.yaml", &application("root", "path: apps", PRUNE)),
-        (
-            "apps/garden.yaml",
-            &application("garden", "path: garden", PRUNE),
-        ),
+        ("apps/garden.yaml", &application("garden", "path: garden", PRUNE)),
         ("apps/shoots.yaml", shoots),
-        (
-            "shoots/api.yaml",
-            &other_shoot().replace("name: api", confirmed),
-        ),
+        ("shoots/api.yaml", &other_shoot().replace("name: api", confirmed)),
     ])
 }
 
@@ -74,20 +59,11 @@ fn application_set(spec: &str, source: &str) -> String {
 fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
     let argo = argo_repository(&application_set("", "path: shoots"));
     let configured = argo_repository(&application_set("", "path: shoots"));
-    configured.write(
-        ".cpcap.yaml",
-        "landscapes: [{name: live, sources: [{argo-cd: .}]}]",
-    );
+    configured.write(".cpcap.yaml", "landscapes: [{name: live, sources: [{argo-cd: .}]}]");
     super::commit(&configured);
-    for (dir, directory) in [
-        (flux_repository(""), "cluster"),
-        (argo, "apps"),
-        (configured, "apps"),
-    ] {
-        let (file, renamed) = (
-            format!("{directory}/shoots.yaml"),
-            format!("{directory}/x.yaml"),
-        );
+    for (dir, directory) in [(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")]
+    {
+        let (file, renamed) = (format!("{directory}/shoots.yaml"), format!("{directory}/x.yaml"));
         git(&dir, &["mv", &file, &renamed]);
         assert!(check(&dir).starts_with('✓'), "{}", check(&dir));
         fs::create_dir(dir.path().join("archive")).unwrap();
@@ -107,15 +83,8 @@ fn renaming_an_application_set_deletes_its_applications() {
         let dir = argo_repository(&set);
         dir.write("apps/shoots.yaml", set.replace("fleet", "teams"));
         let report = check(&dir);
-        assert_eq!(
-            failures(&dir).contains("shootRenamed"),
-            is_deleted,
-            "{report}"
-        );
-        assert_eq!(
-            report.contains("ApplicationSet `fleet` deletes"),
-            is_deleted
-        );
+        assert_eq!(failures(&dir).contains("shootRenamed"), is_deleted, "{report}");
+        assert_eq!(report.contains("ApplicationSet `fleet` deletes"), is_deleted);
     }
 }
 
@@ -124,58 +93,19 @@ fn a_dependency_that_the_change_breaks_is_reported() {
     let dir = flux_repository("{name: garden}, {name: dns}, {name: external}");
     let (garden, shoots) = ("cluster/garden.yaml", "cluster/shoots.yaml");
     for (edit, expected, is_failure) in [
-        (
-            (shoots, "{name: garden}", "{name: gardn}"),
-            "does not deploy",
-            false,
-        ),
-        (
-            (shoots, "{name: garden}", "{name: garden, namespace: x}"),
-            "does not deploy",
-            false,
-        ),
-        (
-            (garden, "name: garden", "name: base"),
-            "removes or renames",
-            true,
-        ),
-        (
-            ("infra/dns.yaml", "name: dns", "name: bind"),
-            "removes or renames",
-            true,
-        ),
-        (
-            (garden, "prune: true", "dependsOn: [{name: shoots}]"),
-            "a cycle",
-            true,
-        ),
-        (
-            (garden, "prune: true", "dependsOn: [{name: dns}]"),
-            "",
-            false,
-        ),
-        (
-            (
-                "cluster/infra.yaml",
-                "interval: 10m",
-                "dependsOn: [{name: x}]",
-            ),
-            "",
-            false,
-        ),
+        ((shoots, "{name: garden}", "{name: gardn}"), "does not deploy", false),
+        ((shoots, "{name: garden}", "{name: garden, namespace: x}"), "does not deploy", false),
+        ((garden, "name: garden", "name: base"), "removes or renames", true),
+        (("infra/dns.yaml", "name: dns", "name: bind"), "removes or renames", true),
+        ((garden, "prune: true", "dependsOn: [{name: shoots}]"), "a cycle", true),
+        ((garden, "prune: true", "dependsOn: [{name: dns}]"), "", false),
+        (("cluster/infra.yaml", "interval: 10m", "dependsOn: [{name: x}]"), "", false),
         (("shoots/api.yaml", "maximum: ", "maximum: 1"), "", false),
     ] {
         let report = check_edits(&dir, &[edit]);
         let found = messages(&report, NOT_APPLIED);
-        assert_eq!(
-            found.len(),
-            usize::from(!expected.is_empty()),
-            "{edit:?}: {found:?}"
-        );
-        assert!(
-            found.iter().all(|text| text.contains(expected)),
-            "{found:?}"
-        );
+        assert_eq!(found.len(), usize::from(!expected.is_empty()), "{edit:?}: {found:?}");
+        assert!(found.iter().all(|text| text.contains(expected)), "{found:?}");
         assert_eq!(fails(&report), is_failure, "{edit:?}");
     }
 }
@@ -193,33 +123,16 @@ fn a_new_shoot_that_nothing_deploys_is_noted_unless_others_are_applied_by_hand()
 
 #[test]
 fn a_mistake_in_a_unit_is_one_finding_and_deletes_nothing() {
-    let (flux, argo) = (
-        flux_repository(""),
-        argo_repository(&application_set("", "path: shoots")),
-    );
-    git(
-        &argo,
-        &[
-            "remote",
-            "add",
-            "origin",
-            "https://git.example/acme/garden.git",
-        ],
-    );
+    let (flux, argo) = (flux_repository(""), argo_repository(&application_set("", "path: shoots")));
+    git(&argo, &["remote", "add", "origin", "https://git.example/acme/garden.git"]);
     let source = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\n\
                   metadata: {name: flux-system, namespace: flux-system}\nspec: {url: 'https://git.example/acme/garden'}\n";
     flux.write("cluster/source.yaml", source);
     super::commit(&flux);
     let set = "apps/shoots.yaml";
     for (dir, edit) in [
-        (
-            &flux,
-            ("cluster/shoots.yaml", "path: shoots", "path: shots"),
-        ),
-        (
-            &flux,
-            ("cluster/shoots.yaml", "name: flux-system}", "name: flux}"),
-        ),
+        (&flux, ("cluster/shoots.yaml", "path: shoots", "path: shots")),
+        (&flux, ("cluster/shoots.yaml", "name: flux-system}", "name: flux}")),
         (&argo, (set, "path: shoots", "path: shots")),
         (&argo, (set, "acme/garden", "acme/other")),
         (&argo, (set, "{team: a}", "{team: a}, {team: a}")),
@@ -250,30 +163,14 @@ fn a_fork_is_told_to_add_the_remote() {
         ("apps/web.yaml", &application("web", source, PRUNE)),
         ("env/web.yaml", "version: 1.33.4\n"),
     ]);
-    git(
-        &dir,
-        &[
-            "remote",
-            "add",
-            "origin",
-            "https://git.example/me/garden.git",
-        ],
-    );
+    git(&dir, &["remote", "add", "origin", "https://git.example/me/garden.git"]);
     dir.write("env/web.yaml", "version: 1.32.9\n");
     let report = check_edits(&dir, &[]).to_string();
     assert!(
         report.contains("which is not a git remote") && !report.contains("- argo-cd"),
         "{report}"
     );
-    git(
-        &dir,
-        &[
-            "remote",
-            "add",
-            "upstream",
-            "https://git.example/acme/garden.git",
-        ],
-    );
+    git(&dir, &["remote", "add", "upstream", "https://git.example/acme/garden.git"]);
     dir.write("env/web.yaml", "version: 1.32.9\n");
     assert!(failures(&dir).contains(super::sources::DOWNGRADE));
 }
@@ -286,11 +183,7 @@ fn a_key_that_no_generator_has_is_named() {
     let report = check_edits(&dir, &[("set.yaml", "1.33.4", "{{k8s}}")]);
     assert!(messages(&report, UNKNOWN)[0].ends_with("has no parameter for `{{ k8s }}`"));
     dir.write("set.yaml", set.replace("1.33.4", "[a"));
-    assert!(
-        check(&dir).contains("the deployer's values"),
-        "{}",
-        check(&dir)
-    );
+    assert!(check(&dir).contains("the deployer's values"), "{}", check(&dir));
 }
 
 #[test]
@@ -306,10 +199,7 @@ fn init_finds_values_files_that_set_only_a_name() {
     ]);
     dir.run(&["init"]);
     let config = fs::read_to_string(dir.path().join(".cpcap.yaml")).unwrap();
-    assert!(
-        config.contains("clusters/*") && !config.contains("ci/lint"),
-        "{config}"
-    );
+    assert!(config.contains("clusters/*") && !config.contains("ci/lint"), "{config}");
     super::commit(&dir);
     git(&dir, &["rm", "-q", "clusters/web.yaml"]);
     assert!(check(&dir).contains("removed Shoot garden-shop/web"));

@@ -47,17 +47,11 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
             output.contains("`--with FILE`") && output.contains("Could not be checked"),
             "{output}"
         );
-        assert!(
-            !output.contains("would accept this change") && !output.contains('✅'),
-            "{output}"
-        );
+        assert!(!output.contains("would accept this change") && !output.contains('✅'), "{output}");
     }
     let findings = json(SHOOT, &new, &[]);
     assert_eq!(
-        (
-            findings["unchecked"][0]["rule"].as_str(),
-            findings["exitCode"].as_u64()
-        ),
+        (findings["unchecked"][0]["rule"].as_str(), findings["exitCode"].as_u64()),
         (Some("shoot/unknown-profile"), Some(0))
     );
     let with = json(SHOOT, &new, &[("profile.yaml", PROFILE)]);
@@ -83,20 +77,10 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
 fn a_child_with_a_missing_parent_is_not_reported_as_accepted() {
     let new = CHILD.replace("4152.2.3", "4152.2.4");
     let findings = json(CHILD, &new, &[]);
-    assert_eq!(
-        findings["unchecked"][0]["rule"], "namespaced/unknown-parent",
-        "{findings:#}"
-    );
+    assert_eq!(findings["unchecked"][0]["rule"], "namespaced/unknown-parent", "{findings:#}");
+    assert!(diff(CHILD, &new, &[], &["-f", "markdown"]).stdout.starts_with("### ⚠️"));
     assert!(
-        diff(CHILD, &new, &[], &["-f", "markdown"])
-            .stdout
-            .starts_with("### ⚠️")
-    );
-    assert!(
-        json(CHILD, &new, &[("profile.yaml", PROFILE)])["unchecked"]
-            .as_array()
-            .unwrap()
-            .is_empty()
+        json(CHILD, &new, &[("profile.yaml", PROFILE)])["unchecked"].as_array().unwrap().is_empty()
     );
 }
 
@@ -105,10 +89,7 @@ const BROKEN: &str = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfil
 
 #[test]
 fn unreadable_documents_are_reported_and_not_compared() {
-    for (old, new, at) in [
-        (PROFILE, BROKEN, "new.yaml:5:7"),
-        (BROKEN, PROFILE, "old.yaml:5:7"),
-    ] {
+    for (old, new, at) in [(PROFILE, BROKEN, "new.yaml:5:7"), (BROKEN, PROFILE, "old.yaml:5:7")] {
         for format in formats_but("diff", &["json"]) {
             let ran = diff(old, new, &[], &["-f", &format]);
             assert_eq!(ran.exit.code(), 2);
@@ -131,11 +112,7 @@ fn unreadable_documents_are_reported_and_not_compared() {
         let findings = report(&diff(old, new, &[], &["-f", "json"]).stdout);
         assert_eq!(findings["unreadable"][0]["rule"], "yaml/syntax-error");
         assert_eq!(
-            (
-                &findings["objects"],
-                &findings["refused"],
-                &findings["exitCode"]
-            ),
+            (&findings["objects"], &findings["refused"], &findings["exitCode"]),
             (&json!([]), &json!([]), &json!(2))
         );
     }
@@ -146,21 +123,11 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     let whole = [PROFILE, SHOOT].join("---\n");
     let dir = Dir::with(&[
         ("old.yaml", whole.as_str()),
-        (
-            "new.yaml",
-            &format!("{BROKEN}---\n{}", SHOOT.replace("maximum: 6", "maximum: 5")),
-        ),
+        ("new.yaml", &format!("{BROKEN}---\n{}", SHOOT.replace("maximum: 6", "maximum: 5"))),
     ]);
-    let findings = report(
-        &dir.run(&["diff", "old.yaml", "new.yaml", "-f", "json"])
-            .stdout,
-    );
+    let findings = report(&dir.run(&["diff", "old.yaml", "new.yaml", "-f", "json"]).stdout);
     let objects = findings["objects"].as_array().unwrap();
-    assert_eq!(
-        (objects.len(), &objects[0]["kind"]),
-        (1, &json!("Shoot")),
-        "{findings:#}"
-    );
+    assert_eq!((objects.len(), &objects[0]["kind"]), (1, &json!("Shoot")), "{findings:#}");
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
             .stdout
@@ -172,27 +139,12 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     let dir = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
-        (
-            "b/p.yaml",
-            "apiVersion: core.gardener.cloud/v1beta1\nkind: [\n",
-        ),
+        ("b/p.yaml", "apiVersion: core.gardener.cloud/v1beta1\nkind: [\n"),
         ("b/s.yaml", SHOOT),
     ]);
     let ran = dir.run(&["diff", "a", "b", "-f", "json"]);
-    assert!(
-        report(&ran.stdout)["objects"]
-            .as_array()
-            .unwrap()
-            .is_empty(),
-        "{}",
-        ran.stdout
-    );
-    assert_eq!(
-        ran.stderr.matches("cannot parse").count(),
-        1,
-        "{}",
-        ran.stderr
-    );
+    assert!(report(&ran.stdout)["objects"].as_array().unwrap().is_empty(), "{}", ran.stdout);
+    assert_eq!(ran.stderr.matches("cannot parse").count(), 1, "{}", ran.stderr);
 }
 
 #[test]
@@ -207,10 +159,7 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
     let check = |ran: &crate::common::Ran| {
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);
         let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(
-            output.contains("its finalizer blocks the deletion"),
-            "{output}"
-        );
+        assert!(output.contains("its finalizer blocks the deletion"), "{output}");
         assert!(
             output.contains("move garden-shop/web to another profile")
                 && output.contains("parent of garden-shop/shop"),
@@ -233,29 +182,17 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
         .iter()
         .map(|item| item["name"].as_str().unwrap())
         .collect();
-    assert_eq!(
-        (names, findings["exitCode"].as_u64()),
-        (vec!["web", "shop"], Some(1))
-    );
+    assert_eq!((names, findings["exitCode"].as_u64()), (vec!["web", "shop"], Some(1)));
     // A renamed profile is a different object.
-    dir.write(
-        "b/p.yaml",
-        PROFILE.replace("  name: aws\n", "  name: aws2\n"),
-    );
+    dir.write("b/p.yaml", PROFILE.replace("  name: aws\n", "  name: aws2\n"));
     check(&dir.run(&["diff", "a", "b"]));
     // The referencing objects are removed too.
     let removed = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
-        (
-            "b/q.yaml",
-            PROFILE.replace("name: aws\n", "name: q\n").as_str(),
-        ),
+        ("b/q.yaml", PROFILE.replace("name: aws\n", "name: q\n").as_str()),
     ]);
-    assert_eq!(
-        removed.run(&["diff", "a", "b", "-f", "json"]).exit.code(),
-        0
-    );
+    assert_eq!(removed.run(&["diff", "a", "b", "-f", "json"]).exit.code(), 0);
 }
 
 const LEGACY: &str = r#"apiVersion: core.gardener.cloud/v1beta1
@@ -278,12 +215,7 @@ fn a_pure_migration_is_reported_as_such() {
         "      capabilityFlavors:\n      - architecture: [amd64]\n        boot: [uefi]\n",
         "      architectures: [amd64]\n",
     );
-    let ran = diff(
-        LEGACY,
-        &one,
-        &[("child.yaml", &own)],
-        &["--deny-impact", "flavor"],
-    );
+    let ran = diff(LEGACY, &one, &[("child.yaml", &own)], &["--deny-impact", "flavor"]);
     assert_eq!(ran.exit.code(), 0, "{}", ran.stdout);
     let output = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
@@ -299,27 +231,16 @@ fn a_pure_migration_is_reported_as_such() {
     let several = format!(
         "{LEGACY}  machineCapabilities: [{{name: architecture, values: [amd64, arm64]}}]\n"
     );
-    let output = diff(LEGACY, &several, &[], &[])
-        .stdout
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ");
-    assert!(
-        output.contains("cannot create a new profile because it lists no flavors"),
-        "{output}"
-    );
+    let output =
+        diff(LEGACY, &several, &[], &[]).stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(output.contains("cannot create a new profile because it lists no flavors"), "{output}");
 }
 
 #[test]
 fn denied_impacts_are_listed_in_the_heading() {
     let new = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let denied = ["--deny-impact", "flavor,incompatible"];
-    let markdown = diff(
-        PROFILE,
-        &new,
-        &[],
-        &[&denied[..], &["-f", "markdown"]].concat(),
-    );
+    let markdown = diff(PROFILE, &new, &[], &[&denied[..], &["-f", "markdown"]].concat());
     assert_eq!(markdown.exit.code(), 1);
     assert!(
         markdown.stdout.starts_with("### ❌")
@@ -332,16 +253,8 @@ fn denied_impacts_are_listed_in_the_heading() {
     ));
     let findings =
         report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
-    assert_eq!(
-        (&findings["denied"], &findings["exitCode"]),
-        (&json!(["flavor"]), &json!(1))
-    );
-    let other = diff(
-        PROFILE,
-        &new,
-        &[],
-        &["--deny-impact", "incompatible", "-f", "markdown"],
-    );
+    assert_eq!((&findings["denied"], &findings["exitCode"]), (&json!(["flavor"]), &json!(1)));
+    let other = diff(PROFILE, &new, &[], &["--deny-impact", "incompatible", "-f", "markdown"]);
     assert!(
         other.exit.code() == 0
             && other.stdout.starts_with("### ✅")
@@ -350,11 +263,7 @@ fn denied_impacts_are_listed_in_the_heading() {
         other.stdout
     );
     let wrong = diff(PROFILE, &new, &[], &["--deny-impact", "nothing"]);
-    assert!(
-        wrong.stderr.contains("(available: impossible, noArtifact"),
-        "{}",
-        wrong.stderr
-    );
+    assert!(wrong.stderr.contains("(available: impossible, noArtifact"), "{}", wrong.stderr);
 }
 
 #[test]
@@ -376,10 +285,7 @@ fn a_removed_override_is_shown_at_its_old_location() {
     );
     let with = [("profile.yaml", parent.as_str())];
     let place = |impact: &Value, side: &str| {
-        (
-            impact[side]["file"].as_str().unwrap().to_owned(),
-            impact[side]["line"].as_u64().unwrap(),
-        )
+        (impact[side]["file"].as_str().unwrap().to_owned(), impact[side]["line"].as_u64().unwrap())
     };
     let findings = json(&dates, &child(""), &with);
     let impact = find_impacts(&findings, "classification")[0];
@@ -399,22 +305,13 @@ fn lint_settings_apply_to_diff() {
         "- version: 1.33.1\n      lifecycle: [{classification: supported}]",
     );
     let dir = Dir::with(&[("old.yaml", PROFILE), ("new.yaml", &staged)]);
-    let exit = |args: &[&str]| {
-        dir.run(&[&["diff", "old.yaml", "new.yaml"], args].concat())
-            .exit
-            .code()
-    };
+    let exit =
+        |args: &[&str]| dir.run(&[&["diff", "old.yaml", "new.yaml"], args].concat()).exit.code();
     assert_eq!(exit(&[]), 1, "the gate is off");
-    dir.write(
-        ".cpcap.yaml",
-        "feature-gates: {VersionClassificationLifecycle: true}\n",
-    );
+    dir.write(".cpcap.yaml", "feature-gates: {VersionClassificationLifecycle: true}\n");
     assert_eq!((exit(&[]), exit(&["--no-config"])), (0, 1));
     dir.write(".cpcap.yaml", "");
-    dir.write(
-        "other.yaml",
-        "feature-gates: {VersionClassificationLifecycle: true}\n",
-    );
+    dir.write("other.yaml", "feature-gates: {VersionClassificationLifecycle: true}\n");
     assert_eq!(exit(&["--config", "other.yaml"]), 0);
     assert_eq!(
         exit(&[
@@ -432,10 +329,7 @@ fn lint_settings_apply_to_diff() {
         ("profiles/aws.yaml", PROFILE),
         ("a/s.yaml", SHOOT),
         ("b/s.yaml", &SHOOT.replace("1592.9.0", "1.2.3")),
-        (
-            "b/drafts/x.yaml",
-            &PROFILE.replace("name: aws\n", "name: draft\n"),
-        ),
+        ("b/drafts/x.yaml", &PROFILE.replace("name: aws\n", "name: draft\n")),
     ]);
     git(&dir, &["init", "-q", "-b", "main"]);
     let findings = report(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout);
@@ -450,37 +344,22 @@ fn lint_settings_apply_to_diff() {
     dir.write("a/s.yaml", SHOOT.replace("1592.9.0", "1.2.3"));
     commit(&dir);
     dir.write("profiles/aws.yaml", PROFILE.replace("1592.9.0", "1.2.3"));
-    let findings = report(
-        &dir.run(&["diff", "--git", "HEAD~1..HEAD", "a", "-f", "json"])
-            .stdout,
-    );
+    let findings = report(&dir.run(&["diff", "--git", "HEAD~1..HEAD", "a", "-f", "json"]).stdout);
     assert_eq!(
-        (
-            findings["objects"].as_array().unwrap().len(),
-            &findings["unchecked"]
-        ),
+        (findings["objects"].as_array().unwrap().len(), &findings["unchecked"]),
         (1, &json!([])),
         "{findings:#}"
     );
-    assert!(
-        !findings["refused"].as_array().unwrap().is_empty(),
-        "{findings:#}"
-    );
+    assert!(!findings["refused"].as_array().unwrap().is_empty(), "{findings:#}");
     let all = report(&dir.run(&["diff", "--git", "HEAD~1..", "-f", "json"]).stdout);
     assert!(
         find_rejections(&all, "yaml/syntax-error").is_empty()
-            && all["objects"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .all(|object| object["name"] != "draft")
+            && all["objects"].as_array().unwrap().iter().all(|object| object["name"] != "draft")
     );
     let missing = dir.run(&["diff", "--git", "HEAD~1..HEAD", "nosuchpath"]);
     assert!(
         missing.exit.code() == 2
-            && missing
-                .stderr
-                .contains("nosuchpath does not exist in HEAD~1 or HEAD"),
+            && missing.stderr.contains("nosuchpath does not exist in HEAD~1 or HEAD"),
         "{}",
         missing.stderr
     );
@@ -489,19 +368,10 @@ fn lint_settings_apply_to_diff() {
 #[test]
 fn help_has_no_broken_sentences() {
     let help = Dir::new().run(&["diff", "--help"]).stdout;
-    let codes = help
-        .split("Exit codes:")
-        .nth(1)
-        .unwrap()
-        .lines()
-        .skip(1)
-        .take(3)
-        .collect::<Vec<_>>();
+    let codes =
+        help.split("Exit codes:").nth(1).unwrap().lines().skip(1).take(3).collect::<Vec<_>>();
     assert!(
-        codes
-            .iter()
-            .zip(["0", "1", "2"])
-            .all(|(line, code)| line.trim_start().starts_with(code)),
+        codes.iter().zip(["0", "1", "2"]).all(|(line, code)| line.trim_start().starts_with(code)),
         "{codes:?}"
     );
 }

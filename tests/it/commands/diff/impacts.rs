@@ -10,12 +10,7 @@ use serde_json::{Value, json};
 
 /// The causes of an impact, for comparing.
 fn causes(impact: &Value) -> Vec<&str> {
-    impact["causes"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|cause| cause.as_str().unwrap())
-        .collect()
+    impact["causes"].as_array().unwrap().iter().map(|cause| cause.as_str().unwrap()).collect()
 }
 
 fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
@@ -59,9 +54,7 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
             .unwrap()
             .iter()
             .filter(|note| note["rule"] == "namespaced/shadowed-entry");
-        notes
-            .map(|note| note["message"].as_str().unwrap().to_owned())
-            .collect()
+        notes.map(|note| note["message"].as_str().unwrap().to_owned()).collect()
     };
     let report = json(PROFILE, &caught_up, &[("child.yaml", &child)]);
     let findings = shadows(&report);
@@ -82,10 +75,7 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
         .find(|note| note["rule"] == "namespaced/shadowed-entry")
         .unwrap();
     assert_eq!(
-        (
-            note["place"]["file"].as_str(),
-            note["related"][0]["place"]["file"].as_str()
-        ),
+        (note["place"]["file"].as_str(), note["related"][0]["place"]["file"].as_str()),
         (Some("child.yaml"), Some("new.yaml"))
     );
     // Entries that were already shadowed, or that the parent still lacks, are not reported.
@@ -128,11 +118,7 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
          [{name: own, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {boot: [bios]}}]\n",
     );
     let with = [("a.yaml", dates.as_str()), ("b.yaml", types.as_str())];
-    let kubernetes = json(
-        PROFILE,
-        &PROFILE.replace("    - version: 1.32.5\n", ""),
-        &with,
-    );
+    let kubernetes = json(PROFILE, &PROFILE.replace("    - version: 1.32.5\n", ""), &with);
     assert!(
         find_rejections(&kubernetes, "change/removed-in-use")[0]["message"]
             .as_str()
@@ -145,13 +131,9 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
             .iter()
             .any(|entry| entry["message"].as_str().unwrap().contains("garden-a/x"))
     );
-    let boot = PROFILE
-        .replace("[uefi, bios]", "[uefi]")
-        .replace("boot: [bios]", "boot: [uefi]");
+    let boot = PROFILE.replace("[uefi, bios]", "[uefi]").replace("boot: [bios]", "boot: [uefi]");
     let value = json(PROFILE, &boot, &with);
-    let message = find_rejections(&value, "change/removed-in-use")[0]["message"]
-        .as_str()
-        .unwrap();
+    let message = find_rejections(&value, "change/removed-in-use")[0]["message"].as_str().unwrap();
     assert!(
         message.contains("`bios`")
             && message.contains("garden-b/x")
@@ -175,10 +157,7 @@ fn versions_dropped_on_create_are_listed() {
         serde_json::from_str(&dir.run(&["diff", "old", "new", "-f", "json"]).stdout).unwrap();
     let note = &report["notes"][0];
     assert_eq!(note["rule"], "lifecycle/dropped-on-create", "{report:#}");
-    assert!(
-        note["message"].as_str().unwrap().contains("1.32.5"),
-        "{note}"
-    );
+    assert!(note["message"].as_str().unwrap().contains("1.32.5"), "{note}");
 }
 
 #[test]
@@ -188,10 +167,7 @@ fn a_deprecated_version_above_all_supported_ones_is_reported() {
         "    - version: 1877.2.0\n      classification: deprecated\n      cri",
     );
     let report = json(PROFILE, &withdrawn, &[]);
-    assert_eq!(
-        report["notes"][0]["rule"], "lifecycle/deprecated-above-supported",
-        "{report:#}"
-    );
+    assert_eq!(report["notes"][0]["rule"], "lifecycle/deprecated-above-supported", "{report:#}");
 }
 
 #[test]
@@ -202,11 +178,7 @@ fn shoot_changes_are_reported_per_pool() {
         .replace("- name: green", "- name: red")
         .replace("version: 1.32.5", "version: 1.33.1");
     let report = json(SHOOT, &changed, &[("profile.yaml", PROFILE)]);
-    assert_eq!(
-        report["objects"].as_array().unwrap().len(),
-        1,
-        "the profile does not change"
-    );
+    assert_eq!(report["objects"].as_array().unwrap().len(), 1, "the profile does not change");
     let changes: Vec<(&str, &str, &str, &str)> = find_impacts(&report, "changed")
         .into_iter()
         .map(|item| {
@@ -224,31 +196,16 @@ fn shoot_changes_are_reported_per_pool() {
         [
             ("kubernetesVersion", "", "1.32.5", "1.33.1"),
             ("machineType", "blue", "m5.large", "m4.large"),
-            (
-                "imageVersion",
-                "blue",
-                "gardenlinux 1592.9.0",
-                "gardenlinux 1877.2.0"
-            ),
+            ("imageVersion", "blue", "gardenlinux 1592.9.0", "gardenlinux 1877.2.0"),
         ]
     );
-    let pool = |kind: &str| {
-        (
-            one(&report, kind)["list"].clone(),
-            one(&report, kind)["name"].clone(),
-        )
-    };
+    let pool =
+        |kind: &str| (one(&report, kind)["list"].clone(), one(&report, kind)["name"].clone());
     assert_eq!(
         (pool("added"), pool("removed")),
-        (
-            (json!("workerPool"), json!("red")),
-            (json!("workerPool"), json!("green"))
-        )
+        ((json!("workerPool"), json!("red")), (json!("workerPool"), json!("green")))
     );
-    assert_eq!(
-        one(&report, "added")["after"],
-        "m5.large with gardenlinux 1877.2.0"
-    );
+    assert_eq!(one(&report, "added")["after"], "m5.large with gardenlinux 1877.2.0");
     let artifact = one(&report, "artifact");
     assert_eq!(
         artifact["imageVersions"][0]["artifacts"],
@@ -259,17 +216,11 @@ fn shoot_changes_are_reported_per_pool() {
         (vec!["changedShoot"], json!(["eu"]))
     );
     assert_eq!(
-        (
-            artifact["old"]["file"].as_str(),
-            artifact["new"]["file"].as_str()
-        ),
+        (artifact["old"]["file"].as_str(), artifact["new"]["file"].as_str()),
         (Some("old.yaml"), Some("new.yaml"))
     );
     let text = diff(SHOOT, &changed, &[("profile.yaml", PROFILE)], &["--expand"]).stdout;
-    assert!(
-        text.contains("~ worker pool blue: machine type: m5.large → m4.large"),
-        "{text}"
-    );
+    assert!(text.contains("~ worker pool blue: machine type: m5.large → m4.large"), "{text}");
     assert!(
         text.contains(
             "~ worker pool blue: \
@@ -277,10 +228,7 @@ fn shoot_changes_are_reported_per_pool() {
         ),
         "{text}"
     );
-    assert!(
-        text.contains("+ added worker pool red: m5.large with gardenlinux 1877.2.0"),
-        "{text}"
-    );
+    assert!(text.contains("+ added worker pool red: m5.large with gardenlinux 1877.2.0"), "{text}");
 }
 
 #[test]
@@ -288,19 +236,11 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
     // The profile reverses its preference order, and the Shoot switches one pool's image version.
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let changed = SHOOT.replacen("version: 1592.9.0", "version: 1877.2.0", 1);
-    let report = json(
-        &format!("{PROFILE}---\n{SHOOT}"),
-        &format!("{turned}---\n{changed}"),
-        &[],
-    );
+    let report = json(&format!("{PROFILE}---\n{SHOOT}"), &format!("{turned}---\n{changed}"), &[]);
     let artifacts = find_impacts(&report, "artifact");
     let pool_part = |name: &str| -> Vec<&Value> {
         let item = |impact: &&&Value| {
-            impact["pools"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .any(|pool| pool["pool"] == name)
+            impact["pools"].as_array().unwrap().iter().any(|pool| pool["pool"] == name)
         };
         artifacts.iter().filter(item).copied().collect()
     };
@@ -313,17 +253,10 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         [["reorderedVocabulary"]]
     );
     // The Shoot is reported as invalid, with the cause.
-    let removed = without(
-        PROFILE,
-        "    - version: 1877.2.0\n      cri",
-        "    - version: 1592.9.0\n",
-    );
+    let removed =
+        without(PROFILE, "    - version: 1877.2.0\n      cri", "    - version: 1592.9.0\n");
     let changed = SHOOT.replacen("m5.large", "m4.large", 1);
-    let report = json(
-        &format!("{PROFILE}---\n{SHOOT}"),
-        &format!("{removed}---\n{changed}"),
-        &[],
-    );
+    let report = json(&format!("{PROFILE}---\n{SHOOT}"), &format!("{removed}---\n{changed}"), &[]);
     let impossible = one(&report, "impossible");
     assert_eq!(
         (causes(impossible), impossible["pools"][0]["pool"].as_str()),
@@ -365,15 +298,9 @@ fn a_profile_switch_is_reported() {
         "{CHILD}  limits: {{maxNodesTotal: 100}}\n  machineTypes:\n  - {{name: m5.large, cpu: \
          \"2\", gpu: \"0\", memory: 8Gi, capabilities: {{architecture: [amd64], boot: [bios]}}}}\n"
     );
-    let moved = SHOOT.replace(
-        "{kind: CloudProfile, name: aws}",
-        "{kind: NamespacedCloudProfile, name: shop}",
-    );
-    let report = json(
-        SHOOT,
-        &moved,
-        &[("profile.yaml", PROFILE), ("child.yaml", &child)],
-    );
+    let moved = SHOOT
+        .replace("{kind: CloudProfile, name: aws}", "{kind: NamespacedCloudProfile, name: shop}");
+    let report = json(SHOOT, &moved, &[("profile.yaml", PROFILE), ("child.yaml", &child)]);
     let profile = one(&report, "changed");
     let text = |key: &str| profile[key].as_str().unwrap();
     assert_eq!(
@@ -386,16 +313,10 @@ fn a_profile_switch_is_reported() {
         (vec!["changedShoot"], Some("green"))
     );
     // The legacy field expresses the same reference.
-    let old_way = SHOOT.replace(
-        "cloudProfile: {kind: CloudProfile, name: aws}",
-        "cloudProfileName: aws",
-    );
+    let old_way =
+        SHOOT.replace("cloudProfile: {kind: CloudProfile, name: aws}", "cloudProfileName: aws");
     assert!(
-        find_impacts(
-            &json(SHOOT, &old_way, &[("profile.yaml", PROFILE)]),
-            "changed"
-        )
-        .is_empty()
+        find_impacts(&json(SHOOT, &old_way, &[("profile.yaml", PROFILE)]), "changed").is_empty()
     );
 }
 
@@ -420,21 +341,16 @@ fn pools_are_compared_after_defaulting() {
             "machine: {type: m5.large}",
         )
         .replace("version: 1.32.5", "version: \"1.32\"");
-    let report = json(
-        PROFILE,
-        &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
-        &[("shoot.yaml", &short)],
-    );
+    let report =
+        json(PROFILE, &PROFILE.replace("[uefi, bios]", "[bios, uefi]"), &[("shoot.yaml", &short)]);
     assert_eq!(
         one(&report, "flavor")["pools"],
         json!([{"namespace": "garden-shop", "shoot": "web", "pool": "green", "file": "shoot.yaml"}])
     );
     let report = json(
         PROFILE,
-        &PROFILE.replace(
-            "    - version: 1.32.5\n",
-            "    - version: 1.32.6\n    - version: 1.32.5\n",
-        ),
+        &PROFILE
+            .replace("    - version: 1.32.5\n", "    - version: 1.32.6\n    - version: 1.32.5\n"),
         &[("shoot.yaml", &short)],
     );
     let moves = one(&report, "maintenance");
@@ -485,23 +401,13 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
         "{text}"
     );
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
-    assert_eq!(
-        one(&json(&ends, &kubelet, &[("s.yaml", &newer)]), "stuck")["pools"],
-        json!([])
-    );
+    assert_eq!(one(&json(&ends, &kubelet, &[("s.yaml", &newer)]), "stuck")["pools"], json!([]));
     // Losing the in-place upgrade path does not affect pools with rolling updates.
-    let later = ends.replace(
-        "minVersionForUpdate: 1592.0.0",
-        "minVersionForUpdate: 1600.0.0",
-    );
+    let later = ends.replace("minVersionForUpdate: 1592.0.0", "minVersionForUpdate: 1600.0.0");
     let report = json(&ends, &later, &with);
     let dead_ends = one(&report, "stuck");
     assert_eq!(
-        (
-            &dead_ends["inPlace"],
-            &dead_ends["kubernetes"],
-            &dead_ends["pools"]
-        ),
+        (&dead_ends["inPlace"], &dead_ends["kubernetes"], &dead_ends["pools"]),
         (&json!(true), &Value::Null, &json!([])),
         "{report:#}"
     );
@@ -511,23 +417,14 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
 fn maintenance_impacts_report_the_correct_cause() {
     let shoot = |profile: &str, args: &[&str]| -> Value {
         serde_json::from_str(
-            &diff(
-                PROFILE,
-                profile,
-                &[("s.yaml", SHOOT)],
-                &[&["-f", "json"], args].concat(),
-            )
-            .stdout,
+            &diff(PROFILE, profile, &[("s.yaml", SHOOT)], &[&["-f", "json"], args].concat()).stdout,
         )
         .unwrap()
     };
     let item = |report: &Value, name: &str| -> Vec<String> {
-        let found = find_impacts(report, "maintenance")
-            .into_iter()
-            .find(|item| item["name"] == name);
-        found.map_or_else(Vec::new, |item| {
-            causes(item).into_iter().map(str::to_owned).collect()
-        })
+        let found =
+            find_impacts(report, "maintenance").into_iter().find(|item| item["name"] == name);
+        found.map_or_else(Vec::new, |item| causes(item).into_iter().map(str::to_owned).collect())
     };
     // An expiration date has no effect until it passes.
     let dated = PROFILE.replace(
@@ -536,10 +433,7 @@ fn maintenance_impacts_report_the_correct_cause() {
     );
     assert!(item(&shoot(&dated, &[]), "1.32.5").is_empty());
     assert_eq!(
-        item(
-            &shoot(&dated, &["--against-now", "2031-01-01T00:00:00Z"]),
-            "1.32.5"
-        ),
+        item(&shoot(&dated, &["--against-now", "2031-01-01T00:00:00Z"]), "1.32.5"),
         ["changedDates"]
     );
     // A classification.
@@ -547,56 +441,30 @@ fn maintenance_impacts_report_the_correct_cause() {
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      classification: preview\n      cri",
     );
-    assert_eq!(
-        item(&shoot(&preview, &[]), "gardenlinux 1592.9.0"),
-        ["changedDates"]
-    );
+    assert_eq!(item(&shoot(&preview, &[]), "gardenlinux 1592.9.0"), ["changedDates"]);
     // An added version.
-    let added = PROFILE.replace(
-        "    - version: 1.32.5\n",
-        "    - version: 1.32.6\n    - version: 1.32.5\n",
-    );
+    let added = PROFILE
+        .replace("    - version: 1.32.5\n", "    - version: 1.32.6\n    - version: 1.32.5\n");
     assert_eq!(item(&shoot(&added, &[]), "1.32.5"), ["changedLists"]);
     // The strategy.
     let strategy = PROFILE.replace("updateStrategy: major", "updateStrategy: minor");
-    assert_eq!(
-        item(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"),
-        ["changedStrategy"]
-    );
+    assert_eq!(item(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"), ["changedStrategy"]);
     // The target's kubelet constraint.
     let kubelet = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
     );
-    assert_eq!(
-        item(&shoot(&kubelet, &[]), "gardenlinux 1592.9.0"),
-        ["changedConditions"]
-    );
+    assert_eq!(item(&shoot(&kubelet, &[]), "gardenlinux 1592.9.0"), ["changedConditions"]);
     // The machine type.
-    let line = PROFILE
-        .lines()
-        .find(|line| line.contains("name: m5.large"))
-        .unwrap();
-    let typed = PROFILE
-        .replace("values: [uefi, bios]", "values: [uefi, bios, net]")
-        .replace(
-            line,
-            &line.replace(
-                "architecture: [amd64]",
-                "architecture: [amd64], boot: [bios]",
-            ),
-        );
+    let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
+    let typed = PROFILE.replace("values: [uefi, bios]", "values: [uefi, bios, net]").replace(
+        line,
+        &line.replace("architecture: [amd64]", "architecture: [amd64], boot: [bios]"),
+    );
     let typed_old = PROFILE.replace("values: [uefi, bios]", "values: [uefi, bios, net]");
-    let other = typed.replace(
-        "boot: [bios]}}\n  - {name: m4",
-        "boot: [net]}}\n  - {name: m4",
-    );
+    let other = typed.replace("boot: [bios]}}\n  - {name: m4", "boot: [net]}}\n  - {name: m4");
     let report = json(&typed_old, &other, &[("s.yaml", SHOOT)]);
-    assert_eq!(
-        item(&report, "gardenlinux 1877.2.0"),
-        ["changedMachineType"],
-        "{report:#}"
-    );
+    assert_eq!(item(&report, "gardenlinux 1877.2.0"), ["changedMachineType"], "{report:#}");
     assert!(
         find_impacts(&report, "impossible")
             .iter()
@@ -607,14 +475,8 @@ fn maintenance_impacts_report_the_correct_cause() {
 
 #[test]
 fn a_changed_default_reports_the_correct_cause() {
-    let line = PROFILE
-        .lines()
-        .find(|line| line.contains("name: m5.large"))
-        .unwrap();
-    let only = line.replace(
-        "architecture: [amd64]",
-        "architecture: [amd64], boot: [uefi]",
-    );
+    let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
+    let only = line.replace("architecture: [amd64]", "architecture: [amd64], boot: [uefi]");
     let old = PROFILE
         .replace("      - architecture: [amd64]\n        boot: [uefi]\n", "")
         .replace("boot: [uefi]}\n", "boot: [bios]}\n");
@@ -622,9 +484,7 @@ fn a_changed_default_reports_the_correct_cause() {
     let defaults = find_impacts(&report, "default");
     assert!(
         !defaults.is_empty()
-            && defaults
-                .iter()
-                .all(|entry| causes(entry) == ["changedMachineType"]),
+            && defaults.iter().all(|entry| causes(entry) == ["changedMachineType"]),
         "{report:#}"
     );
 }
@@ -643,12 +503,9 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
             "    - version: 1592.9.0\n      expirationDate: \"2031-01-01T00:00:00Z\"\n",
             1,
         );
-    let removed = without(
-        &dated,
-        "    - version: 1877.2.0\n      cri",
-        "    - version: 1592.9.0\n",
-    )
-    .replace("    - version: 1.33.1\n", "");
+    let removed =
+        without(&dated, "    - version: 1877.2.0\n      cri", "    - version: 1592.9.0\n")
+            .replace("    - version: 1.33.1\n", "");
     let report = json(&dated, &removed, &[]);
     let dead_ends: Vec<(&str, &str, &str, Vec<&str>)> = find_impacts(&report, "stuck")
         .into_iter()
@@ -664,24 +521,11 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
     assert_eq!(
         dead_ends,
         [
-            (
-                "1.32.5",
-                "2030-01-01T00:00:00Z",
-                "noNextMinor",
-                vec!["changedLists"]
-            ),
-            (
-                "gardenlinux 1592.9.0",
-                "2031-01-01T00:00:00Z",
-                "cannotForce",
-                vec!["changedLists"]
-            ),
+            ("1.32.5", "2030-01-01T00:00:00Z", "noNextMinor", vec!["changedLists"]),
+            ("gardenlinux 1592.9.0", "2031-01-01T00:00:00Z", "cannotForce", vec!["changedLists"]),
         ]
     );
-    assert_eq!(
-        find_impacts(&report, "stuck")[1]["machineTypes"],
-        json!(["m4.large", "m5.large"])
-    );
+    assert_eq!(find_impacts(&report, "stuck")[1]["machineTypes"], json!(["m4.large", "m5.large"]));
     // Reverting the change restores the upgrade path.
     let back = json(&removed, &dated, &[]);
     assert_eq!(
@@ -697,11 +541,7 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         "- version: 1.33.1",
         "- version: 1.33.1\n      expirationDate: \"2030-01-01T00:00:00Z\"",
     );
-    let last = json(
-        PROFILE,
-        &ends,
-        &[("s.yaml", &SHOOT.replace("1.32.5", "1.33.1"))],
-    );
+    let last = json(PROFILE, &ends, &[("s.yaml", &SHOOT.replace("1.32.5", "1.33.1"))]);
     let dead_ends = one(&last, "stuck");
     assert_eq!(
         (dead_ends["name"].as_str(), causes(dead_ends)),
@@ -709,39 +549,26 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
     );
     assert_eq!(dead_ends["pools"][0]["shoot"], "web");
     assert_eq!(
-        (
-            dead_ends["old"]["line"].as_u64(),
-            dead_ends["new"]["line"].as_u64()
-        ),
+        (dead_ends["old"]["line"].as_u64(), dead_ends["new"]["line"].as_u64()),
         (Some(9), Some(9))
     );
-    let text = diff(PROFILE, &ends, &[], &[])
-        .stdout
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ");
+    let text =
+        diff(PROFILE, &ends, &[], &[]).stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
             "no upgrade path for Kubernetes 1.33.1 (new.yaml:9:16) when: after 2030-01-01T00:00:00Z"
         ),
         "{text}"
     );
-    assert_eq!(
-        diff(PROFILE, &ends, &[], &["--deny-impact", "stuck"])
-            .exit
-            .code(),
-        1
-    );
+    assert_eq!(diff(PROFILE, &ends, &[], &["--deny-impact", "stuck"]).exit.code(), 1);
 }
 
 #[test]
 fn harmless_reordering_is_reported_in_one_line() {
-    let alone = PROFILE
-        .replace("name: m5.large, cpu", "name: m6.large, cpu")
-        .replace(
-            "capabilities: {architecture: [amd64]}}",
-            "capabilities: {architecture: [amd64], boot: [uefi]}}",
-        );
+    let alone = PROFILE.replace("name: m5.large, cpu", "name: m6.large, cpu").replace(
+        "capabilities: {architecture: [amd64]}}",
+        "capabilities: {architecture: [amd64], boot: [uefi]}}",
+    );
     let turned = alone.replace("values: [uefi, bios]", "values: [bios, uefi]");
     let report = json(&alone, &turned, &[]);
     assert_eq!(report["counts"], json!({"vocabulary": 1}));
@@ -755,25 +582,13 @@ fn harmless_reordering_is_reported_in_one_line() {
         "{text}"
     );
     // A reordering that affects machine types lists them.
-    let report = json(
-        PROFILE,
-        &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
-        &[],
-    );
-    assert_eq!(
-        one(&report, "vocabulary")["machineTypes"],
-        json!(["m5.large"])
-    );
+    let report = json(PROFILE, &PROFILE.replace("[uefi, bios]", "[bios, uefi]"), &[]);
+    assert_eq!(one(&report, "vocabulary")["machineTypes"], json!(["m5.large"]));
     // A reordering and an added value are separate impacts.
-    let more = json(
-        &alone,
-        &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"),
-        &[],
-    );
-    let findings: Vec<Vec<&str>> = find_impacts(&more, "vocabulary")
-        .into_iter()
-        .map(causes)
-        .collect();
+    let more =
+        json(&alone, &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"), &[]);
+    let findings: Vec<Vec<&str>> =
+        find_impacts(&more, "vocabulary").into_iter().map(causes).collect();
     assert_eq!(findings, [["reorderedVocabulary"], ["addedValue"]]);
 }
 
@@ -785,10 +600,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
     let report = json(PROFILE, &other, &[]);
     let object = &report["objects"][0];
     assert_eq!(
-        (
-            object["change"].as_str(),
-            object["comparedWith"]["name"].as_str()
-        ),
+        (object["change"].as_str(), object["comparedWith"]["name"].as_str()),
         (Some("renamed"), Some("aws"))
     );
     assert!(
@@ -799,8 +611,7 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
     let ran = diff(PROFILE, &other, &[], &[]);
     assert_eq!(ran.exit.code(), 0);
     assert!(
-        ran.stdout
-            .contains("CloudProfile aws-next was compared with aws. The names differ"),
+        ran.stdout.contains("CloudProfile aws-next was compared with aws. The names differ"),
         "{}",
         ran.stdout
     );
@@ -837,26 +648,9 @@ fn lint_pairs_with_the_only_stored_object_and_reports_it() {
         "change/immutable-metadata",
     ]);
     assert_eq!(ran.exit.code(), 1);
-    assert!(
-        ran.stdout
-            .contains("compared with the only stored CloudProfile"),
-        "{}",
-        ran.stdout
-    );
-    let ran = dir.run(&[
-        "lint",
-        "--old",
-        "a",
-        "b",
-        "--select",
-        "change/immutable-metadata",
-    ]);
-    assert_eq!(
-        ran.exit.code(),
-        0,
-        "objects in directories are paired by name: {}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("compared with the only stored CloudProfile"), "{}", ran.stdout);
+    let ran = dir.run(&["lint", "--old", "a", "b", "--select", "change/immutable-metadata"]);
+    assert_eq!(ran.exit.code(), 0, "objects in directories are paired by name: {}", ran.stdout);
 }
 
 #[test]
@@ -869,11 +663,7 @@ fn a_missing_git_executable_is_reported() {
         .output()
         .unwrap();
     let output = String::from_utf8_lossy(&ran.stderr).into_owned();
-    assert_eq!(
-        (ran.status.code(), ran.stdout.is_empty()),
-        (Some(2), true),
-        "{output}"
-    );
+    assert_eq!((ran.status.code(), ran.stdout.is_empty()), (Some(2), true), "{output}");
     assert!(output.contains("`git` was not found in PATH"), "{output}");
 }
 
@@ -884,10 +674,7 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
             "    zones: [{name: eu-a}]\n",
             "    zones: [{name: eu-a}]\n    accessRestrictions: [{name: eu-only}]\n",
         )
-        .replace(
-            "  type: aws\n",
-            "  type: aws\n  controlPlane: {allowZonePinning: true}\n",
-        );
+        .replace("  type: aws\n", "  type: aws\n  controlPlane: {allowZonePinning: true}\n");
     let shoot = SHOOT.replace(
         "  region: eu\n",
         "  region: eu\n  controlPlane: {zones: [eu-a]}\n  accessRestrictions: [{name: eu-only}]\n",
@@ -911,11 +698,7 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
     }
     for args in [&[][..], &["-f", "markdown"]] {
         let printed = diff(&allowing, PROFILE, &with, args).stdout;
-        for output in [
-            "allowZonePinning",
-            "eu-only of region eu",
-            "garden-shop/web",
-        ] {
+        for output in ["allowZonePinning", "eu-only of region eu", "garden-shop/web"] {
             assert!(printed.contains(output), "{output}: {printed}");
         }
     }
@@ -925,11 +708,7 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
 
 #[test]
 fn parent_and_provider_config_changes_are_reported_as_causes() {
-    let less = without(
-        PROFILE,
-        "    - version: 1877.2.0",
-        "    - version: 1592.9.0",
-    );
+    let less = without(PROFILE, "    - version: 1877.2.0", "    - version: 1592.9.0");
     // A child reports the effects on the machine types that it adds.
     let child = format!(
         "{CHILD}  machineTypes:\n  - {{name: own.large, cpu: \"8\", gpu: \"0\", memory: 8Gi, \
@@ -940,23 +719,12 @@ fn parent_and_provider_config_changes_are_reported_as_causes() {
     let item = |kind: &str| {
         let object = objects.iter().find(|object| object["kind"] == kind);
         let impacts = object.unwrap_or_else(|| panic!("{report:#}"))["impacts"].as_array();
-        let defaults = impacts
-            .unwrap()
-            .iter()
-            .filter(|item| item["kind"] == "default");
+        let defaults = impacts.unwrap().iter().filter(|item| item["kind"] == "default");
         defaults.map(causes).collect::<Vec<_>>()
     };
     assert!(!item("CloudProfile").is_empty() && !item("NamespacedCloudProfile").is_empty());
-    assert!(
-        item("CloudProfile")
-            .iter()
-            .all(|causes| causes[0] == "changedLists")
-    );
-    assert!(
-        item("NamespacedCloudProfile")
-            .iter()
-            .all(|causes| causes[0] == "changedParent")
-    );
+    assert!(item("CloudProfile").iter().all(|causes| causes[0] == "changedLists"));
+    assert!(item("NamespacedCloudProfile").iter().all(|causes| causes[0] == "changedParent"));
 
     let (core, part) = PROFILE.split_once("  providerConfig:").unwrap();
     let at = core.lines().count();
@@ -968,10 +736,7 @@ fn parent_and_provider_config_changes_are_reported_as_causes() {
     let report = json(PROFILE, &other, &[]);
     let impact = one(&report, "incompatible");
     assert_eq!(causes(impact), ["changedProviderPart"]);
-    assert!(
-        usize::try_from(impact["new"]["line"].as_u64().unwrap()).unwrap() > at,
-        "{impact:#}"
-    );
+    assert!(usize::try_from(impact["new"]["line"].as_u64().unwrap()).unwrap() > at, "{impact:#}");
 }
 
 /// A pool that omits its version has a stored version that the manifest does not show.
@@ -987,10 +752,7 @@ fn pools_without_a_version_may_use_a_removed_version() {
     for (shoot, verdict) in [
         (open(""), "notKnown"),
         (open(", image: {name: gardenlinux}"), "notKnown"),
-        (
-            open(", image: {name: gardenlinux, version: 1877.2.0}"),
-            "accepted",
-        ),
+        (open(", image: {name: gardenlinux, version: 1877.2.0}"), "accepted"),
     ] {
         let report = json(PROFILE, less, &[("shoot.yaml", &shoot)]);
         assert_eq!(report["verdict"], verdict, "{report:#}");

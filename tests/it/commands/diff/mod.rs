@@ -19,26 +19,15 @@ use serde_json::Value;
 fn equal_files_have_no_change() {
     for text in [PROFILE, SHOOT, CHILD] {
         let ran = diff(text, text, &[("shoot.yaml", SHOOT)], &[]);
-        assert_eq!(
-            (ran.exit.code(), ran.stdout.as_str()),
-            (0, "✓ No changes\n")
-        );
+        assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "✓ No changes\n"));
     }
 }
 
 #[test]
 fn removing_an_entry_in_use_lists_the_blocking_objects() {
-    let removed = without(
-        PROFILE,
-        "    - version: 1592.9.0\n      cri",
-        "  machineTypes:",
-    );
-    let removed = without(
-        &format!("{removed}# end\n"),
-        "      - version: 1592.9.0\n",
-        "# end",
-    )
-    .replace("    - version: 1.32.5\n", "");
+    let removed = without(PROFILE, "    - version: 1592.9.0\n      cri", "  machineTypes:");
+    let removed = without(&format!("{removed}# end\n"), "      - version: 1592.9.0\n", "# end")
+        .replace("    - version: 1.32.5\n", "");
     let report = json(PROFILE, &removed, &[("shoot.yaml", SHOOT)]);
     let rejections = find_rejections(&report, "change/removed-in-use");
     assert_eq!(rejections.len(), 2);
@@ -46,12 +35,7 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
         report["refused"][0]["rule"], "change/removed-in-use",
         "entries in use are listed first"
     );
-    assert!(
-        rejections[0]["message"]
-            .as_str()
-            .unwrap()
-            .contains("Shoot `garden-shop/web`")
-    );
+    assert!(rejections[0]["message"].as_str().unwrap().contains("Shoot `garden-shop/web`"));
     let places: Vec<&str> = rejections[1]["related"]
         .as_array()
         .unwrap()
@@ -59,21 +43,9 @@ fn removing_an_entry_in_use_lists_the_blocking_objects() {
         .map(|related| related["place"]["file"].as_str().unwrap())
         .collect();
     assert_eq!(places, ["old.yaml", "shoot.yaml"]);
-    assert_eq!(
-        find_impacts(&report, "impossible")[0]["pools"][0]["pool"],
-        "blue"
-    );
-    assert_eq!(
-        diff(PROFILE, &removed, &[("shoot.yaml", SHOOT)], &[])
-            .exit
-            .code(),
-        1
-    );
-    assert_eq!(
-        diff(PROFILE, &removed, &[], &[]).exit.code(),
-        0,
-        "nobody uses it"
-    );
+    assert_eq!(find_impacts(&report, "impossible")[0]["pools"][0]["pool"], "blue");
+    assert_eq!(diff(PROFILE, &removed, &[("shoot.yaml", SHOOT)], &[]).exit.code(), 1);
+    assert_eq!(diff(PROFILE, &removed, &[], &[]).exit.code(), 0, "nobody uses it");
 }
 
 #[test]
@@ -104,15 +76,9 @@ fn entries_are_matched_by_name_and_removed_machine_types_list_their_pools() {
         serde_json::json!({}),
         "another order of versions does nothing"
     );
-    let line = PROFILE
-        .lines()
-        .find(|line| line.contains("name: m5.large"))
-        .unwrap();
-    let report = json(
-        PROFILE,
-        &PROFILE.replace(&format!("{line}\n"), ""),
-        &[("shoot.yaml", SHOOT)],
-    );
+    let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
+    let report =
+        json(PROFILE, &PROFILE.replace(&format!("{line}\n"), ""), &[("shoot.yaml", SHOOT)]);
     assert!(report["refused"].as_array().unwrap().is_empty());
     assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
     let impossible = find_impacts(&report, "impossible");
@@ -127,17 +93,11 @@ fn entries_are_matched_by_name_and_removed_machine_types_list_their_pools() {
 
 #[test]
 fn reordering_capability_values_lists_affected_machine_types() {
-    let report = json(
-        PROFILE,
-        &PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
-        &[("shoot.yaml", SHOOT)],
-    );
+    let report =
+        json(PROFILE, &PROFILE.replace("[uefi, bios]", "[bios, uefi]"), &[("shoot.yaml", SHOOT)]);
     let flavors = find_impacts(&report, "flavor");
     assert_eq!(flavors.len(), 1);
-    assert_eq!(
-        flavors[0]["causes"],
-        serde_json::json!(["reorderedVocabulary"])
-    );
+    assert_eq!(flavors[0]["causes"], serde_json::json!(["reorderedVocabulary"]));
     assert_eq!(flavors[0]["machineTypes"], serde_json::json!(["m5.large"]));
     assert_eq!(flavors[0]["pools"][0]["pool"], "green");
     let artifacts = find_impacts(&report, "artifact");
@@ -146,25 +106,15 @@ fn reordering_capability_values_lists_affected_machine_types() {
         artifacts[0]["imageVersions"],
         serde_json::json!([{"image": "gardenlinux", "version": "1877.2.0", "artifacts": moved}])
     );
-    assert_eq!(
-        artifacts[0]["causes"],
-        serde_json::json!(["reorderedVocabulary"])
-    );
+    assert_eq!(artifacts[0]["causes"], serde_json::json!(["reorderedVocabulary"]));
 }
 
 #[test]
 fn added_capability_values_list_the_entries_that_inherit_them() {
-    let report = json(
-        PROFILE,
-        &PROFILE.replace("[uefi, bios]", "[uefi, bios, net]"),
-        &[],
-    );
+    let report = json(PROFILE, &PROFILE.replace("[uefi, bios]", "[uefi, bios, net]"), &[]);
     let vocabulary = find_impacts(&report, "vocabulary");
     assert_eq!(vocabulary[0]["causes"], serde_json::json!(["addedValue"]));
-    assert_eq!(
-        vocabulary[0]["machineTypes"],
-        serde_json::json!(["m5.large"])
-    );
+    assert_eq!(vocabulary[0]["machineTypes"], serde_json::json!(["m5.large"]));
 }
 
 const LEGACY: &str = r#"apiVersion: core.gardener.cloud/v1beta1
@@ -188,14 +138,10 @@ fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
     let report = json(LEGACY, &new, &[]);
     assert!(report["refused"].as_array().unwrap().is_empty());
     assert_eq!(report["notes"][0]["rule"], "change/first-migration");
-    assert_eq!(
-        find_impacts(&report, "format")[0]["causes"],
-        serde_json::json!(["firstMigration"])
-    );
+    assert_eq!(find_impacts(&report, "format")[0]["causes"], serde_json::json!(["firstMigration"]));
     let ran = diff(LEGACY, &new, &[], &[]);
     assert!(
-        ran.stdout
-            .contains("the API server converts the profile's architectures to capabilities"),
+        ran.stdout.contains("the API server converts the profile's architectures to capabilities"),
         "{}",
         ran.stdout
     );
@@ -204,11 +150,7 @@ fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
         ("new/shoot.yaml", SHOOT),
         ("new/profile.yaml", &new),
     ]);
-    assert_eq!(
-        dir.run(&["diff", "old", "new"]).exit.code(),
-        1,
-        "created fresh"
-    );
+    assert_eq!(dir.run(&["diff", "old", "new"]).exit.code(), 1, "created fresh");
 }
 
 /// Removing `machineCapabilities` silently clears flavors and machine type capabilities.
@@ -216,10 +158,7 @@ fn the_first_migration_is_accepted_on_update_but_rejected_on_create() {
 fn reverting_to_the_legacy_format_is_reported() {
     let report = json(&format!("{LEGACY}{VOCABULARY}"), LEGACY, &[]);
     assert_eq!(report["notes"][0]["rule"], "change/dropped-vocabulary");
-    assert_eq!(
-        find_impacts(&report, "format")[0]["causes"],
-        serde_json::json!(["backToLegacy"])
-    );
+    assert_eq!(find_impacts(&report, "format")[0]["causes"], serde_json::json!(["backToLegacy"]));
 }
 
 /// It is an error if dropping them leaves the list empty.
@@ -230,10 +169,8 @@ fn expired_versions_are_kept_on_update_and_dropped_on_create() {
         "{version: 1.32.1, expirationDate: \"2020-01-01T00:00:00Z\"}, {version: 1.33.1}",
     );
     assert_eq!(diff(LEGACY, &expired, &[], &[]).exit.code(), 0);
-    let only = LEGACY.replace(
-        "version: 1.0.0,",
-        "version: 1.0.0, expirationDate: \"2020-01-01T00:00:00Z\",",
-    );
+    let only = LEGACY
+        .replace("version: 1.0.0,", "version: 1.0.0, expirationDate: \"2020-01-01T00:00:00Z\",");
     let dir = Dir::with(&[
         ("old/shoot.yaml", SHOOT),
         ("new/shoot.yaml", SHOOT),
@@ -244,11 +181,7 @@ fn expired_versions_are_kept_on_update_and_dropped_on_create() {
         1,
         "a create would leave the image empty"
     );
-    assert_eq!(
-        diff(LEGACY, &only, &[], &[]).exit.code(),
-        0,
-        "an update keeps it"
-    );
+    assert_eq!(diff(LEGACY, &only, &[], &[]).exit.code(), 0, "an update keeps it");
 }
 
 #[test]
@@ -273,10 +206,7 @@ fn classifications_now_and_later() {
         .stdout,
     )
     .unwrap();
-    assert_eq!(
-        find_impacts(&later, "classification")[0]["after"],
-        "expired"
-    );
+    assert_eq!(find_impacts(&later, "classification")[0]["after"], "expired");
     assert_eq!(find_impacts(&later, "maintenance")[0]["after"], "1.33.1");
 }
 
@@ -295,10 +225,8 @@ fn a_changed_default_is_reported() {
     );
     let defaults = find_impacts(&report, "default");
     assert!(
-        defaults
-            .iter()
-            .any(|impact| impact["before"] == "gardenlinux 1877.2.0"
-                && impact["after"] == "gardenlinux 1900.1.0"),
+        defaults.iter().any(|impact| impact["before"] == "gardenlinux 1877.2.0"
+            && impact["after"] == "gardenlinux 1900.1.0"),
         "{report}"
     );
 }
@@ -306,19 +234,10 @@ fn a_changed_default_is_reported() {
 #[test]
 fn only_denied_impacts_fail_the_run() {
     let new = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
-    for (deny, code) in [
-        ("incompatible", 0),
-        ("incompatible,flavor", 1),
-        ("any", 1),
-        ("flavour", 2),
-    ] {
-        assert_eq!(
-            diff(PROFILE, &new, &[], &["--deny-impact", deny])
-                .exit
-                .code(),
-            code,
-            "{deny}"
-        );
+    for (deny, code) in
+        [("incompatible", 0), ("incompatible,flavor", 1), ("any", 1), ("flavour", 2)]
+    {
+        assert_eq!(diff(PROFILE, &new, &[], &["--deny-impact", deny]).exit.code(), code, "{deny}");
     }
     assert!(
         diff(PROFILE, &new, &[], &["--deny-impact", "flavour"])
@@ -329,13 +248,8 @@ fn only_denied_impacts_fail_the_run() {
 
 #[test]
 fn markdown_stays_within_the_comment_size_limit() {
-    let many: String = (0..3000)
-        .map(|n| format!("    - version: 1.33.{}\n", n + 2))
-        .collect();
-    let new = PROFILE.replace(
-        "    - version: 1.32.5\n",
-        &format!("    - version: 1.32.5\n{many}"),
-    );
+    let many: String = (0..3000).map(|n| format!("    - version: 1.33.{}\n", n + 2)).collect();
+    let new = PROFILE.replace("    - version: 1.32.5\n", &format!("    - version: 1.32.5\n{many}"));
     let ran = diff(PROFILE, &new, &[], &["-f", "markdown", "--expand"]);
     assert!(ran.stdout.len() < 60_000, "{}", ran.stdout.len());
     assert!(ran.stdout.contains("more not shown") && ran.stdout.contains("</details>"));
@@ -350,15 +264,9 @@ fn json_keeps_its_contract() {
         PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
         PROFILE.replace("    - version: 1.32.5\n", ""),
     ] {
-        let report = json(
-            PROFILE,
-            &new,
-            &[("shoot.yaml", SHOOT), ("child.yaml", CHILD)],
-        );
-        let errors: Vec<String> = validator
-            .iter_errors(&report)
-            .map(|error| error.to_string())
-            .collect();
+        let report = json(PROFILE, &new, &[("shoot.yaml", SHOOT), ("child.yaml", CHILD)]);
+        let errors: Vec<String> =
+            validator.iter_errors(&report).map(|error| error.to_string()).collect();
         assert!(errors.is_empty(), "{errors:?}");
     }
 }
@@ -374,17 +282,8 @@ fn git(dir: &Dir, args: &[&str]) {
         "-c",
         "commit.gpgsign=false",
     ];
-    let ran = Command::new("git")
-        .args(line)
-        .args(args)
-        .current_dir(dir.path())
-        .output()
-        .unwrap();
-    assert!(
-        ran.status.success(),
-        "{args:?}: {}",
-        String::from_utf8_lossy(&ran.stderr)
-    );
+    let ran = Command::new("git").args(line).args(args).current_dir(dir.path()).output().unwrap();
+    assert!(ran.status.success(), "{args:?}: {}", String::from_utf8_lossy(&ran.stderr));
 }
 
 #[test]
@@ -399,18 +298,13 @@ fn both_sides_come_from_git() {
     git(&dir, &["checkout", "-q", "-b", "topic"]);
     // Renamed and changed.
     std::fs::remove_file(dir.path().join("profiles/aws.yaml")).unwrap();
-    dir.write(
-        "moved/profile.yaml",
-        PROFILE.replace("[uefi, bios]", "[bios, uefi]"),
-    );
+    dir.write("moved/profile.yaml", PROFILE.replace("[uefi, bios]", "[bios, uefi]"));
     commit("second");
     git(&dir, &["checkout", "-q", "main"]);
     dir.write(
         "profiles/aws.yaml",
-        PROFILE.replace(
-            "    - version: 1.33.1\n",
-            "    - version: 1.33.2\n    - version: 1.33.1\n",
-        ),
+        PROFILE
+            .replace("    - version: 1.33.1\n", "    - version: 1.33.2\n    - version: 1.33.1\n"),
     );
     commit("third");
     // The working tree is ignored when two revisions are given.
@@ -421,46 +315,24 @@ fn both_sides_come_from_git() {
         serde_json::from_str::<Value>(&ran.stdout).unwrap()
     };
     let fork = report(&["main...topic"]);
-    assert_eq!(
-        fork["objects"].as_array().unwrap().len(),
-        1,
-        "a renamed file is no other object"
-    );
+    assert_eq!(fork["objects"].as_array().unwrap().len(), 1, "a renamed file is no other object");
     assert_eq!(fork["counts"]["flavor"], 1);
     assert!(
         fork["counts"].get("removed").is_none(),
         "what main did since is not the branch's doing"
     );
     assert_eq!(find_impacts(&fork, "flavor")[0]["pools"][0]["shoot"], "web");
-    assert_eq!(
-        find_impacts(&fork, "flavor")[0]["new"]["file"],
-        "moved/profile.yaml"
-    );
+    assert_eq!(find_impacts(&fork, "flavor")[0]["new"]["file"], "moved/profile.yaml");
     assert_eq!(report(&["main..topic"])["counts"]["removed"], 1);
+    assert_eq!(report(&["main~1.."])["counts"]["added"], 1, "the other side is HEAD");
+    assert!(report(&["main..topic", "shoots"])["objects"].as_array().unwrap().is_empty());
     assert_eq!(
-        report(&["main~1.."])["counts"]["added"],
-        1,
-        "the other side is HEAD"
-    );
-    assert!(
-        report(&["main..topic", "shoots"])["objects"]
-            .as_array()
-            .unwrap()
-            .is_empty()
-    );
-    assert_eq!(
-        dir.run(&["diff", "--git", "main...topic", "--deny-impact", "flavor"])
-            .exit
-            .code(),
+        dir.run(&["diff", "--git", "main...topic", "--deny-impact", "flavor"]).exit.code(),
         1
     );
     let missing = dir.run(&["diff", "--git", "gone...topic"]);
     assert_eq!(missing.exit.code(), 2);
-    assert!(
-        missing.stderr.contains("unknown revision `gone`"),
-        "{}",
-        missing.stderr
-    );
+    assert!(missing.stderr.contains("unknown revision `gone`"), "{}", missing.stderr);
     let outside = Dir::new().run(&["diff", "--git", "main"]);
     assert!(
         outside.exit.code() == 2 && outside.stderr.contains("not in a git repository"),
@@ -491,10 +363,7 @@ fn a_revision_is_compared_with_the_work_tree() {
         (ran.exit.code(), findings.collect())
     };
     let is = |code: u8, findings: &[&str]| {
-        (
-            code,
-            findings.iter().map(|item| (*item).to_owned()).collect(),
-        )
+        (code, findings.iter().map(|item| (*item).to_owned()).collect())
     };
     assert_eq!(findings(&["HEAD"]), is(0, &[]), "nothing changes");
 
@@ -504,28 +373,19 @@ fn a_revision_is_compared_with_the_work_tree() {
     assert_eq!(findings(&["HEAD"]), both, "changed and untracked");
     assert_eq!(findings(&["HEAD", "new"]), is(0, &["new/other.yaml added"]));
     assert_eq!(
-        run_in(&dir.path().join("new"), &["diff", "--git", "HEAD"], "", &[])
-            .exit
-            .code(),
+        run_in(&dir.path().join("new"), &["diff", "--git", "HEAD"], "", &[]).exit.code(),
         1,
         "also from below"
     );
     git(&dir, &["add", "-A"]);
     assert_eq!(findings(&["HEAD"]), both, "staged");
     assert_eq!(findings(&["HEAD..HEAD"]), is(0, &[]), "two revisions");
-    assert_eq!(
-        findings(&["HEAD...HEAD"]),
-        is(0, &[]),
-        "from where they part"
-    );
+    assert_eq!(findings(&["HEAD...HEAD"]), is(0, &[]), "from where they part");
     git(&dir, &["commit", "-q", "-m", "second"]);
     assert_eq!(findings(&["HEAD"]), is(0, &[]));
     assert_eq!(findings(&["HEAD~1"]), both, "committed, as in CI");
 
-    dir.write(
-        "drafts/draft.yaml",
-        PROFILE.replace("name: aws\n", "name: draft\n"),
-    );
+    dir.write("drafts/draft.yaml", PROFILE.replace("name: aws\n", "name: draft\n"));
     dir.write(".gitignore", "drafts/\n");
     assert_eq!(findings(&["HEAD"]), is(0, &[]), "ignored");
     let remove = |path: &str| std::fs::remove_file(dir.path().join(path)).unwrap();
@@ -546,9 +406,7 @@ fn a_revision_is_compared_with_the_work_tree() {
     let missing = dir.run(&["diff", "--git", "HEAD", "nosuchpath"]);
     assert!(
         missing.exit.code() == 2
-            && missing
-                .stderr
-                .contains("nosuchpath does not exist in HEAD or the work tree\n"),
+            && missing.stderr.contains("nosuchpath does not exist in HEAD or the work tree\n"),
         "{}",
         missing.stderr
     );
@@ -561,17 +419,8 @@ fn a_revision_is_compared_with_the_work_tree() {
         assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);
         assert!(ran.stderr.ends_with(intended), "{}", ran.stderr);
     }
-    let bare = run_in(
-        &dir.path().join(".git"),
-        &["diff", "--git", "HEAD"],
-        "",
-        &[],
-    );
-    assert!(
-        bare.exit.code() == 2 && bare.stderr.contains("`HEAD..HEAD`"),
-        "{}",
-        bare.stderr
-    );
+    let bare = run_in(&dir.path().join(".git"), &["diff", "--git", "HEAD"], "", &[]);
+    assert!(bare.exit.code() == 2 && bare.stderr.contains("`HEAD..HEAD`"), "{}", bare.stderr);
 }
 
 #[test]
@@ -587,30 +436,15 @@ fn objects_are_paired_by_name_in_directories() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|item| {
-            (
-                item["kind"].as_str().unwrap(),
-                item["change"].as_str().unwrap(),
-            )
-        })
+        .map(|item| (item["kind"].as_str().unwrap(), item["change"].as_str().unwrap()))
         .collect();
-    assert_eq!(
-        changes,
-        [("NamespacedCloudProfile", "removed"), ("Shoot", "added")]
-    );
+    assert_eq!(changes, [("NamespacedCloudProfile", "removed"), ("Shoot", "added")]);
 }
 
 #[test]
 fn a_shoot_may_only_switch_between_related_profiles() {
-    let other = format!(
-        "{SHOOT}---\n{}",
-        PROFILE.replace("  name: aws\n", "  name: other\n")
-    );
+    let other = format!("{SHOOT}---\n{}", PROFILE.replace("  name: aws\n", "  name: other\n"));
     let old = format!("{other}---\n{PROFILE}");
     let report = json(&old, &old.replacen("name: aws}", "name: other}", 1), &[]);
-    assert_eq!(
-        find_rejections(&report, "shoot/forbidden-profile-move").len(),
-        1,
-        "{report:#}"
-    );
+    assert_eq!(find_rejections(&report, "shoot/forbidden-profile-move").len(), 1, "{report:#}");
 }

@@ -65,15 +65,8 @@ impl Manifests {
     /// One line per affected pool: its name, action, timing and the fields that cause it.
     fn plan(&self, new: &Self) -> Vec<String> {
         let text = |side: &Self| {
-            let objects = side
-                .0
-                .as_object()
-                .unwrap()
-                .values()
-                .filter(|object| !object.is_null());
-            objects
-                .map(|object| format!("---\n{object}\n"))
-                .collect::<String>()
+            let objects = side.0.as_object().unwrap().values().filter(|object| !object.is_null());
+            objects.map(|object| format!("---\n{object}\n")).collect::<String>()
         };
         let dir = Dir::with(&[("old.yaml", &text(self)), ("new.yaml", &text(new))]);
         let ran = dir.run(&[
@@ -94,12 +87,7 @@ impl Manifests {
             words.extend((pool["kubeletRestart"] == true).then_some("(restart)"));
             words.join(" ")
         };
-        report["nodes"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(describe)
-            .collect()
+        report["nodes"].as_array().unwrap().iter().map(describe).collect()
     }
 
     fn plan_for(&self, path: &str, value: Value) -> Vec<String> {
@@ -131,10 +119,7 @@ fn rotations_and_manual_rollouts_update_the_pools_that_they_name() {
 #[test]
 fn an_operation_that_both_revisions_have_is_not_requested_again() {
     let old = example().annotated(OPERATION, "rollout-workers=*");
-    assert_eq!(
-        old.plan_for("a/maximum", json!(6)),
-        ["a none immediate maximum"]
-    );
+    assert_eq!(old.plan_for("a/maximum", json!(6)), ["a none immediate maximum"]);
 }
 
 #[test]
@@ -142,14 +127,8 @@ fn the_new_shoot_decides_whether_a_change_waits_for_maintenance() {
     let (old, path) = (example(), "spec/maintenance/confineSpecUpdateRollout");
     let confined = old.with(path, json!(true));
     let changed = |shoot: &Manifests| shoot.with("a/machine/type", json!("large"));
-    assert_eq!(
-        old.plan(&changed(&confined)),
-        ["a roll maintenanceWindow machine.type"]
-    );
-    assert_eq!(
-        confined.plan(&changed(&old)),
-        ["a roll immediate machine.type"]
-    );
+    assert_eq!(old.plan(&changed(&confined)), ["a roll maintenanceWindow machine.type"]);
+    assert_eq!(confined.plan(&changed(&old)), ["a roll immediate machine.type"]);
     assert_eq!(
         confined.plan(&changed(&confined).annotated(OPERATION, "reconcile")),
         ["a roll immediate machine.type"]
@@ -178,15 +157,8 @@ fn the_triggers_of_another_provider_are_unknown() {
         old.plan_for("a/providerConfig", json!({"speed": "high"})),
         ["a unknown immediate providerConfig.speed"]
     );
-    assert_eq!(
-        old.plan_for("a/zones", json!(["2", "1"])),
-        ["a unknown immediate zones"]
-    );
-    assert_eq!(
-        old.plan_for("spec/provider/infrastructureConfig", json!({"mtu": 1500}))
-            .len(),
-        2
-    );
+    assert_eq!(old.plan_for("a/zones", json!(["2", "1"])), ["a unknown immediate zones"]);
+    assert_eq!(old.plan_for("spec/provider/infrastructureConfig", json!({"mtu": 1500})).len(), 2);
     let certain = old.with("a/machine/type", json!("large"));
     assert_eq!(
         old.plan(&certain.with("a/providerConfig", json!({"speed": "high"}))),
@@ -226,10 +198,7 @@ fn only_the_labels_that_kubelet_sets_restart_it() {
     assert_eq!(plan("node-role.kubernetes.io/db"), NOTHING);
     assert_eq!(plan("team.k8s.io/name"), NOTHING);
     for key in ["node.kubernetes.io/role", "notkubernetes.io/role"] {
-        assert_eq!(
-            plan(key),
-            [format!("a none immediate labels.{key} (restart)")]
-        );
+        assert_eq!(plan(key), [format!("a none immediate labels.{key} (restart)")]);
     }
 }
 
@@ -240,16 +209,8 @@ fn settings_without_an_effect_leave_the_pool_out() {
         json!({"maxPods": 110, "imageMinimumGCAge": "5m", "kubeReserved": {"pid": 20000}});
     assert_eq!(old.plan_for("spec/kubernetes/kubelet", kubelet), NOTHING);
     let path = "spec/kubernetes/kubeControllerManager/nodeMonitorGracePeriod";
-    assert_eq!(
-        old.with(path, json!("46s")).plan_for(path, json!("2m")),
-        NOTHING
-    );
-    assert_eq!(
-        old.with(path, json!("45s"))
-            .plan_for(path, json!("2m"))
-            .len(),
-        2
-    );
+    assert_eq!(old.with(path, json!("46s")).plan_for(path, json!("2m")), NOTHING);
+    assert_eq!(old.with(path, json!("45s")).plan_for(path, json!("2m")).len(), 2);
 }
 
 #[test]
@@ -257,10 +218,7 @@ fn an_azure_zone_that_keeps_the_old_subnet_keeps_its_nodes() {
     let path = "spec/provider/infrastructureConfig";
     let old = manifests("azure", "1.35.1")
         .with("a/zones", json!(["1"]))
-        .with(
-            path,
-            json!({"zoned": true, "networks": {"workers": "10.250.0.0/19"}}),
-        );
+        .with(path, json!({"zoned": true, "networks": {"workers": "10.250.0.0/19"}}));
     let zones =
         json!([{"name": 1, "cidr": "10.250.0.0/19"}, {"name": 2, "cidr": "10.250.32.0/19"}]);
     assert_eq!(
@@ -290,39 +248,24 @@ fn azure_fault_domains_replace_the_nodes_of_shoots_without_zones() {
 #[test]
 fn a_worker_config_is_compared_by_value_from_the_threshold_on() {
     let config = |provider: &str, mut fields: Value| {
-        fields["apiVersion"] = json!(format!(
-            "{provider}.provider.extensions.gardener.cloud/v1alpha1"
-        ));
+        fields["apiVersion"] =
+            json!(format!("{provider}.provider.extensions.gardener.cloud/v1alpha1"));
         fields["kind"] = json!("WorkerConfig");
         fields
     };
     for (provider, kubernetes, fields, rolls) in [
         ("aws", "1.33.1", json!({}), true),
         ("aws", "1.34.1", json!({}), false),
-        (
-            "aws",
-            "1.34.1",
-            json!({"cpuOptions": {"amdSevSnp": "enabled"}}),
-            false,
-        ),
+        ("aws", "1.34.1", json!({"cpuOptions": {"amdSevSnp": "enabled"}}), false),
         ("azure", "1.34.1", json!({}), true),
         ("azure", "1.35.1", json!({"volume": {}}), false),
         ("azure", "1.35.1", json!({"diagnosticsProfile": {}}), true),
-        (
-            "gcp",
-            "1.35.1",
-            json!({"nodeTemplate": {"virtualCapacity": {"slots": 4}}}),
-            false,
-        ),
+        ("gcp", "1.35.1", json!({"nodeTemplate": {"virtualCapacity": {"slots": 4}}}), false),
         ("gcp", "1.35.1", json!({"bootVolume": {}}), true),
         ("openstack", "1.33.1", json!({}), false),
     ] {
         let plan = manifests(provider, kubernetes)
             .plan_for("a/providerConfig", config(provider, fields.clone()));
-        assert_eq!(
-            plan.len(),
-            usize::from(rolls),
-            "{provider} {kubernetes} {fields}: {plan:?}"
-        );
+        assert_eq!(plan.len(), usize::from(rolls), "{provider} {kubernetes} {fields}: {plan:?}");
     }
 }

@@ -13,10 +13,7 @@ fn profile() -> String {
             "  - name: us\n    zones: [{name: us-a}]\n  - name: eu\n    zones: [{name: eu-a}, \
              {name: eu-b}]\n",
         )
-        .replace(
-            "{name: eu, ami: ami-1}",
-            "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}",
-        )
+        .replace("{name: eu, ami: ami-1}", "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}")
         .replace(
             "  - {name: gp3, class: standard}\n",
             "  - {name: gp2, class: standard, minSize: 20Gi}\n  - \
@@ -28,10 +25,7 @@ fn profile() -> String {
 fn shoot() -> String {
     SHOOT
         .replace("gp3", "gp2")
-        .replace(
-            "10.250.0.0/19}",
-            "10.250.0.0/19}, {name: eu-b, workers: 10.250.32.0/19}",
-        )
+        .replace("10.250.0.0/19}", "10.250.0.0/19}, {name: eu-b, workers: 10.250.32.0/19}")
         .replace(
             "    - name: green",
             "      kubernetes: {kubelet: {kubeReserved: {cpu: 500m}}}\n    - name: green",
@@ -56,11 +50,7 @@ fn report(from: &str, to: &str) -> Value {
 /// The text report, unwrapped.
 fn text(from: &str, to: &str, with: &[(&str, &str)]) -> String {
     let (old, new) = changed(from, to);
-    diff(&old, &new, with, &[])
-        .stdout
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ")
+    diff(&old, &new, with, &[]).stdout.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
@@ -81,19 +71,11 @@ fn pools(impact: &Value) -> Vec<&str> {
 /// An impact's cause, list, entry name and rejected operations.
 fn summarize_impact(impact: &Value) -> [&str; 4] {
     let text = |item: &str| impact[item].as_str().unwrap_or_default();
-    [
-        impact["causes"][0].as_str().unwrap(),
-        text("list"),
-        text("name"),
-        text("refuses"),
-    ]
+    [impact["causes"][0].as_str().unwrap(), text("list"), text("name"), text("refuses")]
 }
 
 fn place(impact: &Value, side: &str) -> (String, u64) {
-    (
-        impact[side]["file"].as_str().unwrap().to_owned(),
-        impact[side]["line"].as_u64().unwrap(),
-    )
+    (impact[side]["file"].as_str().unwrap().to_owned(), impact[side]["line"].as_u64().unwrap())
 }
 
 fn line_of(text: &str, what: &str) -> u64 {
@@ -104,31 +86,22 @@ fn line_of(text: &str, what: &str) -> u64 {
 fn an_unusable_machine_type_blocks_only_new_pools() {
     let report = report("{name: m5.large,", "{name: m5.large, usable: false,");
     let impact = one(&report, "impossible");
-    assert_eq!(
-        summarize_impact(impact),
-        ["notUsable", "machineType", "m5.large", "newPools"]
-    );
+    assert_eq!(summarize_impact(impact), ["notUsable", "machineType", "m5.large", "newPools"]);
     assert_eq!(pools(impact), ["blue", "green"]);
     let at = line_of(&profile(), "name: m5.large");
     assert_eq!(
         [place(impact, "old"), place(impact, "new")],
         [("old.yaml".to_owned(), at), ("new.yaml".to_owned(), at)]
     );
-    assert!(
-        find_impacts(&report, "changed").is_empty(),
-        "the change is already reported"
-    );
+    assert!(find_impacts(&report, "changed").is_empty(), "the change is already reported");
     let volume = self::report("{name: gp2,", "{name: gp2, usable: false,");
     assert_eq!(
         summarize_impact(one(&volume, "impossible")),
         ["notUsable", "volumeType", "gp2", "newPools"]
     );
     let with = shoot();
-    let findings = text(
-        "{name: m5.large,",
-        "{name: m5.large, usable: false,",
-        &[("shoot.yaml", &with)],
-    );
+    let findings =
+        text("{name: m5.large,", "{name: m5.large, usable: false,", &[("shoot.yaml", &with)]);
     let line = "(new.yaml:33:30) effect: existing worker pools are kept, but no other pool can use it \
                 cause: machine type m5.large: usable → not usable affects: garden-shop/web \
                 (pools blue, green)";
@@ -145,10 +118,7 @@ fn removed_or_restricted_zones_list_their_pools() {
     let impact = one(&report, "impossible");
     assert_eq!(
         (summarize_impact(impact), pools(impact)),
-        (
-            ["removedZone", "zone", "eu eu-a", "newPools"],
-            vec!["blue", "green"]
-        )
+        (["removedZone", "zone", "eu eu-a", "newPools"], vec!["blue", "green"])
     );
     assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
     let report = self::report(", {name: eu-b}", "");
@@ -163,10 +133,7 @@ fn removed_or_restricted_zones_list_their_pools() {
     let impact = one(&report, "impossible");
     assert_eq!(
         (summarize_impact(impact), pools(impact)),
-        (
-            ["unavailableInZone", "zone", "eu eu-a", "newPools"],
-            vec!["blue", "green"]
-        )
+        (["unavailableInZone", "zone", "eu eu-a", "newPools"], vec!["blue", "green"])
     );
     assert_eq!(
         (&impact["machineTypes"], &impact["volumeTypes"]),
@@ -213,13 +180,7 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
         "{findings}"
     );
     // The volumes are large enough for this.
-    assert!(
-        find_impacts(
-            &self::report("minSize: 20Gi", "minSize: 50Gi"),
-            "impossible"
-        )
-        .is_empty()
-    );
+    assert!(find_impacts(&self::report("minSize: 20Gi", "minSize: 50Gi"), "impossible").is_empty());
 }
 
 #[test]
@@ -232,21 +193,13 @@ fn an_unsatisfied_kubelet_constraint_blocks_all_updates() {
     let impact = one(&report, "impossible");
     assert_eq!(
         summarize_impact(impact),
-        [
-            "kubeletConstraint",
-            "imageVersion",
-            "gardenlinux 1877.2.0",
-            "everyUpdate"
-        ]
+        ["kubeletConstraint", "imageVersion", "gardenlinux 1877.2.0", "everyUpdate"]
     );
     assert_eq!(pools(impact), ["green"]);
     // Without Shoots the change itself is the impact.
     let (old, new) = changed(from, to);
     let report = json(&old, &new, &[]);
-    assert_eq!(
-        one(&report, "changed")["after"],
-        "kubeletVersionConstraint >= 1.33"
-    );
+    assert_eq!(one(&report, "changed")["after"], "kubeletVersionConstraint >= 1.33");
 }
 
 #[test]
@@ -255,15 +208,7 @@ fn shrinking_a_machine_type_below_the_reserved_resources_blocks_pools() {
     let impact = one(&report, "impossible");
     assert_eq!(
         (summarize_impact(impact), pools(impact)),
-        (
-            [
-                "reservedResources",
-                "machineType",
-                "m5.large",
-                "everyUpdate"
-            ],
-            vec!["blue"]
-        )
+        (["reservedResources", "machineType", "m5.large", "everyUpdate"], vec!["blue"])
     );
     let change = one(&report, "changed");
     assert_eq!(
@@ -291,14 +236,7 @@ fn modified_entries_are_reported_without_shoots() {
             "cpu 2",
             "cpu 4",
         ),
-        (
-            "minSize: 20Gi",
-            "minSize: 30Gi",
-            "volumeType",
-            "gp2",
-            "minSize 20Gi",
-            "minSize 30Gi",
-        ),
+        ("minSize: 20Gi", "minSize: 30Gi", "volumeType", "gp2", "minSize 20Gi", "minSize 30Gi"),
         (
             "{name: eu-a}",
             "{name: eu-a, unavailableVolumeTypes: [gp2]}",
@@ -315,10 +253,7 @@ fn modified_entries_are_reported_without_shoots() {
         assert_eq!(words, [list, name, before, after]);
     }
     let (old, new) = changed("cpu: \"2\"", "cpu: 2000m");
-    assert!(
-        find_impacts(&json(&old, &new, &[]), "changed").is_empty(),
-        "it is as much"
-    );
+    assert!(find_impacts(&json(&old, &new, &[]), "changed").is_empty(), "it is as much");
 }
 
 #[test]
@@ -332,10 +267,9 @@ fn a_changed_limit_is_reported() {
             ),
         )
     };
-    for (old, new, before) in [
-        (profile(), limited(40), Value::Null),
-        (limited(20), limited(40), json!("20")),
-    ] {
+    for (old, new, before) in
+        [(profile(), limited(40), Value::Null), (limited(20), limited(40), json!("20"))]
+    {
         let report = json(&old, &new, &[]);
         let impact = one(&report, "changed");
         assert_eq!(
@@ -352,28 +286,19 @@ fn a_changed_limit_is_reported() {
     let impact = one(&report, "changed");
     assert_eq!(
         (&impact["before"], &impact["after"]),
-        (
-            &json!("at least 4 nodes of 20"),
-            &json!("at least 5 nodes of 20")
-        )
+        (&json!("at least 4 nodes of 20"), &json!("at least 5 nodes of 20"))
     );
     let report = json(
         &shoot(),
         &shoot().replacen("minimum: 2", "minimum: 3", 1),
         &[("profile.yaml", &profile())],
     );
-    assert!(
-        find_impacts(&report, "changed").is_empty(),
-        "without a limit it does not matter"
-    );
+    assert!(find_impacts(&report, "changed").is_empty(), "without a limit it does not matter");
 }
 
 #[test]
 fn removed_regions_and_volume_types_name_their_pools() {
-    let report = report(
-        "  - name: eu\n    zones: [{name: eu-a}, {name: eu-b}]\n",
-        "",
-    );
+    let report = report("  - name: eu\n    zones: [{name: eu-a}, {name: eu-b}]\n", "");
     let impact = one(&report, "impossible");
     assert_eq!(
         (summarize_impact(impact)[1..3].to_vec(), pools(impact)),
@@ -382,10 +307,7 @@ fn removed_regions_and_volume_types_name_their_pools() {
     assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
     let report = self::report("  - {name: gp2, class: standard, minSize: 20Gi}\n", "");
     let impact = one(&report, "impossible");
-    assert_eq!(
-        summarize_impact(impact),
-        ["changedLists", "volumeType", "gp2", "newPools"]
-    );
+    assert_eq!(summarize_impact(impact), ["changedLists", "volumeType", "gp2", "newPools"]);
     assert_eq!(pools(impact), ["blue", "green"]);
     assert!(find_impacts(&report, "removed").is_empty(), "{report:#}");
 }
@@ -398,16 +320,10 @@ fn provider_image_changes_affect_pools_in_their_region_and_list_it_first() {
     );
     let report = report(from, to);
     let impact = one(&report, "artifact");
-    assert_eq!(
-        (&impact["regions"], pools(impact)),
-        (&json!(["eu", "us"]), vec!["green"])
-    );
+    assert_eq!((&impact["regions"], pools(impact)), (&json!(["eu", "us"]), vec!["green"]));
     assert_eq!(impact["imageVersions"][0]["artifacts"][0]["region"], "eu");
     let report = self::report("ami: ami-1u", "ami: ami-8u");
-    assert!(
-        pools(one(&report, "artifact")).is_empty(),
-        "it is in another region"
-    );
+    assert!(pools(one(&report, "artifact")).is_empty(), "it is in another region");
 }
 
 #[test]
@@ -420,15 +336,9 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     let report = json(&old, &new, &[("shoot.yaml", &with)]);
     let profiles = (old, new);
     let missing = find_impacts(&report, "noArtifact");
-    let impact = *missing
-        .iter()
-        .find(|item| item["machineTypes"] == json!(["m5.large"]))
-        .unwrap();
+    let impact = *missing.iter().find(|item| item["machineTypes"] == json!(["m5.large"])).unwrap();
     let words = ["noArtifact", "refuses"].map(|item| impact[item].as_str().unwrap());
-    assert_eq!(
-        (words, pools(impact)),
-        (["notInRegion", "webhook"], vec!["green"])
-    );
+    assert_eq!((words, pools(impact)), (["notInRegion", "webhook"], vec!["green"]));
     assert_eq!(impact["regions"], json!(["eu"]));
     assert_eq!(
         impact["imageVersions"][0]["artifacts"],
@@ -436,10 +346,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     );
     assert_eq!(
         place(impact, "new"),
-        (
-            "new.yaml".to_owned(),
-            line_of(&profiles.1, "version: 1877.2.0")
-        ),
+        ("new.yaml".to_owned(), line_of(&profiles.1, "version: 1877.2.0")),
         "the version, as there is nothing else"
     );
     // A new ambiguity is reported at the flavors.
@@ -452,10 +359,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     );
     let ran = json(&old, &new, &[("shoot.yaml", &shoot())]);
     let missing = find_impacts(&ran, "noArtifact");
-    let ambiguous = missing
-        .iter()
-        .find(|item| item["noArtifact"] == "ambiguous")
-        .unwrap();
+    let ambiguous = missing.iter().find(|item| item["noArtifact"] == "ambiguous").unwrap();
     assert_eq!(
         (pools(ambiguous), ambiguous["new"]["file"].as_str()),
         (vec!["green"], Some("new.yaml"))
@@ -476,10 +380,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     // The Shoot cannot be updated any more.
     let ran = diff(&profiles.0, &profiles.1, &[("shoot.yaml", &with)], &[]);
     assert_eq!(i32::from(ran.exit.code()), 1, "{findings}");
-    assert!(
-        findings.contains("blocks all further updates of 1 Shoot"),
-        "{findings}"
-    );
+    assert!(findings.contains("blocks all further updates of 1 Shoot"), "{findings}");
     // Without Shoots, the change passes.
     let unused = diff(&profiles.0, &profiles.1, &[], &[]);
     assert_eq!(i32::from(unused.exit.code()), 0, "{}", unused.stdout);
@@ -503,14 +404,7 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
     }
     // `maintain` does not report success either.
     let dir = Dir::with(&[("profile.yaml", &new), ("shoot.yaml", &shoot())]);
-    let ran = dir.run(&[
-        "maintain",
-        "shoot.yaml",
-        "--with",
-        "profile.yaml",
-        "-f",
-        "markdown",
-    ]);
+    let ran = dir.run(&["maintain", "shoot.yaml", "--with", "profile.yaml", "-f", "markdown"]);
     let findings = "no version changes: in pool blue, gardenlinux 2000.0.0 has no provider image";
     assert!(
         ran.stdout.contains("| fails |") && ran.stdout.contains(findings),
@@ -522,26 +416,18 @@ fn a_maintenance_target_without_a_provider_image_is_reported() {
 
 #[test]
 fn a_new_pool_kubernetes_version_is_compared_with_the_control_plane_version() {
-    let own = SHOOT.replace(
-        "    - name: green",
-        "      kubernetes: {version: 1.31.13}\n    - name: green",
-    );
+    let own = SHOOT
+        .replace("    - name: green", "      kubernetes: {version: 1.31.13}\n    - name: green");
     let report = json(SHOOT, &own, &[("profile.yaml", &profile())]);
     let impact = one(&report, "changed");
     assert_eq!(
         (&impact["before"], &impact["after"], pools(impact)),
         (&json!("1.32.5"), &json!("1.31.13"), vec!["blue"])
     );
-    let same = SHOOT.replace(
-        "    - name: green",
-        "      kubernetes: {version: 1.32.5}\n    - name: green",
-    );
+    let same = SHOOT
+        .replace("    - name: green", "      kubernetes: {version: 1.32.5}\n    - name: green");
     assert!(
-        find_impacts(
-            &json(SHOOT, &same, &[("profile.yaml", &profile())]),
-            "changed"
-        )
-        .is_empty()
+        find_impacts(&json(SHOOT, &same, &[("profile.yaml", &profile())]), "changed").is_empty()
     );
 }
 
@@ -562,11 +448,7 @@ fn shoot_zone_volume_and_auto_update_changes_are_reported() {
         .map(|item| ["list", "before", "after"].map(|key| item[key].as_str().unwrap()))
         .collect();
     let findings = [
-        [
-            "autoUpdate",
-            "Kubernetes version and machine images",
-            "machine images",
-        ],
+        ["autoUpdate", "Kubernetes version and machine images", "machine images"],
         ["zone", "eu-a", "eu-a, eu-b"],
         ["volume", "50Gi", "60Gi"],
     ];
@@ -616,10 +498,9 @@ spec:
         .replace("gardenlinux, version: 1877.2.0", "gl, version: 1.0.0");
     let (basic, both) = (profile(", azure-networking: [basic]"), profile(""));
     let on = "urn a:b:c:d, accelerated networking on";
-    for (old, new, texts) in [
-        (&basic, &both, ["urn a:b:c:d", on]),
-        (&both, &basic, [on, "urn a:b:c:d"]),
-    ] {
+    for (old, new, texts) in
+        [(&basic, &both, ["urn a:b:c:d", on]), (&both, &basic, [on, "urn a:b:c:d"])]
+    {
         let report = json(old, new, &[("shoot.yaml", &shoot)]);
         let impact = one(&report, "artifact");
         let moved = &impact["imageVersions"][0]["artifacts"][0];

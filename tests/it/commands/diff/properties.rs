@@ -30,10 +30,8 @@ struct Model {
     regions: Vec<String>,
 }
 
-const VALUES: [(&str, [&str; 3]); 2] = [
-    ("boot", ["uefi", "bios", "net"]),
-    ("disk", ["nvme", "scsi", "ide"]),
-];
+const VALUES: [(&str, [&str; 3]); 2] =
+    [("boot", ["uefi", "bios", "net"]), ("disk", ["nvme", "scsi", "ide"])];
 const REGIONS: [&str; 3] = ["eu", "us", "ap"];
 /// The number of mutation kinds.
 const MUTATIONS: usize = 17;
@@ -42,11 +40,8 @@ const MUTATIONS: usize = 17;
 fn map(rng: &mut fastrand::Rng) -> Map {
     let mut map = Map::from([("architecture".to_owned(), vec!["amd64".to_owned()])]);
     for (name, values) in VALUES {
-        let some: Vec<String> = values
-            .into_iter()
-            .filter(|_| rng.bool())
-            .map(str::to_owned)
-            .collect();
+        let some: Vec<String> =
+            values.into_iter().filter(|_| rng.bool()).map(str::to_owned).collect();
         if !some.is_empty() && some.len() < 3 {
             map.insert(name.to_owned(), some);
         }
@@ -55,13 +50,8 @@ fn map(rng: &mut fastrand::Rng) -> Map {
 }
 
 fn artifacts(rng: &mut fastrand::Rng) -> BTreeMap<String, String> {
-    let some: Vec<&str> = REGIONS
-        .into_iter()
-        .filter(|_| rng.usize(0..5) > 0)
-        .collect();
-    some.into_iter()
-        .map(|region| (region.to_owned(), format!("ami-{}", rng.usize(0..5))))
-        .collect()
+    let some: Vec<&str> = REGIONS.into_iter().filter(|_| rng.usize(0..5) > 0).collect();
+    some.into_iter().map(|region| (region.to_owned(), format!("ami-{}", rng.usize(0..5)))).collect()
 }
 
 fn key_of<V>(map: &BTreeMap<String, V>, rng: &mut fastrand::Rng) -> String {
@@ -79,10 +69,9 @@ impl Model {
         };
         for (name, mut values) in VALUES {
             rng.shuffle(&mut values);
-            model.vocabulary.push((
-                name.to_owned(),
-                values.iter().map(|value| (*value).to_owned()).collect(),
-            ));
+            model
+                .vocabulary
+                .push((name.to_owned(), values.iter().map(|value| (*value).to_owned()).collect()));
         }
         for n in 0..4 {
             model.types.insert(format!("t{n}"), map(rng));
@@ -97,10 +86,7 @@ impl Model {
         let flavors: Vec<Map> = (0..=rng.usize(0..3)).map(|_| map(rng)).collect();
         self.provider.insert(
             name.to_owned(),
-            flavors
-                .iter()
-                .map(|flavor| (flavor.clone(), artifacts(rng)))
-                .collect(),
+            flavors.iter().map(|flavor| (flavor.clone(), artifacts(rng))).collect(),
         );
         self.versions.insert(name.to_owned(), flavors);
     }
@@ -114,17 +100,12 @@ impl Model {
         match what {
             0 => rng.shuffle(&mut self.vocabulary[axis].1),
             1 => self.vocabulary.swap(1, 2),
-            2 => self.vocabulary[axis]
-                .1
-                .insert(rng.usize(0..3), "more".to_owned()),
+            2 => self.vocabulary[axis].1.insert(rng.usize(0..3), "more".to_owned()),
             // Remove a capability value and all references to it.
             3 => {
                 let name = self.vocabulary[axis].0.clone();
                 let removed = self.vocabulary[axis].1.pop().unwrap();
-                let all = self
-                    .types
-                    .values_mut()
-                    .chain(self.versions.values_mut().flatten());
+                let all = self.types.values_mut().chain(self.versions.values_mut().flatten());
                 for map in all.chain(self.provider.values_mut().flatten().map(|(map, _)| map)) {
                     let Some(values) = map.get_mut(&name) else {
                         continue;
@@ -147,9 +128,7 @@ impl Model {
             7 => drop(self.types.insert(machine, map(rng))),
             8 => mapped[flavor].1 = artifacts(rng),
             9 => drop(
-                mapped[flavor]
-                    .1
-                    .insert(REGIONS[rng.usize(0..3)].to_owned(), "ami-new".to_owned()),
+                mapped[flavor].1.insert(REGIONS[rng.usize(0..3)].to_owned(), "ami-new".to_owned()),
             ),
             10 => mapped[flavor].1.clear(),
             11 => mapped[flavor].0 = map(rng),
@@ -161,10 +140,8 @@ impl Model {
                 self.provider.remove(&version);
             }
             16 => {
-                self.regions = REGIONS[rng.usize(0..2)..]
-                    .iter()
-                    .map(|name| (*name).to_owned())
-                    .collect();
+                self.regions =
+                    REGIONS[rng.usize(0..2)..].iter().map(|name| (*name).to_owned()).collect();
             }
             _ => unreachable!("{what}"),
         }
@@ -246,10 +223,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
         texts.join(with)
     };
     let values = |all: &[cpcap::base::model::cursor::Spanned<&str>]| {
-        sorted(
-            all.iter().map(|value| value.value.to_owned()).collect(),
-            "|",
-        )
+        sorted(all.iter().map(|value| value.value.to_owned()).collect(), "|")
     };
     sorted(
         capabilities
@@ -263,41 +237,23 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
 /// Looks up each pair individually. Also returns the regions.
 fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("x.yaml", text)),
-        fault: None,
-    }];
+    let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];
     let files = parse_files(&sources, &input);
     let (landscape, context) = (Landscape::new(&files), Landscape::default());
     let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
-    let effective = EffectiveProfile::new(&landscape.items[0], &parents, &sources)
-        .unwrap()
-        .unwrap();
+    let effective =
+        EffectiveProfile::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
     let matcher = Matcher::new(&effective.profile);
-    let catalog = effective
-        .artifacts
-        .as_ref()
-        .unwrap()
-        .catalog(&effective.profile);
-    let regions: BTreeSet<String> = effective
-        .profile
-        .regions
-        .iter()
-        .map(|region| (*region.name).to_owned())
-        .collect();
+    let catalog = effective.artifacts.as_ref().unwrap().catalog(&effective.profile);
+    let regions: BTreeSet<String> =
+        effective.profile.regions.iter().map(|region| (*region.name).to_owned()).collect();
     let mut table = BTreeMap::new();
     for machine in matcher.machines() {
         for version in matcher.versions() {
-            let (name, image, number) = (
-                *machine.machine_type.name,
-                *version.image.name,
-                *version.version.version(),
-            );
+            let (name, image, number) =
+                (*machine.machine_type.name, *version.image.name, *version.version.version());
             let answer = matcher.answer(machine, version);
-            let mut selection = Selection {
-                compatible: answer.compatible,
-                ..Selection::default()
-            };
+            let mut selection = Selection { compatible: answer.compatible, ..Selection::default() };
             let text = |at: &usize| flavor(&version.version.capability_flavors[*at].capabilities);
             selection.flavor = match &answer.selected {
                 SelectionOutcome::Nothing => None,
@@ -308,10 +264,8 @@ fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
             };
             for region in regions.iter().filter(|_| selection.compatible) {
                 if let Ok(artifact) = catalog.find(image, number, region, name, "amd64") {
-                    let names: Vec<String> = artifact
-                        .names()
-                        .map(|(field, name)| format!("{field} {name}"))
-                        .collect();
+                    let names: Vec<String> =
+                        artifact.names().map(|(field, name)| format!("{field} {name}")).collect();
                     selection.artifacts.insert(region.clone(), names.join(", "));
                 }
             }
@@ -329,12 +283,7 @@ fn diff(old: &str, new: &str) -> Value {
 }
 
 fn texts<'v>(value: &'v Value, key: &str) -> Vec<&'v str> {
-    value[key]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|text| text.as_str().unwrap())
-        .collect()
+    value[key].as_array().unwrap().iter().map(|text| text.as_str().unwrap()).collect()
 }
 
 /// Applies the reported impacts to the old table. Added entries are copied from the new table, so
@@ -372,19 +321,13 @@ fn applied(
             }
             ("removed", Some("region")) => {
                 regions.remove(name);
-                table
-                    .values_mut()
-                    .for_each(|selection| drop(selection.artifacts.remove(name)));
+                table.values_mut().for_each(|selection| drop(selection.artifacts.remove(name)));
             }
             ("added", Some("region")) => {
                 regions.insert(name.to_owned());
                 for (pair, selection) in &mut table {
-                    let found = after
-                        .get(pair)
-                        .and_then(|selection| selection.artifacts.get(name));
-                    selection
-                        .artifacts
-                        .extend(found.map(|found| (name.to_owned(), found.clone())));
+                    let found = after.get(pair).and_then(|selection| selection.artifacts.get(name));
+                    selection.artifacts.extend(found.map(|found| (name.to_owned(), found.clone())));
                 }
             }
             _ => {}
@@ -395,16 +338,10 @@ fn applied(
         if !["compatible", "incompatible", "flavor", "artifact"].contains(&kind) {
             continue;
         }
-        let (was, is) = (
-            impact["before"].as_str(),
-            impact["after"].as_str().map(str::to_owned),
-        );
+        let (was, is) = (impact["before"].as_str(), impact["after"].as_str().map(str::to_owned));
         for machine in texts(impact, "machineTypes") {
             for version in impact["imageVersions"].as_array().unwrap() {
-                let pair = (
-                    machine.to_owned(),
-                    version["version"].as_str().unwrap().to_owned(),
-                );
+                let pair = (machine.to_owned(), version["version"].as_str().unwrap().to_owned());
                 let selection = table
                     .get_mut(&pair)
                     .ok_or_else(|| format!("{kind} of {pair:?}, which nobody has"))?;
@@ -471,14 +408,10 @@ fn applied(
             after.keys()
         ));
     }
-    match table
-        .iter()
-        .find(|(pair, selection)| after.get(*pair) != Some(selection))
-    {
-        Some((pair, selection)) => Err(format!(
-            "{pair:?}: {selection:?}, not {:?}",
-            after.get(pair)
-        )),
+    match table.iter().find(|(pair, selection)| after.get(*pair) != Some(selection)) {
+        Some((pair, selection)) => {
+            Err(format!("{pair:?}: {selection:?}, not {:?}", after.get(pair)))
+        }
         None => Ok(()),
     }
 }
@@ -515,19 +448,10 @@ fn impacts_of_one_mutation_reproduce_the_new_results() {
             );
         }
     }
-    for kind in [
-        "compatible",
-        "incompatible",
-        "flavor",
-        "artifact",
-        "added",
-        "removed",
-        "vocabulary",
-    ] {
-        assert!(
-            seen.get(kind).is_some_and(|number| *number >= 5),
-            "{kind}: {seen:?}"
-        );
+    for kind in
+        ["compatible", "incompatible", "flavor", "artifact", "added", "removed", "vocabulary"]
+    {
+        assert!(seen.get(kind).is_some_and(|number| *number >= 5), "{kind}: {seen:?}");
     }
 }
 
@@ -599,10 +523,7 @@ fn select_for_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<Stri
         }
         selection
     };
-    pools
-        .iter()
-        .map(|(name, pool)| (name.clone(), item(pool)))
-        .collect()
+    pools.iter().map(|(name, pool)| (name.clone(), item(pool))).collect()
 }
 
 /// The profile and the Shoot change together. Applying the impacts of both to each pool's old spec
@@ -619,11 +540,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
             profile.mutate(rng.usize(0..12), &mut rng);
         }
         let pool = |rng: &mut fastrand::Rng| {
-            let architecture = if rng.usize(0..8) == 0 {
-                "arm64"
-            } else {
-                "amd64"
-            };
+            let architecture = if rng.usize(0..8) == 0 { "arm64" } else { "amd64" };
             (
                 format!("t{}", rng.usize(0..4)),
                 format!("1.{}.0", rng.usize(0..4)),
@@ -641,16 +558,11 @@ fn shoot_impacts_reproduce_the_new_pools() {
             }
         }
         let (before, after) = (old_profile.text(), profile.text());
-        let (old_text, new_text) = (
-            format!("{before}---\n{}", shoot(&old)),
-            format!("{after}---\n{}", shoot(&new)),
-        );
+        let (old_text, new_text) =
+            (format!("{before}---\n{}", shoot(&old)), format!("{after}---\n{}", shoot(&new)));
         let report = diff(&old_text, &new_text);
-        let (mut pools, mut selections, new_selections) = (
-            old.clone(),
-            select_for_pools(&old, &before),
-            select_for_pools(&new, &after),
-        );
+        let (mut pools, mut selections, new_selections) =
+            (old.clone(), select_for_pools(&old, &before), select_for_pools(&new, &after));
         let impacts = report["objects"]
             .as_array()
             .unwrap()
@@ -659,11 +571,8 @@ fn shoot_impacts_reproduce_the_new_pools() {
         for impact in impacts {
             let (kind, list) = (kind_of(impact), impact["list"].as_str().unwrap_or_default());
             let is = impact["after"].as_str().map(str::to_owned);
-            for item in impact["pools"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .filter_map(|pool| pool["pool"].as_str())
+            for item in
+                impact["pools"].as_array().unwrap().iter().filter_map(|pool| pool["pool"].as_str())
             {
                 *seen.entry(format!("{kind} {list}")).or_insert(0) += 1;
                 match (kind, list) {
@@ -722,14 +631,8 @@ fn shoot_impacts_reproduce_the_new_pools() {
                 }
             }
         }
-        assert_eq!(
-            pools, new,
-            "round {round}\n{old_text}\n{new_text}\n{report:#}"
-        );
-        assert_eq!(
-            selections, new_selections,
-            "round {round}\n{old_text}\n{new_text}\n{report:#}"
-        );
+        assert_eq!(pools, new, "round {round}\n{old_text}\n{new_text}\n{report:#}");
+        assert_eq!(selections, new_selections, "round {round}\n{old_text}\n{new_text}\n{report:#}");
     }
     let kinds = [
         "added workerPool",
@@ -741,9 +644,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
         "artifact ",
     ];
     assert!(
-        kinds
-            .iter()
-            .all(|kind| seen.get(*kind).is_some_and(|number| *number >= 5)),
+        kinds.iter().all(|kind| seen.get(*kind).is_some_and(|number| *number >= 5)),
         "{seen:?}"
     );
 }
@@ -857,18 +758,11 @@ fn public_files_do_not_differ_from_themselves() {
             if ran.exit.code() == 2 {
                 continue;
             }
-            assert_eq!(
-                (ran.exit.code(), ran.stdout.as_str()),
-                (0, "✓ No changes\n"),
-                "{name}"
-            );
+            assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "✓ No changes\n"), "{name}");
             compared += 1;
             let documents = cpcap::base::yaml::read(&text);
             if let [document] = &documents[..]
-                && !document
-                    .problems
-                    .iter()
-                    .any(|problem| problem.kind.rejects())
+                && !document.problems.iter().any(|problem| problem.kind.rejects())
             {
                 let mut other = String::new();
                 shuffled(
@@ -888,11 +782,6 @@ fn public_files_do_not_differ_from_themselves() {
     assert!(compared > 100, "{compared}");
     let ran = all.run(&["diff", ".", "."]);
     // Unreadable files are reported, but are unchanged and so do not affect the verdict.
-    assert_eq!(
-        (ran.exit.code(), ran.stdout.as_str()),
-        (0, "✓ No changes\n"),
-        "{}",
-        ran.stderr
-    );
+    assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "✓ No changes\n"), "{}", ran.stderr);
     assert!(ran.stderr.contains("cannot parse"), "{}", ran.stderr);
 }

@@ -25,11 +25,7 @@ fn files(directory: &Path) -> Vec<Case> {
     let mut left = vec![directory.to_path_buf()];
     while let Some(path) = left.pop() {
         if path.is_dir() {
-            left.extend(
-                std::fs::read_dir(path)
-                    .unwrap()
-                    .map(|entry| entry.unwrap().path()),
-            );
+            left.extend(std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
         } else if let Ok(text) = std::fs::read_to_string(&path) {
             cases.push(case(path.display().to_string(), &text, &settings()));
         }
@@ -52,21 +48,15 @@ fn objects_of(case: &Value) -> Vec<Case> {
     for (name, on) in case["gates"].as_object().into_iter().flatten() {
         settings.gates.set(name, on.as_bool().unwrap());
     }
-    if !case["area"]
-        .as_str()
-        .unwrap_or_default()
-        .starts_with("provider")
-    {
+    if !case["area"].as_str().unwrap_or_default().starts_with("provider") {
         settings.provider_rules = ProviderRules::Off;
     }
     let input = &case["input"];
     let text = |name: &str| input[name].as_str().map(str::to_owned);
     let id = case["id"].as_str().unwrap_or_default();
     let mut all = Vec::new();
-    let context: Vec<String> = ["profile", "parent", "namespaced"]
-        .into_iter()
-        .filter_map(text)
-        .collect();
+    let context: Vec<String> =
+        ["profile", "parent", "namespaced"].into_iter().filter_map(text).collect();
     let shoots = input["shoots"]
         .as_array()
         .into_iter()
@@ -105,12 +95,7 @@ fn all_recorded() -> Vec<Case> {
         .collect();
     // Parents and old objects are often the same.
     let key = |case: &Case| {
-        (
-            case.text.clone(),
-            case.context.clone(),
-            case.old.clone(),
-            format!("{:?}", case.settings),
-        )
+        (case.text.clone(), case.context.clone(), case.old.clone(), format!("{:?}", case.settings))
     };
     let mut seen = std::collections::BTreeSet::new();
     cases.retain(|case| seen.insert(key(case)));
@@ -142,10 +127,7 @@ fn fix_properties_hold_for_public_files() {
 #[test]
 #[ignore = "slow sweep"]
 fn fix_properties_hold_for_recorded_inputs() {
-    assert_fix_properties(
-        "recorded inputs",
-        &every(&all_recorded(), recorded::step(16)),
-    );
+    assert_fix_properties("recorded inputs", &every(&all_recorded(), recorded::step(16)));
 }
 
 #[test]
@@ -155,11 +137,7 @@ fn fix_properties_hold_for_mutated_inputs() {
     cases.extend(recorded::real_files().iter().flat_map(|real| files(real)));
     cases.extend(every(&all_recorded(), 8));
     cases.retain(|case| case.text.len() < 60_000);
-    cases = cases
-        .iter()
-        .flat_map(|case| std::iter::repeat_n(case, 3))
-        .cloned()
-        .collect();
+    cases = cases.iter().flat_map(|case| std::iter::repeat_n(case, 3)).cloned().collect();
     let mut random = fastrand::Rng::with_seed(33);
     let mutated = |case: &Case| {
         mutate::mutated(&case.text, &mut random).map(|text| Case {

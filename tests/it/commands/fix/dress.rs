@@ -14,30 +14,17 @@ pub type Style = (&'static str, fn(&str) -> Option<String>);
 pub const STYLES: &[Style] = &[
     ("block", |text| Some(text.to_owned())),
     ("Windows line ends", |text| Some(text.replace('\n', "\r\n"))),
-    ("byte order mark, no last line end", |text| {
-        Some(format!("\u{feff}{}", text.trim_end()))
-    }),
-    ("among other documents", |text| {
-        Some(format!("# ü\na: 1\n---\n{text}---\nb: 2\n"))
-    }),
-    ("in a list", |text| {
-        Some(format!(
-            "apiVersion: v1\nkind: List\nitems:\n{}",
-            indented(text)
-        ))
-    }),
+    ("byte order mark, no last line end", |text| Some(format!("\u{feff}{}", text.trim_end()))),
+    ("among other documents", |text| Some(format!("# ü\na: 1\n---\n{text}---\nb: 2\n"))),
+    ("in a list", |text| Some(format!("apiVersion: v1\nkind: List\nitems:\n{}", indented(text)))),
     ("commented", |text| Some(commented(text))),
     ("anchored", |text| Some(anchored(text))),
-    ("flow", |text| {
-        json(text).map(|json| format!("# flow\n{}\n", flow(&json, None)))
-    }),
+    ("flow", |text| json(text).map(|json| format!("# flow\n{}\n", flow(&json, None)))),
     ("flow over lines", |text| {
         json(text).map(|json| format!("# flow\n{}\n", flow(&json, Some(0))))
     }),
     ("JSON", |text| json(text).map(|json| json.to_string())),
-    ("JSON over lines", |text| {
-        json(text).map(|json| serde_json::to_string_pretty(&json).unwrap())
-    }),
+    ("JSON over lines", |text| json(text).map(|json| serde_json::to_string_pretty(&json).unwrap())),
     ("JSON list", |text| {
         json(text).map(|json| {
             serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [json]}).to_string()
@@ -54,11 +41,7 @@ fn indented(text: &str) -> String {
 fn commented(text: &str) -> String {
     let line = |(n, line): (usize, &str)| {
         let indent = &line[..line.len() - line.trim_start_matches(' ').len()];
-        let behind = if line.contains(" #") {
-            String::new()
-        } else {
-            format!(" # {n}")
-        };
+        let behind = if line.contains(" #") { String::new() } else { format!(" # {n}") };
         format!("{indent}# above {n}\n{line}{behind}\n")
     };
     text.lines().enumerate().map(line).collect()
@@ -67,11 +50,7 @@ fn commented(text: &str) -> String {
 /// Adds an anchor to each block collection that is a mapping value.
 fn anchored(text: &str) -> String {
     let line = |(n, line): (usize, &str)| {
-        if line.ends_with(':') {
-            format!("{line} &a{n}\n")
-        } else {
-            format!("{line}\n")
-        }
+        if line.ends_with(':') { format!("{line} &a{n}\n") } else { format!("{line}\n") }
     };
     text.lines().enumerate().map(line).collect()
 }
@@ -80,10 +59,7 @@ fn anchored(text: &str) -> String {
 fn json(text: &str) -> Option<Value> {
     let documents = yaml::read(text);
     let item = |document: &yaml::YamlDocument<'_>| {
-        let root = document
-            .tree
-            .root()
-            .filter(|_| document.readable() && !document.incomplete)?;
+        let root = document.tree.root().filter(|_| document.readable() && !document.incomplete)?;
         Some(value(&document.tree, root))
     };
     let all: Vec<Value> = documents.iter().map(item).collect::<Option<_>>()?;
@@ -98,11 +74,7 @@ fn json(text: &str) -> Option<Value> {
 /// keys.
 fn value(tree: &Tree<'_>, node: NodeId) -> Value {
     match tree.value(node) {
-        NodeValue::Sequence => tree
-            .items(node)
-            .iter()
-            .map(|item| value(tree, *item))
-            .collect(),
+        NodeValue::Sequence => tree.items(node).iter().map(|item| value(tree, *item)).collect(),
         NodeValue::Mapping => Value::Object(
             tree.entries(node)
                 .map(|entry| (tree.key(entry.key).to_owned(), value(tree, entry.value)))
@@ -150,37 +122,18 @@ fn flow(json: &Value, indent: Option<usize>) -> String {
                     .all(|b| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'/' | b'-'));
             let word = ["true", "false", "yes", "no", "on", "off", "null", "y", "n"]
                 .contains(&text.to_ascii_lowercase().as_str());
-            if name && !word {
-                text.clone()
-            } else {
-                json.to_string()
-            }
+            if name && !word { text.clone() } else { json.to_string() }
         }
         _ => json.to_string(),
     }
 }
 
 const MISTAKES: &[(&str, &[(&str, &str)])] = &[
-    (
-        "a number for a name",
-        &[(
-            "name: small\n      cpu: \"2\"",
-            "name: 42\n      cpu: \"2\"",
-        )],
-    ),
-    (
-        "a number for a version",
-        &[("version: 1.0.0", "version: 1.0")],
-    ),
-    (
-        "a boolean for a value",
-        &[("values: [a, b]", "values: [a, b, true]")],
-    ),
+    ("a number for a name", &[("name: small\n      cpu: \"2\"", "name: 42\n      cpu: \"2\"")]),
+    ("a number for a version", &[("version: 1.0.0", "version: 1.0")]),
+    ("a boolean for a value", &[("values: [a, b]", "values: [a, b, true]")]),
     ("text for a boolean", &[("usable: true", "usable: 'true'")]),
-    (
-        "one value for a list",
-        &[("gpu: [a]\n  machine", "gpu: a\n  machine")],
-    ),
+    ("one value for a list", &[("gpu: [a]\n  machine", "gpu: a\n  machine")]),
     (
         "a number for a list",
         &[
@@ -221,21 +174,9 @@ const MISTAKES: &[(&str, &[(&str, &str)])] = &[
         )],
     ),
     ("a draft's list", &[("machineCapabilities", "capabilities")]),
-    (
-        "a draft's flavors",
-        &[("capabilityFlavors", "capabilitySets")],
-    ),
-    (
-        "a field in another case",
-        &[("updateStrategy", "updatestrategy")],
-    ),
-    (
-        "zones by name",
-        &[(
-            "    - name: here\n",
-            "    - name: here\n      names: [u, w]\n",
-        )],
-    ),
+    ("a draft's flavors", &[("capabilityFlavors", "capabilitySets")]),
+    ("a field in another case", &[("updateStrategy", "updatestrategy")]),
+    ("zones by name", &[("    - name: here\n", "    - name: here\n      names: [u, w]\n")]),
     (
         "another runtime first",
         &[(
@@ -250,10 +191,7 @@ const MISTAKES: &[(&str, &[(&str, &str)])] = &[
             "            - name: containerd # runs here\n            - name: docker\n",
         )],
     ),
-    (
-        "a runtime in another case",
-        &[("name: containerd", "name: ContainerD")],
-    ),
+    ("a runtime in another case", &[("name: containerd", "name: ContainerD")]),
     (
         "a runtime twice",
         &[(
@@ -270,19 +208,10 @@ const MISTAKES: &[(&str, &[(&str, &str)])] = &[
         ],
     ),
     ("a value twice", &[("values: [a, b]", "values: [a, b, a]")]),
-    (
-        "a value twice in lines",
-        &[("values: [a, b]", "values:\n      - a\n      - a\n      - b")],
-    ),
-    (
-        "a value three times",
-        &[("values: [a, b]", "values: [a, a, b, a]")],
-    ),
+    ("a value twice in lines", &[("values: [a, b]", "values:\n      - a\n      - a\n      - b")]),
+    ("a value three times", &[("values: [a, b]", "values: [a, a, b, a]")]),
     ("a leading v", &[("version: 1.33.1", "version: v1.33.1")]),
-    (
-        "a strategy in another case",
-        &[("updateStrategy: major", "updateStrategy: Major")],
-    ),
+    ("a strategy in another case", &[("updateStrategy: major", "updateStrategy: Major")]),
     ("no GPU", &[("      gpu: \"0\"\n", "")]),
     ("a blank in a quantity", &[("memory: 4Gi", "memory: 4 Gi")]),
     (
@@ -302,18 +231,9 @@ const MISTAKES: &[(&str, &[(&str, &str)])] = &[
              [a]\n  regions:\n",
         )],
     ),
-    (
-        "a region twice",
-        &[("    - name: here\n", "    - name: here\n    - name: here\n")],
-    ),
-    (
-        "a bare flavor of `providerConfig`",
-        &[("type: x", "type: aws"), (REGIONS, BARE)],
-    ),
-    (
-        "a bare flavor behind its artifact",
-        &[("type: x", "type: aws"), (REGIONS, BARE_BEHIND)],
-    ),
+    ("a region twice", &[("    - name: here\n", "    - name: here\n    - name: here\n")]),
+    ("a bare flavor of `providerConfig`", &[("type: x", "type: aws"), (REGIONS, BARE)]),
+    ("a bare flavor behind its artifact", &[("type: x", "type: aws"), (REGIONS, BARE_BEHIND)]),
     (
         "a reserved prefix in `providerConfig`",
         &[
@@ -404,11 +324,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
             if json(&done) != json(&good) {
                 wrong.push(format!(
                     "{mistake}: {style}: {}",
-                    if done == styled {
-                        "not fixed"
-                    } else {
-                        "fixed otherwise"
-                    }
+                    if done == styled { "not fixed" } else { "fixed otherwise" }
                 ));
             }
             cases.push(Case {
@@ -430,12 +346,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
             }
         }
     }
-    assert!(
-        wrong.is_empty(),
-        "{} wrong\n{}",
-        wrong.len(),
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "{} wrong\n{}", wrong.len(), wrong.join("\n"));
     assert_fix_properties("styles", &cases);
 }
 
@@ -450,9 +361,7 @@ fn two_fixes_can_be_combined() {
             if !room(&once) {
                 continue;
             }
-            let twice = for_second
-                .iter()
-                .fold(once, |text, (from, to)| text.replacen(from, to, 1));
+            let twice = for_second.iter().fold(once, |text, (from, to)| text.replacen(from, to, 1));
             for (style, styled) in STYLES.iter().step_by(recorded::step(5)) {
                 let Some(text) = styled(&twice) else {
                     continue;

@@ -19,52 +19,31 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
         )
     };
     if line_ends(old) != line_ends(new) {
-        all.push(format!(
-            "line ends: {:?} → {:?}",
-            line_ends(old),
-            line_ends(new)
-        ));
+        all.push(format!("line ends: {:?} → {:?}", line_ends(old), line_ends(new)));
     }
     let (before, after) = (yaml::read(old), yaml::read(new));
     // An unreadable file cannot be compared.
-    if before
-        .iter()
-        .any(|document| document.incomplete || !document.readable())
-    {
+    if before.iter().any(|document| document.incomplete || !document.readable()) {
         return all;
     }
-    if after
-        .iter()
-        .any(|document| document.incomplete || !document.readable())
-    {
+    if after.iter().any(|document| document.incomplete || !document.readable()) {
         all.push("not readable any more".to_owned());
     }
     let (was, is) = (comments(old, &before), comments(new, &after));
     let lost = not_in(&was, &is);
     // Removing a line also removes its trailing comment.
     let alone = lost.iter().any(|comment| !comment.starts_with(BEHIND))
-        && fixed
-            .iter()
-            .all(|finding| finding.rule != "suppression/unused");
+        && fixed.iter().all(|finding| finding.rule != "suppression/unused");
     if (!lost.is_empty() && !fixed.iter().any(takes_lines))
         || alone
         || !not_in(&is, &was).is_empty()
     {
-        all.push(format!(
-            "comments: {lost:?} are gone, {:?} are new",
-            not_in(&is, &was)
-        ));
+        all.push(format!("comments: {lost:?} are gone, {:?} are new", not_in(&is, &was)));
     }
-    let everywhere = fixed
-        .iter()
-        .any(|finding| finding.rule == "capability/reserved-name");
+    let everywhere = fixed.iter().any(|finding| finding.rule == "capability/reserved-name");
     let [before, after] = [&before, &after].map(|documents| flat(documents, everywhere));
     let renamed = |path: String| {
-        if everywhere {
-            path.replace("gardener-", "")
-        } else {
-            path
-        }
+        if everywhere { path.replace("gardener-", "") } else { path }
     };
     let reach: BTreeSet<String> = fixed.iter().flat_map(reach).map(renamed).collect();
     for path in before.keys().chain(after.keys()).collect::<BTreeSet<_>>() {
@@ -80,9 +59,7 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
         let is_emptied = !after.contains_key(path)
             && fixed.iter().any(takes_lines)
             && reach.iter().any(|field| {
-                field
-                    .strip_prefix(path.as_str())
-                    .is_some_and(|rest| rest.starts_with(['.', '[']))
+                field.strip_prefix(path.as_str()).is_some_and(|rest| rest.starts_with(['.', '[']))
             });
         if changed && !is_emptied && !reach.iter().any(named) {
             let rules: BTreeSet<_> = fixed.iter().map(|finding| finding.rule).collect();
@@ -119,18 +96,11 @@ fn reach(finding: &Finding) -> Vec<String> {
     // The API server appends the Go field name to this path.
     let field = field.replace("ignoreTaints.IgnoreTaints", "ignoreTaints");
     // The GCP extension omits the pool from the path of its `WorkerConfig`.
-    let field = field.replace(
-        "spec.provider.providerConfig",
-        "spec.provider.workers[].providerConfig",
-    );
-    let parent = field
-        .rsplit_once('.')
-        .map_or("", |(parent, _)| parent)
-        .to_owned();
+    let field =
+        field.replace("spec.provider.providerConfig", "spec.provider.workers[].providerConfig");
+    let parent = field.rsplit_once('.').map_or("", |(parent, _)| parent).to_owned();
     let title = finding.fix.as_ref().map_or("", |fix| fix.title.as_str());
-    let list = field
-        .rfind("[]")
-        .map_or(field.clone(), |at| field[..at].to_owned());
+    let list = field.rfind("[]").map_or(field.clone(), |at| field[..at].to_owned());
     let in_provider_part = |path: &str| {
         format!(
             "{}spec.providerConfig{path}",
@@ -152,10 +122,9 @@ fn reach(finding: &Finding) -> Vec<String> {
     }
     match finding.rule {
         // `spec.machineImages` and `providerConfig` list the same flavors.
-        "design/redundant-all-values" => vec![
-            list,
-            in_provider_part(".machineImages[].versions[].capabilityFlavors"),
-        ],
+        "design/redundant-all-values" => {
+            vec![list, in_provider_part(".machineImages[].versions[].capabilityFlavors")]
+        }
         "provider/unmapped-image" => vec![in_provider_part(".machineImages[].name")],
         "provider/unmapped-version" => {
             vec![in_provider_part(".machineImages[].versions[].version")]
@@ -175,28 +144,17 @@ fn reach(finding: &Finding) -> Vec<String> {
             ]
         }
         // Findings write some map keys in brackets.
-        _ if takes_lines(finding) => match list
-            .strip_suffix(']')
-            .and_then(|list| list.rsplit_once('['))
-        {
-            Some((map, key)) if !key.is_empty() => vec![format!("{map}.{key}"), list.clone()],
-            _ => vec![list],
-        },
+        _ if takes_lines(finding) => {
+            match list.strip_suffix(']').and_then(|list| list.rsplit_once('[')) {
+                Some((map, key)) if !key.is_empty() => vec![format!("{map}.{key}"), list.clone()],
+                _ => vec![list],
+            }
+        }
         _ => {
             let beside = |name: &str| {
-                if parent.is_empty() {
-                    name.to_owned()
-                } else {
-                    format!("{parent}.{name}")
-                }
+                if parent.is_empty() { name.to_owned() } else { format!("{parent}.{name}") }
             };
-            title
-                .split('`')
-                .skip(1)
-                .step_by(2)
-                .map(beside)
-                .chain([field.clone()])
-                .collect()
+            title.split('`').skip(1).step_by(2).map(beside).chain([field.clone()]).collect()
         }
     }
 }
@@ -233,14 +191,9 @@ fn comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<String> {
     while let Some(at) = text[from..].find('#').map(|at| from + at) {
         from = at + 1;
         let behind = scalars.partition_point(|(start, _)| *start <= at);
-        let inside = behind
-            .checked_sub(1)
-            .is_some_and(|index| scalars[index].1 > at);
+        let inside = behind.checked_sub(1).is_some_and(|index| scalars[index].1 > at);
         if !inside
-            && text[..at]
-                .chars()
-                .next_back()
-                .is_none_or(|c| c.is_whitespace() || c == '\u{feff}')
+            && text[..at].chars().next_back().is_none_or(|c| c.is_whitespace() || c == '\u{feff}')
         {
             let line = text[at..].lines().next().unwrap_or_default();
             from = at + line.len();
@@ -248,11 +201,7 @@ fn comments(text: &str, documents: &[YamlDocument<'_>]) -> Vec<String> {
                 .rsplit('\n')
                 .next()
                 .is_some_and(|before| before.trim_matches(['\u{feff}', ' ', '\t']).is_empty());
-            all.push(format!(
-                "{}{}",
-                if alone { "" } else { BEHIND },
-                line.trim_end()
-            ));
+            all.push(format!("{}{}", if alone { "" } else { BEHIND }, line.trim_end()));
         }
     }
     all
@@ -282,27 +231,15 @@ fn values(
     }
     for entry in tree.entries(node) {
         let key = tree.key(entry.key);
-        let key = if renamed {
-            key.trim_start_matches("gardener-")
-        } else {
-            key
-        };
+        let key = if renamed { key.trim_start_matches("gardener-") } else { key };
         values(
             tree,
             entry.value,
-            if path.is_empty() {
-                key.to_owned()
-            } else {
-                format!("{path}.{key}")
-            },
+            if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") },
             renamed,
             out,
         );
     }
     let value = format!("{:?}", tree.value(node));
-    out.entry(path).or_default().push(if renamed {
-        value.replace("gardener-", "")
-    } else {
-        value
-    });
+    out.entry(path).or_default().push(if renamed { value.replace("gardener-", "") } else { value });
 }

@@ -85,17 +85,11 @@ fn fixes_misspelt_names() {
             "accessRestrictions: [{name: eu-access-only}]\n  kub",
             "accessRestrictions: [{name: eu-acces-only}]\n  kub",
         ),
-        (
-            "version: 1.34.2\n  credentials",
-            "version: v1.34.2\n  credentials",
-        ),
+        ("version: 1.34.2\n  credentials", "version: v1.34.2\n  credentials"),
         ("type: example\n    workers", "type: exmaple\n    workers"),
         ("type: m5.large\n", "type: m5.lagre\n"),
         ("type: m5.large\n", "type: \"m5.Large\"\n"),
-        (
-            "architecture: amd64\n        image",
-            "architecture: x86_64\n        image",
-        ),
+        ("architecture: amd64\n        image", "architecture: x86_64\n        image"),
         (
             "image: {name: linux, version: 1.0.0}\n      cri",
             "image: {name: linxu, version: 1.0.0}\n      cri",
@@ -107,27 +101,12 @@ fn fixes_misspelt_names() {
         ("cri: {name: containerd}\n", "cri: {name: docker}\n"),
         ("volume: {type: premium", "volume: {type: premuim"),
         ("size: 50Gi}\n      data", "size: 5Gi}\n      data"),
-        (
-            "kubeletDataVolumeName: images",
-            "kubeletDataVolumeName: image",
-        ),
+        ("kubeletDataVolumeName: images", "kubeletDataVolumeName: image"),
         ("zones: [europe-west1-b]", "zones: [eurpoe-west1-b]"),
-        (
-            "unavailableMachineTypes: [graviton]",
-            "unavailableMachineTypes: [gravitno]",
-        ),
-        (
-            "machineImage: {name: linux, v",
-            "machineImage: {name: linxu, v",
-        ),
-        (
-            "linux, version: 1.0.0}\n    machineType",
-            "linux, version: v1.0.0}\n    machineType",
-        ),
-        (
-            "machineType: {name: standard}",
-            "machineType: {name: standart}",
-        ),
+        ("unavailableMachineTypes: [graviton]", "unavailableMachineTypes: [gravitno]"),
+        ("machineImage: {name: linux, v", "machineImage: {name: linxu, v"),
+        ("linux, version: 1.0.0}\n    machineType", "linux, version: v1.0.0}\n    machineType"),
+        ("machineType: {name: standard}", "machineType: {name: standart}"),
     ] {
         let text = with(right, wrong);
         assert_eq!(fixed(&text, false), text, "a person should look at {wrong}");
@@ -182,19 +161,10 @@ fn a_cri_that_a_namespaced_profile_needs_is_added() {
     let last = |cri: &str| {
         child(cri)
             .replace("      architectures: [amd64]\n", "")
-            .replace(
-                "- version: 2.0.0",
-                "- architectures: [amd64]\n      version: 2.0.0",
-            )
+            .replace("- version: 2.0.0", "- architectures: [amd64]\n      version: 2.0.0")
     };
-    assert_eq!(
-        fixed(&last(""), false),
-        last("      cri: [{name: containerd}]\n")
-    );
-    assert_eq!(
-        fixed(&child(""), false),
-        child("      cri: [{name: containerd}]\n")
-    );
+    assert_eq!(fixed(&last(""), false), last("      cri: [{name: containerd}]\n"));
+    assert_eq!(fixed(&child(""), false), child("      cri: [{name: containerd}]\n"));
 }
 
 #[test]
@@ -224,22 +194,14 @@ fn declares_the_architecture_from_the_legacy_field() {
 
 #[test]
 fn makes_the_defaulted_pool_architecture_explicit() {
-    let text = with(
-        "        type: m5.large\n        architecture: amd64\n",
-        "        type: graviton\n",
-    );
+    let text =
+        with("        type: m5.large\n        architecture: amd64\n", "        type: graviton\n");
     let text = text.replace(", unavailableMachineTypes: [graviton]", "");
     let settings = super::settings();
-    let settings = cpcap::base::config::Settings {
-        level: Severity::Note,
-        ..settings
-    };
+    let settings = cpcap::base::config::Settings { level: Severity::Note, ..settings };
     let (done, _) = super::run(&text, false, &settings);
     assert_eq!(
         done.sources.get(FileId(0)).text(),
-        text.replace(
-            "type: graviton\n",
-            "type: graviton\n        architecture: arm64\n"
-        )
+        text.replace("type: graviton\n", "type: graviton\n        architecture: arm64\n")
     );
 }

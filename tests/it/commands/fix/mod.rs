@@ -23,11 +23,7 @@ use crate::common::Dir;
 fn settings() -> Settings {
     let mut gates = Gates::default();
     gates.set("CloudProfileCapabilities", true);
-    Settings {
-        gates,
-        silences: true,
-        ..Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap())
-    }
+    Settings { gates, silences: true, ..Settings::at(Time::parse("2026-11-27T00:00:00Z").unwrap()) }
 }
 
 /// Fixes one file. Also returns the findings from before the fix.
@@ -38,24 +34,13 @@ fn run(text: &str, with_unsafe: bool, settings: &Settings) -> (FixResult, Vec<Fi
     let files = BTreeSet::from([file]);
     let before = lint(&sources, &inputs, &[], settings);
     let found = before.findings.clone();
-    let job = FixJob {
-        judged: &inputs,
-        context: &[],
-        old: &[],
-        files: &files,
-        settings,
-        with_unsafe,
-    };
+    let job =
+        FixJob { judged: &inputs, context: &[], old: &[], files: &files, settings, with_unsafe };
     (fix(&sources, before, job), found)
 }
 
 fn fixed(text: &str, with_unsafe: bool) -> String {
-    run(text, with_unsafe, &settings())
-        .0
-        .sources
-        .get(FileId(0))
-        .text()
-        .to_owned()
+    run(text, with_unsafe, &settings()).0.sources.get(FileId(0)).text().to_owned()
 }
 
 fn profile(spec: &str) -> String {
@@ -127,20 +112,14 @@ fn assert_fixes_to(with_unsafe: bool, bad: &[(&str, &str)], good: &[(&str, &str)
         "with a byte order mark and no last line end"
     );
     let second = |text: &str| format!("# ü\na: 1\n---\n{text}---\nb: 2\n");
-    assert_eq!(
-        fixed(&second(&whole(bad)), with_unsafe),
-        second(&whole(good)),
-        "among others"
-    );
+    assert_eq!(fixed(&second(&whole(bad)), with_unsafe), second(&whole(good)), "among others");
 }
 
 #[test]
 fn the_base_profile_needs_no_fix() {
     let (done, found) = run(&whole(&[]), true, &settings());
-    let errors: Vec<_> = found
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error)
-        .collect();
+    let errors: Vec<_> =
+        found.iter().filter(|finding| finding.severity == Severity::Error).collect();
     assert!(errors.is_empty(), "{errors:#?}");
     assert_eq!(done.count(), 0);
 }
@@ -149,10 +128,7 @@ fn the_base_profile_needs_no_fix() {
 fn mistyped_scalars_get_quotes() {
     assert_fixes_to(
         false,
-        &[(
-            "name: small\n      cpu: \"2\"",
-            "name: 42\n      cpu: \"2\"",
-        )],
+        &[("name: small\n      cpu: \"2\"", "name: 42\n      cpu: \"2\"")],
         &[("name: small", "name: \"42\"")],
     );
     assert_fixes_to(false, &[("usable: true", "usable: 'true'")], &[]);
@@ -205,15 +181,8 @@ fn removes_duplicate_values() {
 fn removes_only_identical_duplicates() {
     const CRI: &str = "            - name: containerd # runs here\n";
     let twice = |more: &str| format!("            - name: containerd{more}\n{CRI}");
-    assert_fixes_to(
-        false,
-        &[(CRI, &format!("{CRI}            - name: containerd\n"))],
-        &[],
-    );
-    let differs = whole(&[(
-        CRI,
-        &twice("\n              containerRuntimes: [{type: gvisor}]"),
-    )]);
+    assert_fixes_to(false, &[(CRI, &format!("{CRI}            - name: containerd\n"))], &[]);
+    let differs = whole(&[(CRI, &twice("\n              containerRuntimes: [{type: gvisor}]"))]);
     assert_eq!(fixed(&differs, true), differs);
     let runtimes = |list: &str| format!("{CRI}              containerRuntimes: [{list}]\n");
     assert_fixes_to(
@@ -239,10 +208,8 @@ fn a_fix_removes_the_reserved_prefix_everywhere() {
 #[test]
 fn a_fix_that_reveals_another_error_is_not_made() {
     // Unwrapped, the flavor would have a value that is not defined.
-    let text = whole(&[(
-        FLAVOR,
-        "            - capabilities: {architecture: [amd64], gpu: [zzz]}\n",
-    )]);
+    let text =
+        whole(&[(FLAVOR, "            - capabilities: {architecture: [amd64], gpu: [zzz]}\n")]);
     assert_eq!(fixed(&text, true), text);
 }
 
@@ -278,22 +245,9 @@ const REPEATED: (&str, &str) = ("values: [a, b]", "values: [a, b, a]");
 fn writes_files_and_reports_remaining_findings() {
     let dir = Dir::with(&[("a.yaml", &whole(&[REPEATED])), ("b.yaml", &whole(&[]))]);
     let ran = dir.run(&["lint", "--level", "note", "--fix", "a.yaml", "b.yaml"]);
-    assert!(
-        ran.stdout
-            .trim_end()
-            .ends_with("; fixed 1 finding in 1 file"),
-        "{}",
-        ran.stdout
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        whole(&[])
-    );
-    assert_eq!(
-        std::fs::read_dir(dir.path()).unwrap().count(),
-        2,
-        "no other file is left"
-    );
+    assert!(ran.stdout.trim_end().ends_with("; fixed 1 finding in 1 file"), "{}", ran.stdout);
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), whole(&[]));
+    assert_eq!(std::fs::read_dir(dir.path()).unwrap().count(), 2, "no other file is left");
     let ran = dir.run(&["lint", "--fix", "--format", "json", "a.yaml"]);
     let json: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(json["summary"]["fixes"]["fixed"], 0);
@@ -306,32 +260,19 @@ fn a_diff_writes_no_file() {
     let ran = dir.run(&["lint", "--diff", "a.yaml"]);
     assert_eq!(ran.exit.code(), 1);
     assert!(
-        ran.stdout
-            .starts_with("--- a.yaml\n+++ a.yaml\n@@ -11,7 +11,7 @@\n"),
+        ran.stdout.starts_with("--- a.yaml\n+++ a.yaml\n@@ -11,7 +11,7 @@\n"),
         "{}",
         ran.stdout
     );
     assert!(
-        ran.stdout
-            .contains("\n-      values: [a, b, a]\n+      values: [a, b]\n"),
+        ran.stdout.contains("\n-      values: [a, b, a]\n+      values: [a, b]\n"),
         "{}",
         ran.stdout
     );
     assert_eq!(ran.stderr, "would fix 1 finding in 1 file\n");
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        before
-    );
-    assert_eq!(
-        dir.run(&["lint", "--diff", "--format", "json", "a.yaml"])
-            .exit
-            .code(),
-        2
-    );
-    assert_eq!(
-        dir.run(&["lint", "--unsafe-fixes", "a.yaml"]).exit.code(),
-        2
-    );
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), before);
+    assert_eq!(dir.run(&["lint", "--diff", "--format", "json", "a.yaml"]).exit.code(), 2);
+    assert_eq!(dir.run(&["lint", "--unsafe-fixes", "a.yaml"]).exit.code(), 2);
 }
 
 #[test]
@@ -343,15 +284,8 @@ fn standard_input_goes_to_standard_output() {
         &[],
     );
     assert_eq!(ran.stdout, whole(&[]));
-    assert!(
-        ran.stderr.contains("fixed 1 finding in 1 file"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        "kept: true\n"
-    );
+    assert!(ran.stderr.contains("fixed 1 finding in 1 file"), "{}", ran.stderr);
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), "kept: true\n");
     let ran = dir.run_with(&["lint", "--fix", "-"], &whole(&[]), &[]);
     assert_eq!(ran.stdout, whole(&[]), "also when there is nothing to fix");
 }
@@ -360,22 +294,14 @@ fn standard_input_goes_to_standard_output() {
 fn context_and_stored_objects_are_never_changed() {
     let bad = whole(&[REPEATED]);
     let dir = Dir::with(&[("a.yaml", &bad), ("with/b.yaml", &bad), ("old.yaml", &bad)]);
-    dir.run(&[
-        "lint", "--fix", "--with", "with", "--old", "old.yaml", "a.yaml",
-    ]);
+    dir.run(&["lint", "--fix", "--with", "with", "--old", "old.yaml", "a.yaml"]);
     for name in ["with/b.yaml", "old.yaml"] {
         assert_eq!(std::fs::read_to_string(dir.path().join(name)).unwrap(), bad);
     }
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        whole(&[])
-    );
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), whole(&[]));
     dir.write("a.yaml", &bad);
     dir.run(&["lint", "--fix", "--old", "a.yaml", "a.yaml"]);
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        bad
-    );
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), bad);
 }
 
 #[cfg(unix)]
@@ -387,27 +313,17 @@ fn preserves_permissions_and_symlinks() {
     std::fs::set_permissions(&real, std::fs::Permissions::from_mode(0o640)).unwrap();
     symlink("real/a.yaml", dir.path().join("link.yaml")).unwrap();
     dir.run(&["lint", "--fix", "link.yaml"]);
-    assert!(
-        dir.path()
-            .join("link.yaml")
-            .symlink_metadata()
-            .unwrap()
-            .is_symlink()
-    );
+    assert!(dir.path().join("link.yaml").symlink_metadata().unwrap().is_symlink());
     assert_eq!(std::fs::read_to_string(&real).unwrap(), whole(&[]));
-    assert_eq!(
-        std::fs::metadata(&real).unwrap().permissions().mode() & 0o777,
-        0o640
-    );
+    assert_eq!(std::fs::metadata(&real).unwrap().permissions().mode() & 0o777, 0o640);
 }
 
 #[test]
 fn fixes_keep_latin1_comments_and_skip_undecodable_files() {
     let dir = Dir::new();
-    for (tail, expected) in [
-        (&b"# \xff\n"[..], whole(&[])),
-        (&b"status: {a: \xff}\n"[..], whole(&[REPEATED])),
-    ] {
+    for (tail, expected) in
+        [(&b"# \xff\n"[..], whole(&[])), (&b"status: {a: \xff}\n"[..], whole(&[REPEATED]))]
+    {
         dir.write("a.yaml", [whole(&[REPEATED]).as_bytes(), tail].concat());
         dir.run(&["lint", "--fix", "--unsafe-fixes", "a.yaml"]);
         assert_eq!(
@@ -430,11 +346,8 @@ fn a_failed_write_does_not_count_as_fixed() {
     use std::os::unix::fs::PermissionsExt;
     let bad = whole(&[("updateStrategy: major", "updateStrategy: Major")]);
     let dir = Dir::with(&[("a.yaml", &bad), ("b.yaml", &bad)]);
-    std::fs::set_permissions(
-        dir.path().join("a.yaml"),
-        std::fs::Permissions::from_mode(0o444),
-    )
-    .unwrap();
+    std::fs::set_permissions(dir.path().join("a.yaml"), std::fs::Permissions::from_mode(0o444))
+        .unwrap();
     let ran = dir.run(&["lint", "--fix", "--format", "compact", "a.yaml", "b.yaml"]);
     assert_eq!(ran.exit.code(), 2);
     assert!(
@@ -445,54 +358,29 @@ fn a_failed_write_does_not_count_as_fixed() {
         ran.stderr
     );
     assert!(
-        ran.stdout
-            .contains("a.yaml:17:23: error[cloudprofile/unknown-update-strategy]"),
+        ran.stdout.contains("a.yaml:17:23: error[cloudprofile/unknown-update-strategy]"),
         "{}",
         ran.stdout
     );
     assert!(!ran.stdout.contains("b.yaml:17:23"), "{}", ran.stdout);
-    assert!(
-        ran.stderr.contains("; fixed 1 finding in 1 file"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        bad
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("b.yaml")).unwrap(),
-        whole(&[])
-    );
+    assert!(ran.stderr.contains("; fixed 1 finding in 1 file"), "{}", ran.stderr);
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), bad);
+    assert_eq!(std::fs::read_to_string(dir.path().join("b.yaml")).unwrap(), whole(&[]));
 }
 
 #[test]
 fn diff_headers_add_a_tab_after_file_names_with_spaces() {
     let dir = Dir::with(&[("a b.yaml", &whole(&[REPEATED]))]);
     let ran = dir.run(&["lint", "--diff", "a b.yaml"]);
-    assert!(
-        ran.stdout
-            .starts_with("--- a b.yaml\t\n+++ a b.yaml\t\n@@ "),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.starts_with("--- a b.yaml\t\n+++ a b.yaml\t\n@@ "), "{}", ran.stdout);
 }
 
 #[test]
 fn a_file_that_is_named_twice_is_fixed_once() {
     let dir = Dir::with(&[("a.yaml", &whole(&[REPEATED]))]);
     let ran = dir.run(&["lint", "--level", "note", "--fix", "a.yaml", "./a.yaml"]);
-    assert!(
-        ran.stdout
-            .trim_end()
-            .ends_with("; fixed 1 finding in 1 file"),
-        "{}",
-        ran.stdout
-    );
-    assert_eq!(
-        std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(),
-        whole(&[])
-    );
+    assert!(ran.stdout.trim_end().ends_with("; fixed 1 finding in 1 file"), "{}", ran.stdout);
+    assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), whole(&[]));
 }
 
 /// This applies however many files have a fix that fails verification.
@@ -520,15 +408,9 @@ fn a_failing_fix_in_one_file_does_not_stop_fixes_in_others() {
     let half = wrong.replace("values: [a, b, a]", "values: [a, b]");
     let dir = Dir::new();
     for at in 0..12 {
-        dir.write(
-            &format!("{at}/profile.yaml"),
-            named(&wrong, &format!("p{at}")),
-        );
+        dir.write(&format!("{at}/profile.yaml"), named(&wrong, &format!("p{at}")));
         dir.write(&format!("{at}/shoot.yaml"), shoot(&format!("p{at}")));
-        dir.write(
-            &format!("other/{at}.yaml"),
-            named(&whole(&[REPEATED]), &format!("q{at}")),
-        );
+        dir.write(&format!("other/{at}.yaml"), named(&whole(&[REPEATED]), &format!("q{at}")));
     }
     let ran = dir.run(&["lint", "--fix", "--format", "compact", "."]);
     for at in 0..12 {

@@ -37,43 +37,25 @@ fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
         .split_once(':')
         .map(|(key, _)| key)
         .filter(|key| !key.is_empty() && key.bytes().all(|b| b.is_ascii_alphanumeric()));
-    let value = content
-        .split_once(": ")
-        .map(|(_, value)| value)
-        .filter(|value| !value.is_empty());
+    let value = content.split_once(": ").map(|(_, value)| value).filter(|value| !value.is_empty());
     let with_value =
         |new: String| value.map(|value| format!("{}{new}{end}", &body[..body.len() - value.len()]));
     let with_key =
         |new: String| key.map(|key| format!("{lead}{new}{}{end}", &content[key.len()..]));
-    let plain = |value: &str| {
-        value
-            .bytes()
-            .all(|b| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'-'))
-    };
+    let plain =
+        |value: &str| value.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'-'));
     let one_of = |random: &mut Rng, all: &[&str]| all[random.usize(..all.len())].to_owned();
     match random.u8(..16) {
         // Wrong types.
         0 => with_value(one_of(
             random,
-            &[
-                "1.30",
-                "42",
-                "true",
-                "yes",
-                "0x1F",
-                "1e3",
-                "2027-01-31",
-                "~",
-                "012",
-            ],
+            &["1.30", "42", "true", "yes", "0x1F", "1e3", "2027-01-31", "~", "012"],
         )),
-        1 => value
-            .filter(|value| plain(value))
-            .and_then(|value| with_value(format!("\"{value}\""))),
+        1 => {
+            value.filter(|value| plain(value)).and_then(|value| with_value(format!("\"{value}\"")))
+        }
         2 => value.and_then(|value| with_value(value.trim_matches(['"', '\'']).to_owned())),
-        3 => value
-            .filter(|value| plain(value))
-            .and_then(|value| with_value(format!("[{value}]"))),
+        3 => value.filter(|value| plain(value)).and_then(|value| with_value(format!("[{value}]"))),
         4 => value
             .and_then(|value| Some(value.strip_prefix('[')?.strip_suffix(']')?.to_owned()))
             .and_then(with_value),
@@ -87,8 +69,7 @@ fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
                 ("classification", "classificationState"),
                 ("maximum", "autoScalerMax"),
             ][random.usize(..6)];
-            key.filter(|key| *key == old)
-                .and_then(|_| with_key(new.to_owned()))
+            key.filter(|key| *key == old).and_then(|_| with_key(new.to_owned()))
         }
         6 => key
             .filter(|key| key.bytes().any(|b| b.is_ascii_uppercase()))
@@ -132,14 +113,12 @@ fn mistake(lines: &[String], at: usize, random: &mut Rng) -> Option<String> {
         14 => value
             .filter(|value| value.contains('.'))
             .and_then(|value| with_value(format!("v{value}"))),
-        _ => value
-            .filter(|value| value.ends_with("Gi"))
-            .and_then(|value| {
-                with_value(format!(
-                    "{} {}",
-                    value.trim_end_matches("Gi"),
-                    one_of(random, &["GiB", "Gi", "GB", "gi", ""])
-                ))
-            }),
+        _ => value.filter(|value| value.ends_with("Gi")).and_then(|value| {
+            with_value(format!(
+                "{} {}",
+                value.trim_end_matches("Gi"),
+                one_of(random, &["GiB", "Gi", "GB", "gi", ""])
+            ))
+        }),
     }
 }

@@ -77,10 +77,7 @@ pub fn assert_fix_properties(what: &str, cases: &[Case]) -> FixStatistics {
         }
     });
     let mut all = all.into_inner().unwrap();
-    let [safe, with_unsafe] = all
-        .fixed
-        .each_ref()
-        .map(|fixed| fixed.values().sum::<usize>());
+    let [safe, with_unsafe] = all.fixed.each_ref().map(|fixed| fixed.values().sum::<usize>());
     println!(
         "{what}: {} cases, {} with fixes; {safe} findings fixed, {with_unsafe} with --unsafe-fixes",
         all.cases, all.offering
@@ -90,12 +87,7 @@ pub fn assert_fix_properties(what: &str, cases: &[Case]) -> FixStatistics {
     }
     all.failures.sort();
     let shown: Vec<&str> = all.failures.iter().take(20).map(String::as_str).collect();
-    assert!(
-        shown.is_empty(),
-        "{what}: {} failures\n{}",
-        all.failures.len(),
-        shown.join("\n")
-    );
+    assert!(shown.is_empty(), "{what}: {} failures\n{}", all.failures.len(), shown.join("\n"));
     all
 }
 
@@ -120,19 +112,13 @@ fn check(case: &Case, statistics: &mut FixStatistics) {
     let before = lint(&sources);
     let mut fail = |reason: String| statistics.failures.push(format!("{}: {reason}", case.what));
     let mut available = false;
-    for finding in before
-        .findings
-        .iter()
-        .filter(|finding| finding.place.file == validated[0].file)
+    for finding in before.findings.iter().filter(|finding| finding.place.file == validated[0].file)
     {
         let Some(fix) = &finding.fix else { continue };
         available = true;
         let applied = Patch::new(&fix.edits).and_then(|patch| patch.apply(&case.text));
         if applied.is_none_or(|new| new == case.text) {
-            fail(format!(
-                "no fix: {} {} {fix:?}",
-                finding.rule, finding.field
-            ));
+            fail(format!("no fix: {} {} {fix:?}", finding.rule, finding.field));
         }
     }
     statistics.offering += usize::from(available);
@@ -172,9 +158,7 @@ fn check(case: &Case, statistics: &mut FixStatistics) {
             }
         }
         for finding in done.fixed.values().flatten() {
-            *statistics.fixed[usize::from(with_unsafe)]
-                .entry(finding.rule)
-                .or_default() += 1;
+            *statistics.fixed[usize::from(with_unsafe)].entry(finding.rule).or_default() += 1;
         }
         if safe.as_deref() == Some(new) {
             continue;
@@ -220,16 +204,8 @@ fn check_resolved(
         meaning::without_indices(&finding.field.to_string())
             .replace("status.cloudProfileSpec.", "spec.")
     };
-    let place = |finding: &Finding| {
-        (
-            finding.rule,
-            if renames {
-                String::new()
-            } else {
-                path(finding)
-            },
-        )
-    };
+    let place =
+        |finding: &Finding| (finding.rule, if renames { String::new() } else { path(finding) });
     let count = |findings: &[Finding], which: &dyn Fn(&Finding) -> bool| {
         let mut all: BTreeMap<_, usize> = BTreeMap::new();
         for finding in findings.iter().filter(|finding| which(finding)) {
@@ -248,24 +224,17 @@ fn check_resolved(
         }
     }
     // Only the original findings count. Later rounds fix findings that these were hiding.
-    let first: Vec<Finding> = fixed
-        .iter()
-        .filter(|finding| before.contains(finding))
-        .cloned()
-        .collect();
+    let first: Vec<Finding> =
+        fixed.iter().filter(|finding| before.contains(finding)).cloned().collect();
     // Another fix may reveal a finding of the same rule with a different severity.
     let is_like_fixed = |finding: &Finding| {
-        first
-            .iter()
-            .any(|fixed| (fixed.rule, fixed.severity) == (finding.rule, finding.severity))
+        first.iter().any(|fixed| (fixed.rule, fixed.severity) == (finding.rule, finding.severity))
     };
     let [all, now] = [before, after].map(|findings| count(findings, &is_like_fixed));
     for (place, fixed) in count(&first, &|_| true) {
         let (all, now) = (all[&place], now.get(&place).copied().unwrap_or(0));
         if now + fixed > all {
-            fail(format!(
-                "still there: {place:?}: {now} of {all} after {fixed} were fixed"
-            ));
+            fail(format!("still there: {place:?}: {now} of {all} after {fixed} were fixed"));
         }
     }
 }

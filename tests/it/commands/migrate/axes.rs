@@ -27,17 +27,9 @@ fn values_of(text: &str, machine_type: &str, axis: &str) -> Option<Vec<String>> 
     let tree = &documents[0].tree;
     let object = tree.to_json(tree.root().unwrap());
     let types = object["spec"]["machineTypes"].as_array().unwrap();
-    let found = types
-        .iter()
-        .find(|item| item["name"] == machine_type)
-        .unwrap();
+    let found = types.iter().find(|item| item["name"] == machine_type).unwrap();
     let values = found["capabilities"][axis].as_array()?;
-    Some(
-        values
-            .iter()
-            .map(|value| value.as_str().unwrap().to_owned())
-            .collect(),
-    )
+    Some(values.iter().map(|value| value.as_str().unwrap().to_owned()).collect())
 }
 
 #[test]
@@ -66,12 +58,7 @@ fn workers_keep_their_images_with_additional_capabilities() {
             // same result.
             dir.write("profile.yaml", &new);
             let again = dir.run(&args);
-            assert_eq!(
-                (code(&again), &*again.stdout),
-                (0, &*new),
-                "{}",
-                again.stderr
-            );
+            assert_eq!((code(&again), &*again.stdout), (0, &*new), "{}", again.stderr);
             dir.write("profile.yaml", &parent);
             let plain = ["migrate", "--now", NOW, "--write", "profile.yaml"];
             assert_eq!(code(&dir.run(&[&plain[..], drop].concat())), 0);
@@ -92,10 +79,7 @@ fn workers_keep_their_images_with_additional_capabilities() {
             assert_eq!(code(&ran), 0, "{}", ran.stderr);
             let own = ran.stdout.split("name: own").nth(1).unwrap();
             assert!(own.contains("storage: [NVMe]"), "{}", ran.stdout);
-            let (was, is) = (
-                artifacts(&format!("{parent}---\n{child}")),
-                artifacts(&ran.stdout),
-            );
+            let (was, is) = (artifacts(&format!("{parent}---\n{child}")), artifacts(&ran.stdout));
             for (key, before) in was.iter().filter(|(_, before)| before.is_some()) {
                 assert_eq!(is[key], *before, "{key:?}");
             }
@@ -111,26 +95,10 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
         let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
         let text = generator.text();
         let dir = Dir::with(&[("before.yaml", &*text), ("after.yaml", &*text)]);
-        let whole = dir.run(&with_axes(
-            &["migrate", "--now", NOW, "--drop-legacy", "before.yaml"],
-            &[],
-        ));
-        for stage in [
-            "vocabulary",
-            "machine-types",
-            "images",
-            "provider",
-            "finish",
-        ] {
-            let args = [
-                "migrate",
-                "--now",
-                NOW,
-                "--write",
-                "--stage",
-                stage,
-                "after.yaml",
-            ];
+        let whole =
+            dir.run(&with_axes(&["migrate", "--now", NOW, "--drop-legacy", "before.yaml"], &[]));
+        for stage in ["vocabulary", "machine-types", "images", "provider", "finish"] {
+            let args = ["migrate", "--now", NOW, "--write", "--stage", stage, "after.yaml"];
             let ran = dir.run(&with_axes(&args, &[]));
             assert_eq!(code(&ran), 0, "{provider} {stage}: {}\n{text}", ran.stderr);
             let update = errors_of(&dir, &["--old", "before.yaml", "after.yaml"]);
@@ -141,10 +109,8 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
             dir.write("before.yaml", after);
         }
         let last = text_of(&dir, "after.yaml");
-        let (for_stages, at_once) = (
-            cpcap::base::yaml::read(&last),
-            cpcap::base::yaml::read(&whole.stdout),
-        );
+        let (for_stages, at_once) =
+            (cpcap::base::yaml::read(&last), cpcap::base::yaml::read(&whole.stdout));
         let json = |document: &[cpcap::base::yaml::YamlDocument<'_>]| {
             let tree = &document[0].tree;
             tree.to_json(tree.root().unwrap())
@@ -155,50 +121,27 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
 
 #[test]
 fn rejects_invalid_capability_options() {
-    let good = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let good = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let cases: [(&[&str], &str); 15] = [
         (&["--capability", "architecture=amd64"], "is reserved"),
-        (
-            &["--capability", "gardener-x=a,b"],
-            "use a name such as `x`",
-        ),
+        (&["--capability", "gardener-x=a,b"], "use a name such as `x`"),
         (&["--capability", "a b=c"], "is not a valid capability name"),
         (&["--capability", "a"], "expected NAME=VALUE,VALUE"),
         (&["--capability", "a=b,,c"], "a value is empty"),
         (&["--capability", "a=b,c,b"], "duplicate value `b`"),
-        (
-            &["--capability", "a=b c"],
-            "is not a valid capability value",
-        ),
-        (
-            &["--capability", "a=b,c", "--capability", "a=d"],
-            "defines `a` twice",
-        ),
-        (
-            &["--capability", "a=b,c", "--capability", "A=b"],
-            "differ only in case",
-        ),
+        (&["--capability", "a=b c"], "is not a valid capability value"),
+        (&["--capability", "a=b,c", "--capability", "a=d"], "defines `a` twice"),
+        (&["--capability", "a=b,c", "--capability", "A=b"], "differ only in case"),
         (
             &["--capability", "a=b,c", "--set", "a=d:m"],
             "`d` is not a value of capability `a` (available: `b` and `c`)",
         ),
-        (
-            &["--capability", "size=b,c", "--set", "sizes=b:m"],
-            "did you mean `size`?",
-        ),
-        (
-            &["--capability", "a=b,c", "--set", "a=b:q*"],
-            "no machine type matches",
-        ),
+        (&["--capability", "size=b,c", "--set", "sizes=b:m"], "did you mean `size`?"),
+        (&["--capability", "a=b,c", "--set", "a=b:q*"], "no machine type matches"),
         (&["--set", "a=b"], "expected NAME=VALUE:GLOB"),
         (&["--capability", "a=b,c", "--set", "a=b:[m"], "not a glob"),
-        (
-            &["--set", "architecture=amd64:m"],
-            "`architecture` cannot be set",
-        ),
+        (&["--set", "architecture=amd64:m"], "`architecture` cannot be set"),
     ];
     let dir = Dir::with(&[("profile.yaml", good.as_str())]);
     for (args, output) in cases {
@@ -227,11 +170,7 @@ fn rejects_invalid_capability_options() {
     let own = ["--capability", "azure-networking=accelerated,basic"];
     let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
-    assert!(
-        ran.stderr.contains("reserves the capability"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("reserves the capability"), "{}", ran.stderr);
     // A child cannot define capabilities.
     let ran = dir.run(&["migrate", "--write", "profile.yaml"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
@@ -240,8 +179,7 @@ fn rejects_invalid_capability_options() {
     let ran = dir.run(&[&args[..], &["--capability", "a=b,c"]].concat());
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
-        ran.stderr
-            .contains("its parent CloudProfile `made` does not define the capability `a`"),
+        ran.stderr.contains("its parent CloudProfile `made` does not define the capability `a`"),
         "{}",
         ran.stderr
     );
@@ -250,10 +188,8 @@ fn rejects_invalid_capability_options() {
 /// The API server accepts them, so cpcap only recommends an alternative.
 #[test]
 fn advises_against_boolean_capabilities() {
-    let good = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let good = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let dir = Dir::with(&[("profile.yaml", good.as_str())]);
     let advice = |args: &[&str]| {
         let json = [&["migrate", "-f", "json", "profile.yaml"], args].concat();
@@ -262,40 +198,21 @@ fn advises_against_boolean_capabilities() {
         let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
         let advice = report["profiles"][0]["proof"]["advice"].clone();
         for item in advice.as_array().unwrap() {
-            assert!(
-                ran.stderr.contains(item.as_str().unwrap()),
-                "{}",
-                ran.stderr
-            );
+            assert!(ran.stderr.contains(item.as_str().unwrap()), "{}", ran.stderr);
         }
         advice.to_string()
     };
     let given = ["--capability", "fast=true,false", "--set", "fast=true:m"];
     assert!(advice(&given).contains("is a yes/no flag with the values"));
-    let given = [
-        "--capability",
-        "supportsNVMe=a,b",
-        "--set",
-        "supportsNVMe=a:m",
-    ];
+    let given = ["--capability", "supportsNVMe=a,b", "--set", "supportsNVMe=a:m"];
     assert!(advice(&given).contains("looks like a yes/no flag"));
     let given = ["--capability", "boot=tpm,no-tpm", "--set", "boot=tpm:m"];
     assert!(advice(&given).contains("has the negated value `no-tpm`"));
-    let given = [
-        "--capability",
-        "storage=NVMe,SCSI",
-        "--set",
-        "storage=SCSI:m",
-        "--set",
-        "storage=NVMe:a",
-    ];
+    let given =
+        ["--capability", "storage=NVMe,SCSI", "--set", "storage=SCSI:m", "--set", "storage=NVMe:a"];
     assert_eq!(advice(&given), "[]");
     assert_eq!(advice(&[]), "[]");
-    assert_ne!(
-        advice(&["--capability", "storage=NVMe,SCSI"]),
-        "[]",
-        "it has no effect"
-    );
+    assert_ne!(advice(&["--capability", "storage=NVMe,SCSI"]), "[]", "it has no effect");
 }
 
 /// Fields that the API server or a webhook defaults, for each provider.

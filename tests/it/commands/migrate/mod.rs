@@ -19,16 +19,8 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::ops::migrate::{FileRevision, MigrationVerification, VerificationRequest};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
-pub(super) const PROVIDERS: [&str; 8] = [
-    "aws",
-    "azure",
-    "gcp",
-    "openstack",
-    "alicloud",
-    "local",
-    "ironcore-metal",
-    "stackit",
-];
+pub(super) const PROVIDERS: [&str; 8] =
+    ["aws", "azure", "gcp", "openstack", "alicloud", "local", "ironcore-metal", "stackit"];
 const REGIONS: [&str; 3] = ["eu", "us", "ap"];
 
 fn text_of(dir: &Dir, name: &str) -> String {
@@ -42,10 +34,7 @@ fn code(ran: &Ran) -> i32 {
 /// Looks up the provider image for every machine type, image version and region in a file.
 fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
     let mut sources = Sources::default();
-    let input = [InputFile {
-        file: sources.add(Source::new("profile.yaml", text)),
-        fault: None,
-    }];
+    let input = [InputFile { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
     let files = parse_files(&sources, &input);
     let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
     let parents = ParentIndex::new(&landscape, &nothing, &ProviderRules::default());
@@ -54,11 +43,7 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
         let Some(Ok(effective)) = EffectiveProfile::new(item, &parents, &sources) else {
             continue;
         };
-        let catalog = effective
-            .artifacts
-            .as_ref()
-            .unwrap()
-            .catalog(&effective.profile);
+        let catalog = effective.artifacts.as_ref().unwrap().catalog(&effective.profile);
         for machine in effective.profile.machine_types.iter() {
             let with_type = machine
                 .capabilities
@@ -72,15 +57,10 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
             for image in effective.profile.machine_images.iter() {
                 for version in image.versions.iter() {
                     // Skip architectures that the version does not offer.
-                    let mut available = version
-                        .architectures
-                        .iter()
-                        .map(|value| value.value)
-                        .collect::<Vec<_>>();
-                    let flavors = version
-                        .capability_flavors
-                        .iter()
-                        .flat_map(|flavor| &flavor.capabilities);
+                    let mut available =
+                        version.architectures.iter().map(|value| value.value).collect::<Vec<_>>();
+                    let flavors =
+                        version.capability_flavors.iter().flat_map(|flavor| &flavor.capabilities);
                     available.extend(
                         flavors
                             .filter(|entry| *entry.name == "architecture")
@@ -97,9 +77,8 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                             )
                             .ok();
                         let text = found.map(|entry| {
-                            let names = entry
-                                .names()
-                                .map(|(field, value)| format!("{field} {value}"));
+                            let names =
+                                entry.names().map(|(field, value)| format!("{field} {value}"));
                             let given = effective.artifacts.as_ref().unwrap();
                             let accelerated =
                                 given.accelerates(&effective.profile, machine, &entry);
@@ -107,14 +86,8 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
                                 + if accelerated { ", accelerated" } else { "" }
                         });
                         let profile = *item.object.meta.name;
-                        let key = [
-                            profile,
-                            *machine.name,
-                            *image.name,
-                            *version.version(),
-                            region,
-                        ]
-                        .map(str::to_owned);
+                        let key = [profile, *machine.name, *image.name, *version.version(), region]
+                            .map(str::to_owned);
                         all.insert(key, text.filter(|_| available.contains(&architecture)));
                     }
                 }
@@ -138,12 +111,7 @@ struct ProfileGenerator<'r> {
 
 impl<'r> ProfileGenerator<'r> {
     fn new(rng: &'r mut fastrand::Rng, provider: &'static str, dash: usize) -> Self {
-        Self {
-            rng,
-            provider,
-            dash,
-            count: 0,
-        }
+        Self { rng, provider, dash, count: 0 }
     }
 
     fn one_in(&mut self, n: usize) -> bool {
@@ -169,10 +137,8 @@ impl<'r> ProfileGenerator<'r> {
     fn element(&mut self, indent: usize, fields: &[(&str, String)], out: &mut String) {
         self.comment(indent, out);
         if self.one_in(3) {
-            let fields: Vec<String> = fields
-                .iter()
-                .map(|(name, value)| format!("{name}: {value}"))
-                .collect();
+            let fields: Vec<String> =
+                fields.iter().map(|(name, value)| format!("{name}: {value}")).collect();
             let behind = self.behind();
             writeln!(out, "{:indent$}- {{{}}}{behind}", "", fields.join(", ")).unwrap();
             return;
@@ -200,16 +166,9 @@ impl<'r> ProfileGenerator<'r> {
     }
 
     fn regional(&mut self, version: &str, architectures: &[&str], indent: usize, out: &mut String) {
-        let (named, provider) = (
-            if self.provider == "aws" { "ami" } else { "id" },
-            self.provider,
-        );
+        let (named, provider) = (if self.provider == "aws" { "ami" } else { "id" }, self.provider);
         let mut mappings: Vec<(&str, Option<&str>)> = Vec::new();
-        let item: &[&str] = if provider == "alicloud" {
-            &["amd64"]
-        } else {
-            architectures
-        };
+        let item: &[&str] = if provider == "alicloud" { &["amd64"] } else { architectures };
         for architecture in item {
             let first = self.rng.usize(..3);
             for (at, region) in REGIONS.into_iter().enumerate() {
@@ -237,11 +196,7 @@ impl<'r> ProfileGenerator<'r> {
     }
 
     fn plain(&mut self, version: &str, architectures: &[&str], indent: usize, out: &mut String) {
-        let item: &[&str] = if self.provider == "local" {
-            &["amd64"]
-        } else {
-            architectures
-        };
+        let item: &[&str] = if self.provider == "local" { &["amd64"] } else { architectures };
         for architecture in item {
             let both = self.provider == "azure" && self.one_in(4);
             for accelerated in if both {
@@ -251,14 +206,7 @@ impl<'r> ProfileGenerator<'r> {
             } {
                 let artifact = self.artifact();
                 let mut fields = vec![("version", version.to_owned())];
-                fields.push((
-                    if self.provider == "azure" {
-                        "id"
-                    } else {
-                        "image"
-                    },
-                    artifact,
-                ));
+                fields.push((if self.provider == "azure" { "id" } else { "image" }, artifact));
                 if *architecture != "amd64" || (self.provider != "local" && self.one_in(3)) {
                     fields.push(("architecture", (*architecture).to_owned()));
                 }
@@ -302,19 +250,10 @@ impl<'r> ProfileGenerator<'r> {
         );
         out.push_str("  regions:\n");
         for region in REGIONS {
-            writeln!(
-                out,
-                "  {:dash$}- {{name: {region}, zones: [{{name: {region}-1}}]}}",
-                ""
-            )
-            .unwrap();
+            writeln!(out, "  {:dash$}- {{name: {region}, zones: [{{name: {region}-1}}]}}", "")
+                .unwrap();
         }
-        writeln!(
-            out,
-            "  kubernetes:\n    versions:\n    {:dash$}- version: 1.31.4",
-            ""
-        )
-        .unwrap();
+        writeln!(out, "  kubernetes:\n    versions:\n    {:dash$}- version: 1.31.4", "").unwrap();
         let architectures: Vec<&str> = images
             .iter()
             .flat_map(|(_, versions)| versions.iter().flat_map(|(_, item)| item.iter().copied()))
@@ -337,18 +276,8 @@ impl<'r> ProfileGenerator<'r> {
         let mut core = String::from("  machineImages:\n");
         let mut part = String::from("    machineImages:\n");
         for (image, versions) in &images {
-            writeln!(
-                core,
-                "  {:dash$}- name: {image}\n    {:dash$}versions:",
-                "", ""
-            )
-            .unwrap();
-            writeln!(
-                part,
-                "    {:dash$}- name: {image}\n      {:dash$}versions:",
-                "", ""
-            )
-            .unwrap();
+            writeln!(core, "  {:dash$}- name: {image}\n    {:dash$}versions:", "", "").unwrap();
+            writeln!(part, "    {:dash$}- name: {image}\n      {:dash$}versions:", "", "").unwrap();
             for (version, architectures) in versions {
                 let mut fields = vec![
                     ("version", (*version).to_owned()),
@@ -356,10 +285,7 @@ impl<'r> ProfileGenerator<'r> {
                 ];
                 if architectures != &["amd64"] || self.one_in(2) {
                     let at = self.rng.usize(1..=2);
-                    fields.insert(
-                        at,
-                        ("architectures", format!("[{}]", architectures.join(", "))),
-                    );
+                    fields.insert(at, ("architectures", format!("[{}]", architectures.join(", "))));
                 }
                 self.element(4 + 2 * dash, &fields, &mut core);
                 if ["aws", "openstack", "stackit", "alicloud"].contains(&provider) {
@@ -461,12 +387,7 @@ impl ProfileGenerator<'_> {
                 ("architectures", "[amd64]".to_owned()),
             ];
             self.element(4 + 2 * dash, &fields, &mut core);
-            writeln!(
-                part,
-                "    {:dash$}- name: {image}\n      {:dash$}versions:",
-                "", ""
-            )
-            .unwrap();
+            writeln!(part, "    {:dash$}- name: {image}\n      {:dash$}versions:", "", "").unwrap();
             if ["aws", "openstack", "stackit", "alicloud"].contains(&provider) {
                 self.regional(version, &["amd64"], 6 + 2 * dash, &mut part);
             } else {
@@ -513,36 +434,23 @@ fn children_are_migrated_with_their_parents() {
             let (parent, child) = (generator.text(), generator.child());
             let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
             let before = errors_of(&dir, &["."]);
-            assert_eq!(
-                before["summary"]["errors"], 0,
-                "{before}\n{parent}---\n{child}"
-            );
+            assert_eq!(before["summary"]["errors"], 0, "{before}\n{parent}---\n{child}");
             let mut args = vec!["migrate", "--now", NOW, "--write", "."];
             args.extend((round % 2 == 1).then_some("--drop-legacy"));
             let ran = dir.run(&args);
             assert_eq!(code(&ran), 0, "{}\n{parent}---\n{child}", ran.stderr);
-            let (new_parent, new_child) = (
-                text_of(&dir, "a/parent.yaml"),
-                text_of(&dir, "b/child.yaml"),
-            );
+            let (new_parent, new_child) =
+                (text_of(&dir, "a/parent.yaml"), text_of(&dir, "b/child.yaml"));
             let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
             let (was, is) = (both(&parent, &child), both(&new_parent, &new_child));
-            let fixes = ran
-                .stderr
-                .contains("the extension dropped the legacy entry");
+            let fixes = ran.stderr.contains("the extension dropped the legacy entry");
             for (key, before) in &was {
                 // Merging legacy lists keeps only one entry per version.
                 let fixed = before.is_none() && key[0] == "child" && fixes;
-                assert!(
-                    fixed || is[key] == *before,
-                    "{key:?}{new_parent}---\n{new_child}"
-                );
+                assert!(fixed || is[key] == *before, "{key:?}{new_parent}---\n{new_child}");
             }
             assert_eq!(was.len(), is.len());
-            found += was
-                .iter()
-                .filter(|(key, found)| key[0] == "child" && found.is_some())
-                .count();
+            found += was.iter().filter(|(key, found)| key[0] == "child" && found.is_some()).count();
             let own = ["own", "other"].iter().all(|name| {
                 new_child
                     .split(&format!("name: {name}"))
@@ -591,24 +499,10 @@ fn children_keep_their_images_at_every_stage() {
         let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
         let alone = dir.run(&["migrate", "--now", NOW, "a", "--with", "b"]);
         held_back += usize::from(alone.stderr.contains("migrate both together"));
-        for stage in [
-            "vocabulary",
-            "machine-types",
-            "images",
-            "provider",
-            "finish",
-        ] {
+        for stage in ["vocabulary", "machine-types", "images", "provider", "finish"] {
             let ran = dir.run(&["migrate", "--now", NOW, "--write", "--stage", stage, "."]);
-            assert_eq!(
-                code(&ran),
-                0,
-                "{stage}: {}\n{parent}---\n{child}",
-                ran.stderr
-            );
-            let is = both(
-                &text_of(&dir, "a/parent.yaml"),
-                &text_of(&dir, "b/child.yaml"),
-            );
+            assert_eq!(code(&ran), 0, "{stage}: {}\n{parent}---\n{child}", ran.stderr);
+            let is = both(&text_of(&dir, "a/parent.yaml"), &text_of(&dir, "b/child.yaml"));
             for (key, before) in was.iter().filter(|(_, before)| before.is_some()) {
                 assert_eq!(is[key], *before, "{stage} {key:?}");
             }
@@ -628,11 +522,7 @@ fn skips_children_of_unmigrated_parents() {
     assert!(ran.stderr.contains("pass it with --with"), "{}", ran.stderr);
     let ran = dir.run(&["migrate", "--write", "child.yaml", "--with", "parent.yaml"]);
     assert_eq!(code(&ran), 2);
-    assert!(
-        ran.stderr.contains("defines no `machineCapabilities`"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("defines no `machineCapabilities`"), "{}", ran.stderr);
     // An unreadable child may need additional capability values.
     dir.write(
         "broken.yaml",
@@ -643,18 +533,11 @@ fn skips_children_of_unmigrated_parents() {
     assert!(ran.stderr.contains("broken.yaml"), "{}", ran.stderr);
     // The parent is not migrated because another object in its file fails.
     fs::remove_file(dir.path().join("broken.yaml")).unwrap();
-    let broken = child
-        .replace("name: child", "name: broken")
-        .replace("cpu: \"2\"", "cpu: x");
+    let broken = child.replace("name: child", "name: broken").replace("cpu: \"2\"", "cpu: x");
     dir.write("parent.yaml", format!("{parent}---\n{broken}"));
     let ran = dir.run(&["migrate", "--write", "."]);
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
-    assert!(
-        ran.stderr
-            .contains("its parent in parent.yaml was not migrated"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.contains("its parent in parent.yaml was not migrated"), "{}", ran.stderr);
     assert_eq!(text_of(&dir, "child.yaml"), child);
 }
 
@@ -662,13 +545,7 @@ fn skips_children_of_unmigrated_parents() {
 #[test]
 #[ignore = "slow sweep"]
 fn stages_apply_in_sequence() {
-    const STAGES: [&str; 5] = [
-        "vocabulary",
-        "machine-types",
-        "images",
-        "provider",
-        "finish",
-    ];
+    const STAGES: [&str; 5] = ["vocabulary", "machine-types", "images", "provider", "finish"];
     let mut rng = fastrand::Rng::with_seed(5);
     let mut brought_forward = 0;
     for _ in 0..2 {
@@ -686,10 +563,7 @@ fn stages_apply_in_sequence() {
                 brought_forward += ran.stderr.matches("also includes").count();
                 dir.write("after.yaml", &ran.stdout);
                 let update = errors_of(&dir, &["--old", "before.yaml", "after.yaml"]);
-                assert_eq!(
-                    update["summary"]["errors"], 0,
-                    "{provider} {stage}: {update}"
-                );
+                assert_eq!(update["summary"]["errors"], 0, "{provider} {stage}: {update}");
                 assert_eq!(artifacts(&ran.stdout), original, "{provider} {stage}");
                 dir.write("before.yaml", &ran.stdout);
             }
@@ -719,25 +593,17 @@ fn migration_preserves_worker_images() {
                 assert_eq!(code(&ran), 0, "{}\n{old}", ran.stderr);
                 let new = ran.stdout;
                 assert!(new.contains("machineCapabilities:"), "{new}");
-                let legacy = ["architectures:", "architecture: a"]
-                    .iter()
-                    .any(|field| new.contains(field));
+                let legacy =
+                    ["architectures:", "architecture: a"].iter().any(|field| new.contains(field));
                 assert!(!(legacy && drop), "{new}");
                 let (before, after) = (artifacts(&old), artifacts(&new));
                 assert_eq!(before, after, "{old}\n{new}");
                 found += before.values().flatten().count();
                 // Comments and unrelated content are preserved.
-                for line in old
-                    .lines()
-                    .filter(|line| line.trim_start().starts_with('#'))
-                {
+                for line in old.lines().filter(|line| line.trim_start().starts_with('#')) {
                     assert!(new.contains(line.trim()), "{line}\n{new}");
                 }
-                assert_eq!(
-                    old.contains("\r\n"),
-                    !new.replace("\r\n", "").contains('\n'),
-                    "{new}"
-                );
+                assert_eq!(old.contains("\r\n"), !new.replace("\r\n", "").contains('\n'), "{new}");
                 assert!(
                     new.ends_with(if round % 4 == 3 {
                         "apiVersion: v1\r\n"
@@ -804,12 +670,7 @@ fn public_files_are_migrated() {
         match code(&ran) {
             0 => {
                 migrated += 1;
-                assert_eq!(
-                    artifacts(&text),
-                    artifacts(&ran.stdout),
-                    "{}",
-                    path.display()
-                );
+                assert_eq!(artifacts(&text), artifacts(&ran.stdout), "{}", path.display());
             }
             _ if ran.stderr.contains("does not support capability flavors") => without_format += 1,
             _ if ran.stderr.contains("unknown provider")
@@ -888,10 +749,7 @@ fn reports_dropped_comments() {
     let versions = "      - version: 1.0.0\n        regions:\n        - name: eu\n          ami: \
         \"a #1\"\n          architecture: arm64BLANK# why arm\n        - {name: eu, ami: ami-2}\n";
     for blank in [" ", "\t", " \t "] {
-        let dir = Dir::with(&[(
-            "profile.yaml",
-            aws(&versions.replace("BLANK", blank)).as_str(),
-        )]);
+        let dir = Dir::with(&[("profile.yaml", aws(&versions.replace("BLANK", blank)).as_str())]);
         let ran = dir.run(&["migrate", "profile.yaml"]);
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
         let findings = ran.stderr.matches("dropped: the comment").count();
@@ -909,10 +767,8 @@ fn reports_dropped_comments() {
 /// Verification needs both the old and the new profile.
 #[test]
 fn cannot_verify_a_missing_document() {
-    let old = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let old = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
     let like = Source::new("profile.yaml", "");
     let prove = |new: &str, position| {
@@ -948,37 +804,26 @@ fn cannot_verify_a_missing_document() {
 
 #[test]
 fn json_stays_json() {
-    let old = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let old = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let tree = &cpcap::base::yaml::read(&old)[0].tree;
     let value = tree.to_json(tree.root().unwrap());
-    for text in [
-        value.to_string(),
-        serde_json::to_string_pretty(&value).unwrap(),
-    ] {
+    for text in [value.to_string(), serde_json::to_string_pretty(&value).unwrap()] {
         let dir = Dir::with(&[("profile.json", text.as_str())]);
         let ran = dir.run(&["migrate", "--drop-legacy", "profile.json"]);
         assert_eq!(code(&ran), 0, "{}", ran.stderr);
-        assert!(
-            serde_json::from_str::<serde_json::Value>(&ran.stdout).is_ok(),
-            "{}",
-            ran.stdout
-        );
+        assert!(serde_json::from_str::<serde_json::Value>(&ran.stdout).is_ok(), "{}", ran.stdout);
         assert_eq!(artifacts(&text), artifacts(&ran.stdout));
     }
 }
 
 #[test]
 fn a_profile_that_is_half_migrated_is_completed() {
-    let text = aws(
-        "      - version: 1.0.0\n        capabilityFlavors:\n        - capabilities: \
+    let text = aws("      - version: 1.0.0\n        capabilityFlavors:\n        - capabilities: \
          {architecture: [amd64]}\n          regions: [{name: eu, ami: ami-1}]\n        - \
          capabilities: {architecture: [arm64]}\n          regions: \
          [{name: eu, ami: ami-2}]\n      - version: 0.9.0\n        regions: \
-         [{name: eu, ami: ami-3}]\n",
-    );
+         [{name: eu, ami: ami-3}]\n");
     let text = text.replace(
         "    - {version: 1.0.0, architectures: [amd64, arm64]}\n",
         "    - {version: 1.0.0, architectures: [amd64, arm64]}\n    - version: 0.9.0\n",
@@ -991,17 +836,11 @@ fn a_profile_that_is_half_migrated_is_completed() {
     let ran = dir.run(&["migrate", "profile.yaml"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     assert!(
-        ran.stdout
-            .contains("machineCapabilities: [{name: architecture, values: [arm64, amd64]}]"),
+        ran.stdout.contains("machineCapabilities: [{name: architecture, values: [arm64, amd64]}]"),
         "{}",
         ran.stdout
     );
-    assert_eq!(
-        ran.stdout.matches("capabilityFlavors").count(),
-        4,
-        "{}",
-        ran.stdout
-    );
+    assert_eq!(ran.stdout.matches("capabilityFlavors").count(), 4, "{}", ran.stdout);
 }
 
 #[test]
@@ -1029,31 +868,14 @@ fn provider_entries_default_to_amd64() {
 
 #[test]
 fn rejects_unsupported_profiles() {
-    let good = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let good = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let cases = [
-        (
-            good.replace("kind: CloudProfile\n", "kind: CloudProfile\nwrong: 1\n"),
-            "lint",
-        ),
-        (
-            good.replace("version: 1.31.4", "version: x"),
-            "fix them first",
-        ),
-        (
-            good.replace("regions: [{name: eu, ami: ami-1}, ", "regions: ["),
-            "fix them first",
-        ),
-        (
-            good.replace("type: aws", "type: other"),
-            "unknown provider `other`",
-        ),
-        (
-            small("hcloud", "  machineImages: []\n"),
-            "does not support capability flavors",
-        ),
+        (good.replace("kind: CloudProfile\n", "kind: CloudProfile\nwrong: 1\n"), "lint"),
+        (good.replace("version: 1.31.4", "version: x"), "fix them first"),
+        (good.replace("regions: [{name: eu, ami: ami-1}, ", "regions: ["), "fix them first"),
+        (good.replace("type: aws", "type: other"), "unknown provider `other`"),
+        (small("hcloud", "  machineImages: []\n"), "does not support capability flavors"),
         (
             good.replace(
                 "  machineTypes:",
@@ -1083,10 +905,8 @@ fn rejects_unsupported_profiles() {
 
 #[test]
 fn writes_only_verified_migrations() {
-    let good = aws(
-        "      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
-         {name: eu, ami: ami-2, architecture: arm64}]}\n",
-    );
+    let good = aws("      - {version: 1.0.0, regions: [{name: eu, ami: ami-1}, \
+         {name: eu, ami: ami-2, architecture: arm64}]}\n");
     let dir = Dir::with(&[
         ("profile.yaml", good.as_str()),
         ("other.yaml", good.replace("name: p", "name: q").as_str()),
@@ -1098,11 +918,7 @@ fn writes_only_verified_migrations() {
         "{}",
         diff.stdout
     );
-    assert_eq!(
-        code(&dir.run(&["migrate", "."])),
-        2,
-        "two texts have no place on standard output"
-    );
+    assert_eq!(code(&dir.run(&["migrate", "."])), 2, "two texts have no place on standard output");
     let report: serde_json::Value =
         serde_json::from_str(&dir.run(&["migrate", "--format", "json", "."]).stdout).unwrap();
     assert_eq!(
@@ -1114,26 +930,18 @@ fn writes_only_verified_migrations() {
     );
     let schema: serde_json::Value =
         serde_json::from_str(&dir.run(&["schema", "migrate"]).stdout).unwrap();
-    assert!(
-        jsonschema::validator_for(&schema)
-            .unwrap()
-            .is_valid(&report)
-    );
+    assert!(jsonschema::validator_for(&schema).unwrap().is_valid(&report));
     assert_eq!(text_of(&dir, "profile.yaml"), good);
     assert_eq!(code(&dir.run(&["migrate", "--write", "."])), 0);
     assert_eq!(text_of(&dir, "profile.yaml"), new);
     // The migrated profile would have two ambiguous flavors.
     let half = new.replace("values: [amd64, arm64]", "values: [amd64, arm64, other]");
-    let half = half
-        .replace("capabilities: {architecture: [amd64]}}", "x: 1}")
-        .replace(", x: 1}", "}");
+    let half =
+        half.replace("capabilities: {architecture: [amd64]}}", "x: 1}").replace(", x: 1}", "}");
     dir.write("half.yaml", &half);
     let ran = dir.run(&["migrate", "--write", "half.yaml"]);
     assert_eq!(code(&ran), 1, "{}", ran.stderr);
     assert_eq!(text_of(&dir, "half.yaml"), half);
-    assert_eq!(
-        code(&dir.run(&["migrate", "--write", "--force", "half.yaml"])),
-        1
-    );
+    assert_eq!(code(&dir.run(&["migrate", "--write", "--force", "half.yaml"])), 1);
     assert_ne!(text_of(&dir, "half.yaml"), half);
 }

@@ -73,11 +73,9 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, serde_json::Value, String) {
 #[test]
 fn pools_of_shoots_are_compared() {
     let parent_part = shoot("{name: p}", &[("one", "m"), ("two", "a")]);
-    let child_part = shoot(
-        "{kind: NamespacedCloudProfile, name: c}",
-        &[("one", "m"), ("two", "a")],
-    )
-    .replace("name: s,", "name: t,");
+    let child_part =
+        shoot("{kind: NamespacedCloudProfile, name: c}", &[("one", "m"), ("two", "a")])
+            .replace("name: s,", "name: t,");
     let dir = Dir::with(&[("p.yaml", PARENT), ("shoots/s.yaml", &*parent_part)]);
     let (code, item, stderr) = report(&dir, &["p.yaml", "--with", "shoots"]);
     assert_eq!(code, 0, "{stderr}");
@@ -87,10 +85,7 @@ fn pools_of_shoots_are_compared() {
         (&1.into(), &2.into(), &serde_json::json!([])),
         "{item}"
     );
-    assert!(
-        stderr.contains("compared 2 worker pools in 1 Shoot; all unchanged"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("compared 2 worker pools in 1 Shoot; all unchanged"), "{stderr}");
     assert!(!stderr.contains("garden-a/s"), "{stderr}");
     // Only the pool whose provider image was lost in the merge changes.
     dir.write("c.yaml", CHILD);
@@ -101,37 +96,17 @@ fn pools_of_shoots_are_compared() {
     assert_eq!(changes.len(), 1, "{item}");
     let change = &changes[0];
     assert_eq!(change["shoot"], "t", "{change}");
-    assert_eq!(
-        change["before"]["artifact"],
-        serde_json::Value::Null,
-        "{change}"
-    );
-    assert!(
-        change["after"]["artifact"]
-            .as_str()
-            .unwrap()
-            .contains("for-"),
-        "{change}"
-    );
-    assert!(
-        stderr.contains("of Shoot garden-a/t (shoots/t.yaml)"),
-        "{stderr}"
-    );
+    assert_eq!(change["before"]["artifact"], serde_json::Value::Null, "{change}");
+    assert!(change["after"]["artifact"].as_str().unwrap().contains("for-"), "{change}");
+    assert!(stderr.contains("of Shoot garden-a/t (shoots/t.yaml)"), "{stderr}");
     // A pool that omits its image version is also unchanged.
     let bare = parent_part.replace(", version: 1.0.0", "");
     dir.write("shoots/s.yaml", bare);
     let (code, item, stderr) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
-    assert_eq!(
-        (code, &item["pools"]["changes"]),
-        (0, &serde_json::json!([])),
-        "{stderr}"
-    );
+    assert_eq!((code, &item["pools"]["changes"]), (0, &serde_json::json!([])), "{stderr}");
     // Pools are not mentioned if there are no Shoots or no changes.
     let (_, item, stderr) = report(&dir, &["p.yaml"]);
-    assert!(
-        item["pools"].is_null() && !stderr.contains("worker pool"),
-        "{stderr}"
-    );
+    assert!(item["pools"].is_null() && !stderr.contains("worker pool"), "{stderr}");
     let ran = dir.run(&["migrate", "--write", "p.yaml"]);
     assert_eq!(super::code(&ran), 0, "{}", ran.stderr);
     let (_, item, _) = report(&dir, &["p.yaml", "--with", "shoots/s.yaml"]);
@@ -142,17 +117,10 @@ fn pools_of_shoots_are_compared() {
 fn reports_unverified_shoots() {
     let dir = Dir::with(&[
         ("p.yaml", PARENT),
-        (
-            "s.yaml",
-            &*shoot("{name: p}", &[("one", "m")]).replace("type: m,", "type: [m],"),
-        ),
+        ("s.yaml", &*shoot("{name: p}", &[("one", "m")]).replace("type: m,", "type: [m],")),
     ]);
     let (_, item, stderr) = report(&dir, &["p.yaml", "--with", "s.yaml"]);
-    assert_eq!(
-        item["pools"]["unjudged"].as_array().map(Vec::len),
-        Some(1),
-        "{item}"
-    );
+    assert_eq!(item["pools"]["unjudged"].as_array().map(Vec::len), Some(1), "{item}");
     assert!(stderr.contains("1 Shoot could not be verified"), "{stderr}");
     assert!(!stderr.contains("worker pool"), "{stderr}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
@@ -196,11 +164,7 @@ fn profiles_in_one_file_are_migrated_independently() {
         let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
         let parent = generator.text();
         let children: Vec<String> = (0..3)
-            .map(|at| {
-                generator
-                    .child()
-                    .replace("name: child", &format!("name: child{at}"))
-            })
+            .map(|at| generator.child().replace("name: child", &format!("name: child{at}")))
             .collect();
         let dir = Dir::with(&[("a.yaml", &*parent)]);
         for (at, child) in children.iter().enumerate() {
@@ -232,22 +196,12 @@ fn profiles_in_one_file_are_migrated_independently() {
 
 #[test]
 fn a_file_is_migrated_completely_or_not_at_all() {
-    let wrong = PARENT
-        .replace("{name: p}", "{name: q}")
-        .replace("version: 1.31.4", "version: x");
+    let wrong = PARENT.replace("{name: p}", "{name: q}").replace("version: 1.31.4", "version: x");
     let other = PARENT.replace("{name: p}", "{name: r}");
     let text = format!("{PARENT}---\n{wrong}---\n{other}");
     let dir = Dir::with(&[("all.yaml", &*text), ("c.yaml", CHILD)]);
     let ran = dir.run(&["migrate", "--now", NOW, "--write", "."]);
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
-    assert!(
-        ran.stderr
-            .contains("because CloudProfile `p` was not migrated"),
-        "{}",
-        ran.stderr
-    );
-    assert_eq!(
-        (text_of(&dir, "all.yaml"), text_of(&dir, "c.yaml")),
-        (text, CHILD.to_owned())
-    );
+    assert!(ran.stderr.contains("because CloudProfile `p` was not migrated"), "{}", ran.stderr);
+    assert_eq!((text_of(&dir, "all.yaml"), text_of(&dir, "c.yaml")), (text, CHILD.to_owned()));
 }

@@ -41,10 +41,7 @@ fn with_version(profile: &mut Value, version: &str) {
             other => other.clone(),
         }
     }
-    for at in [
-        "/spec/machineImages/0/versions",
-        "/spec/providerConfig/machineImages/0/versions",
-    ] {
+    for at in ["/spec/machineImages/0/versions", "/spec/providerConfig/machineImages/0/versions"] {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
         let plain = versions.iter().filter(|entry| entry["version"] == "1.0.0");
         let more: Vec<Value> = plain.map(|entry| renamed(entry, version)).collect();
@@ -61,9 +58,8 @@ fn find_artifact(
     machine: &str,
     version: &str,
 ) -> Option<String> {
-    let found = all
-        .iter()
-        .find(|(key, _)| key[1] == machine && key[3] == version && key[4] == "eu");
+    let found =
+        all.iter().find(|(key, _)| key[1] == machine && key[3] == version && key[4] == "eu");
     found.and_then(|(_, artifact)| artifact.clone())
 }
 
@@ -96,12 +92,7 @@ fn suffixed_versions_become_flavors() {
             // Now accept the suggestion.
             let mut args = vec!["migrate", "--now", NOW, "p.yaml"];
             args.extend(GEN2);
-            args.extend(
-                has_arm
-                    .then_some(["--set", "generation=gen2:arm"])
-                    .into_iter()
-                    .flatten(),
-            );
+            args.extend(has_arm.then_some(["--set", "generation=gen2:arm"]).into_iter().flatten());
             if has_arm {
                 let ran = dir.run(&args);
                 assert_eq!((code(&ran), ran.stdout.as_str()), (1, ""), "{provider}");
@@ -122,11 +113,7 @@ fn suffixed_versions_become_flavors() {
                 find_artifact(&was, "arm", "1.0.0-gen2"),
                 "{provider}"
             );
-            assert_eq!(
-                find_artifact(&is, "arm", "1.0.0").is_some(),
-                has_arm,
-                "{provider}"
-            );
+            assert_eq!(find_artifact(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
             // The arm64 machine type switches to the gen2 image, which needs `--force`.
             let differs = ran.stderr.matches("selects a different flavor").count();
             assert_eq!(differs, usize::from(has_arm), "{}", ran.stderr);
@@ -136,12 +123,7 @@ fn suffixed_versions_become_flavors() {
             // Repeating the command succeeds and changes nothing.
             args[3] = "new.yaml";
             let again = dir.run(&args);
-            assert_eq!(
-                (code(&again), &again.stdout),
-                (0, &ran.stdout),
-                "{}",
-                again.stderr
-            );
+            assert_eq!((code(&again), &again.stdout), (0, &ran.stdout), "{}", again.stderr);
         }
     }
 }
@@ -154,23 +136,12 @@ fn stages_apply_suggestions() {
         with_version(&mut profile, "1.0.0-gen2");
         let text = yaml(&profile);
         let dir = Dir::with(&[("before.yaml", &*text), ("p.yaml", &*text)]);
-        for stage in [
-            "vocabulary",
-            "machine-types",
-            "images",
-            "provider",
-            "finish",
-        ] {
-            let args = [
-                "migrate", "--now", NOW, "--write", "--stage", stage, "p.yaml",
-            ];
+        for stage in ["vocabulary", "machine-types", "images", "provider", "finish"] {
+            let args = ["migrate", "--now", NOW, "--write", "--stage", stage, "p.yaml"];
             let ran = dir.run(&[&args[..], &GEN2].concat());
             assert_eq!(code(&ran), 0, "{provider} {stage}: {}", ran.stderr);
             let update = errors_of(&dir, &["--old", "before.yaml", "p.yaml"]);
-            assert_eq!(
-                update["summary"]["errors"], 0,
-                "{provider} {stage}: {update}"
-            );
+            assert_eq!(update["summary"]["errors"], 0, "{provider} {stage}: {update}");
             dir.write("before.yaml", text_of(&dir, "p.yaml"));
         }
         let is = artifacts(&text_of(&dir, "p.yaml"));
@@ -193,33 +164,16 @@ fn each_word_of_a_suffix_suggests_a_capability() {
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let was = artifacts(&text);
     for (args, left, owner) in [
-        (
-            &["--suggested=generation"][..],
-            vec!["1.0.0", "1.0.0-metal"],
-            "1.0.0",
-        ),
-        (
-            &["--suggested=machineHostType"],
-            vec!["1.0.0", "1.0.0-gen2"],
-            "1.0.0",
-        ),
+        (&["--suggested=generation"][..], vec!["1.0.0", "1.0.0-metal"], "1.0.0"),
+        (&["--suggested=machineHostType"], vec!["1.0.0", "1.0.0-gen2"], "1.0.0"),
         (&["--suggested"], vec!["1.0.0"], "1.0.0"),
         (
-            &[
-                "--suggested",
-                "--set",
-                "machineHostType=metal:small",
-                "--force",
-            ],
+            &["--suggested", "--set", "machineHostType=metal:small", "--force"],
             vec!["1.0.0"],
             "1.0.0-metal",
         ),
     ] {
-        let all = [
-            &["migrate", "p.yaml", "--set", "generation=gen1:small"],
-            args,
-        ]
-        .concat();
+        let all = [&["migrate", "p.yaml", "--set", "generation=gen1:small"], args].concat();
         let all: Vec<&str> = match args[0] {
             "--suggested=machineHostType" => [&["migrate", "p.yaml"], args].concat(),
             _ => all,
@@ -230,12 +184,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
         let is = artifacts(&ran.stdout);
         let versions: std::collections::BTreeSet<&str> =
             is.keys().map(|key| key[3].as_str()).collect();
-        assert_eq!(
-            versions.into_iter().collect::<Vec<_>>(),
-            left,
-            "{}",
-            ran.stdout
-        );
+        assert_eq!(versions.into_iter().collect::<Vec<_>>(), left, "{}", ran.stdout);
         assert_eq!(
             find_artifact(&is, "small", "1.0.0"),
             find_artifact(&was, "small", owner),
@@ -250,19 +199,11 @@ fn each_word_of_a_suffix_suggests_a_capability() {
     }
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
     let (_, findings, _) = report(&dir, &["p.yaml"]);
-    assert_eq!(
-        findings["profiles"][0]["suggestions"],
-        json!([]),
-        "{findings}"
-    );
+    assert_eq!(findings["profiles"][0]["suggestions"], json!([]), "{findings}");
     let own = ["--capability", "delivery=usi,pxe", "--suggested"];
     let ran = dir.run(&[&["migrate", "p.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    assert!(
-        artifacts(&ran.stdout)
-            .keys()
-            .any(|key| key[3] == "2.0.0-metal-amd64-2b8d")
-    );
+    assert!(artifacts(&ran.stdout).keys().any(|key| key[3] == "2.0.0-metal-amd64-2b8d"));
 }
 
 /// Two suffixed versions without an unsuffixed one.
@@ -271,10 +212,7 @@ fn the_merged_version_has_no_suffix() {
     let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-gen1");
     with_version(&mut profile, "1.0.0-gen2");
-    for at in [
-        "/spec/machineImages/0/versions",
-        "/spec/providerConfig/machineImages/0/versions",
-    ] {
+    for at in ["/spec/machineImages/0/versions", "/spec/providerConfig/machineImages/0/versions"] {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
         versions.retain(|version| version["version"] != "1.0.0");
     }
@@ -283,15 +221,8 @@ fn the_merged_version_has_no_suffix() {
     let ran = dir.run(&[&["migrate", "p.yaml"], &GEN2[..]].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
-    assert_eq!(
-        find_artifact(&is, "small", "1.0.0"),
-        find_artifact(&was, "small", "1.0.0-gen1")
-    );
-    assert!(
-        find_artifact(&is, "small", "1.0.0").is_some(),
-        "{}",
-        ran.stdout
-    );
+    assert_eq!(find_artifact(&is, "small", "1.0.0"), find_artifact(&was, "small", "1.0.0-gen1"));
+    assert!(find_artifact(&is, "small", "1.0.0").is_some(), "{}", ran.stdout);
 }
 
 /// Merging architecture suffixes does not affect workers.
@@ -299,18 +230,11 @@ fn the_merged_version_has_no_suffix() {
 fn an_architecture_in_the_suffix_is_a_flavor() {
     let mut profile = example_profile("ironcore-metal");
     with_version(&mut profile, "1.0.0-arm64");
-    for at in [
-        "/spec/machineImages/0/versions",
-        "/spec/providerConfig/machineImages/0/versions",
-    ] {
+    for at in ["/spec/machineImages/0/versions", "/spec/providerConfig/machineImages/0/versions"] {
         let versions = profile.pointer_mut(at).unwrap().as_array_mut().unwrap();
         for version in versions.iter_mut() {
             if !version["architectures"].is_null() {
-                let item = if version["version"] == "1.0.0" {
-                    "amd64"
-                } else {
-                    "arm64"
-                };
+                let item = if version["version"] == "1.0.0" { "amd64" } else { "arm64" };
                 version["architectures"] = json!([item]);
             }
         }
@@ -324,19 +248,9 @@ fn an_architecture_in_the_suffix_is_a_flavor() {
     let ran = dir.run(&["migrate", "p.yaml", "--suggested=architecture"]);
     assert_eq!(code(&ran), 0, "{}\n{text}", ran.stderr);
     let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
-    assert_eq!(
-        find_artifact(&is, "small", "1.0.0"),
-        find_artifact(&was, "small", "1.0.0")
-    );
-    assert_eq!(
-        find_artifact(&is, "arm", "1.0.0"),
-        find_artifact(&was, "arm", "1.0.0-arm64")
-    );
-    assert!(
-        find_artifact(&is, "arm", "1.0.0").is_some(),
-        "{}",
-        ran.stdout
-    );
+    assert_eq!(find_artifact(&is, "small", "1.0.0"), find_artifact(&was, "small", "1.0.0"));
+    assert_eq!(find_artifact(&is, "arm", "1.0.0"), find_artifact(&was, "arm", "1.0.0-arm64"));
+    assert!(find_artifact(&is, "arm", "1.0.0").is_some(), "{}", ran.stdout);
 }
 
 fn shoot(version: &str) -> String {
@@ -364,17 +278,14 @@ fn suffixed_versions_remain_while_they_are_in_use() {
     let dir = Dir::with(&[("p.yaml", &*text), ("users/c.yaml", CHILD)]);
     dir.write("users/s.yaml", shoot("1.0.0-gen2"));
     let migrate = |more: &[&str]| {
-        let args = [
-            "migrate", "--now", NOW, "--write", "p.yaml", "--with", "users",
-        ];
+        let args = ["migrate", "--now", NOW, "--write", "p.yaml", "--with", "users"];
         dir.run(&[&args[..], &["--suggested=generation"], more].concat())
     };
     let ran = migrate(&[]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    for user in [
-        "in use: NamespacedCloudProfile `garden-a/c`",
-        "worker pool `pool` of Shoot `garden-a/s`",
-    ] {
+    for user in
+        ["in use: NamespacedCloudProfile `garden-a/c`", "worker pool `pool` of Shoot `garden-a/s`"]
+    {
         assert!(ran.stderr.contains(user), "{user}: {}", ran.stderr);
     }
     let kept = text_of(&dir, "p.yaml");
@@ -462,9 +373,7 @@ fn ambiguous_suffixes_are_rejected() {
         (
             "1.0.0-gen2",
             |profile| {
-                let versions = profile
-                    .pointer_mut("/spec/machineImages/0/versions")
-                    .unwrap();
+                let versions = profile.pointer_mut("/spec/machineImages/0/versions").unwrap();
                 versions[1]["kubeletVersionConstraint"] = json!(">= 1.30");
             },
             &["--suggested"],
@@ -473,13 +382,7 @@ fn ambiguous_suffixes_are_rejected() {
         (
             "1.0.0-fast",
             |_| {},
-            &[
-                "--suggested",
-                "--capability",
-                "a=fast,slow",
-                "--capability",
-                "b=fast,other",
-            ],
+            &["--suggested", "--capability", "a=fast,slow", "--capability", "b=fast,other"],
             "is a value of the capabilities `a` and `b`",
         ),
         (
@@ -513,21 +416,13 @@ fn ambiguous_suffixes_are_rejected() {
     let own = ["--capability", "crypto=standard,fips", "--suggested=crypto"];
     let ran = dir.run(&[&["migrate", "--now", NOW, "p.yaml"][..], &own].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    assert!(
-        !ran.stdout.contains("version: 1.0.0-fips"),
-        "{}",
-        ran.stdout
-    );
+    assert!(!ran.stdout.contains("version: 1.0.0-fips"), "{}", ran.stdout);
     // A pre-release suffix is not a capability.
     let mut profile = example_profile("gcp");
     with_version(&mut profile, "1.0.0-beta");
     let dir = Dir::with(&[("p.yaml", &*yaml(&profile))]);
     let (_, findings, _) = report(&dir, &["p.yaml"]);
-    assert_eq!(
-        findings["profiles"][0]["suggestions"],
-        json!([]),
-        "{findings}"
-    );
+    assert_eq!(findings["profiles"][0]["suggestions"], json!([]), "{findings}");
 }
 
 /// Values are inferred from machine type names and from Azure's machine type settings.
@@ -540,22 +435,11 @@ fn suggests_values_from_machine_type_names() {
     let (_, findings, _) = report(&dir, &["p.yaml"]);
     let suggestion = &findings["profiles"][0]["suggestions"][0];
     assert_eq!(suggestion["name"], "machineHostType", "{findings}");
-    assert_eq!(
-        suggestion["machineTypes"][0],
-        json!({"value": "metal", "names": ["m5.metal"]})
-    );
+    assert_eq!(suggestion["machineTypes"][0], json!({"value": "metal", "names": ["m5.metal"]}));
     let ran = dir.run(&["migrate", "--now", NOW, "--suggested", "p.yaml"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    assert!(
-        ran.stdout.contains("machineHostType: [metal]"),
-        "{}",
-        ran.stdout
-    );
-    assert!(
-        ran.stdout.contains("machineHostType: [virtual]"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("machineHostType: [metal]"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("machineHostType: [virtual]"), "{}", ran.stdout);
     assert_eq!(artifacts(&ran.stdout), artifacts(&text));
 
     let mut profile = example_profile("azure");
@@ -565,10 +449,7 @@ fn suggests_values_from_machine_type_names() {
         .as_array_mut()
         .unwrap()
     {
-        version
-            .as_object_mut()
-            .unwrap()
-            .remove("acceleratedNetworking");
+        version.as_object_mut().unwrap().remove("acceleratedNetworking");
     }
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
@@ -576,19 +457,8 @@ fn suggests_values_from_machine_type_names() {
     assert!(!ran.stdout.contains("azure-networking"), "{}", ran.stdout);
     let output = "apply it with --suggested=azure-networking";
     assert!(ran.stderr.contains(output), "{}", ran.stderr);
-    let ran = dir.run(&[
-        "migrate",
-        "--now",
-        NOW,
-        "p.yaml",
-        "--suggested=azure-networking",
-    ]);
+    let ran = dir.run(&["migrate", "--now", NOW, "p.yaml", "--suggested=azure-networking"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    assert!(
-        ran.stdout
-            .contains("azure-networking: [accelerated, basic]"),
-        "{}",
-        ran.stdout
-    );
+    assert!(ran.stdout.contains("azure-networking: [accelerated, basic]"), "{}", ran.stdout);
     assert_eq!(artifacts(&ran.stdout), artifacts(&text));
 }

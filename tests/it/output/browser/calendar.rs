@@ -46,21 +46,9 @@ fn dates_and_bars_match_the_json() {
         // The calendar must agree with `maintain` for Shoots that run these versions.
         let rows = rows.as_array().unwrap();
         for (date, image, version, to, value) in [
-            (
-                "2027-03-31T23:59:59Z",
-                "Kubernetes",
-                "1.33.5",
-                "1.33.6",
-                "every Shoot",
-            ),
+            ("2027-03-31T23:59:59Z", "Kubernetes", "1.33.5", "1.33.6", "every Shoot"),
             ("now", "Kubernetes", "1.31.13", "1.32.9", "every Shoot"),
-            (
-                "2027-01-31T23:59:59Z",
-                "gardenlinux",
-                "1592.3.0",
-                "1592.8.0",
-                "every machine type",
-            ),
+            ("2027-01-31T23:59:59Z", "gardenlinux", "1592.3.0", "1592.8.0", "every machine type"),
         ] {
             let row = Value::from_iter([date, image, version, to, value]);
             assert!(rows.contains(&row), "{row}: {rows:#?}");
@@ -118,10 +106,7 @@ fn keys_zoom_and_show_upgrade_paths() {
         assert_eq!(tab.eval(wide), 1);
         tab.press("Enter");
         assert!(tab.eval(wide).as_f64() > Some(3.0));
-        assert_eq!(
-            tab.text("document.activeElement.getAttribute('aria-pressed')"),
-            "true"
-        );
+        assert_eq!(tab.text("document.activeElement.getAttribute('aria-pressed')"), "true");
         let now = "(() => { const [n, s] = ['.cal-chart line.cal-now', '.cal-scroll'].map(q => \
                    document.querySelector(q).getBoundingClientRect()); return n.x > s.left && n.x < \
                    s.right; })()";
@@ -186,12 +171,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
     let dir = Dir::new();
     let out = Dir::new();
     let site = out.path().join("site");
-    let args = [
-        "report",
-        "-o",
-        site.to_str().unwrap(),
-        "testdata/maintain/profile.yaml",
-    ];
+    let args = ["report", "-o", site.to_str().unwrap(), "testdata/maintain/profile.yaml"];
     run_in(&root(), &args, "", &[]);
     let pages = [page(&dir, LINE), site.join("example.html")];
     let state = "[document.querySelector('.cal-moves').checked, \
@@ -206,10 +186,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
             let kept = "#calendar-moves=1&calendar-days=92";
             assert_eq!(tab.text("location.hash"), kept);
             let after = tab.eval(state);
-            assert_eq!(
-                after,
-                Value::from_iter([Value::from(true), "3 months".into()])
-            );
+            assert_eq!(after, Value::from_iter([Value::from(true), "3 months".into()]));
             tab.reload();
             assert_eq!(tab.eval(state), after);
             // Following a section link keeps the state.
@@ -233,10 +210,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
             tab.text("document.querySelector('.cal-zoom [aria-pressed=true]').textContent"),
             "1 year"
         );
-        assert_eq!(
-            tab.eval("document.querySelector('[name=usable]').checked"),
-            true
-        );
+        assert_eq!(tab.eval("document.querySelector('[name=usable]').checked"), true);
     });
 }
 
@@ -253,22 +227,14 @@ fn a_filter_finds_shoots_by_a_part_of_their_names() {
     in_tab(|tab| {
         tab.open_file(&path);
         let all = tab.eval(shown);
-        let names: Vec<&str> = all
-            .as_array()
-            .unwrap()
-            .iter()
-            .flat_map(Value::as_str)
-            .collect();
+        let names: Vec<&str> = all.as_array().unwrap().iter().flat_map(Value::as_str).collect();
         let first = names[0].split(' ').nth(1).unwrap();
         assert!(names.len() > 1, "{names:?}");
         tab.click(".filters input");
         tab.type_text(first);
         let found = tab.eval(shown);
         let found = found.as_array().unwrap();
-        assert!(
-            found.len() < names.len() && found[0] == names[0],
-            "{found:?}"
-        );
+        assert!(found.len() < names.len() && found[0] == names[0], "{found:?}");
         assert_eq!(
             tab.text("document.querySelector('.filters output').textContent"),
             format!("Shown: {} of {}", found.len(), names.len())

@@ -101,11 +101,7 @@ impl Browser {
             }
             drop(child.wait());
         });
-        Self {
-            commands,
-            messages,
-            next: 0,
-        }
+        Self { commands, messages, next: 0 }
     }
 
     /// Sends a command and returns its ID.
@@ -214,8 +210,7 @@ impl<'b> Tab<'b> {
             }
             "Log.entryAdded" if params["entry"]["level"] != "verbose" => {
                 let entry = &params["entry"];
-                self.complaints
-                    .push(format!("{}: {}", entry["source"], entry["text"]));
+                self.complaints.push(format!("{}: {}", entry["source"], entry["text"]));
             }
             "Audits.issueAdded" if params["issue"]["code"] == "ContentSecurityPolicyIssue" => {
                 self.complaints.push(format!("policy: {}", params["issue"]));
@@ -306,11 +301,7 @@ impl<'b> Tab<'b> {
                 "windowsVirtualKeyCode": code,
             })
         };
-        let down = if text.is_empty() {
-            "rawKeyDown"
-        } else {
-            "keyDown"
-        };
+        let down = if text.is_empty() { "rawKeyDown" } else { "keyDown" };
         self.call("Input.dispatchKeyEvent", &event(down, text));
         self.call("Input.dispatchKeyEvent", &event("keyUp", ""));
     }
@@ -351,30 +342,20 @@ impl<'b> Tab<'b> {
 
     /// Emulates a media type and features such as `prefers-color-scheme`.
     pub fn media(&mut self, medium: &str, preferences: &[(&str, &str)]) {
-        let features: Vec<Value> = preferences
-            .iter()
-            .map(|(name, value)| json!({"name": name, "value": value}))
-            .collect();
-        self.call(
-            "Emulation.setEmulatedMedia",
-            &json!({"media": medium, "features": features}),
-        );
+        let features: Vec<Value> =
+            preferences.iter().map(|(name, value)| json!({"name": name, "value": value})).collect();
+        self.call("Emulation.setEmulatedMedia", &json!({"media": medium, "features": features}));
     }
 
     /// Enables or disables scripts for subsequently opened pages.
     pub fn scripts(&mut self, run: bool) {
-        self.call(
-            "Emulation.setScriptExecutionDisabled",
-            &json!({"value": !run}),
-        );
+        self.call("Emulation.setScriptExecutionDisabled", &json!({"value": !run}));
     }
 
     /// Takes a PNG screenshot.
     pub fn picture(&mut self) -> Vec<u8> {
         let answer = self.call("Page.captureScreenshot", &json!({"format": "png"}));
-        base64::engine::general_purpose::STANDARD
-            .decode(answer["data"].as_str().unwrap())
-            .unwrap()
+        base64::engine::general_purpose::STANDARD.decode(answer["data"].as_str().unwrap()).unwrap()
     }
 }
 

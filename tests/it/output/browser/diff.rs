@@ -30,10 +30,7 @@ fn the_page_has_the_text_report_in_the_same_order() {
     let dir = Dir::new();
     in_tab(|tab| {
         for change in CHANGES {
-            tab.open_file(&page(
-                &dir,
-                &format!("diff {change} --format html --expand"),
-            ));
+            tab.open_file(&page(&dir, &format!("diff {change} --format html --expand")));
             let headings = tab.eval("[...document.querySelectorAll('h2')].map(h => h.textContent)");
             assert_eq!([&headings[0], &headings[1]], ["Verdict", "Errors"]);
             let page = plain(&tab.text("document.querySelector('main').innerText"));
@@ -106,10 +103,7 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
     let new = old
         .replace("2027-03-31", "2027-09-30")
         .replace("2027-02-28", "2027-12-31")
-        .replace(
-            first,
-            &format!("    - version: 1.35.0\n      classification: preview\n{first}"),
-        )
+        .replace(first, &format!("    - version: 1.35.0\n      classification: preview\n{first}"))
         .replace(last, "");
     let dir = Dir::with(&[("old.yaml", &old), ("new.yaml", &new)]);
     let args = ["diff", "old.yaml", "new.yaml", "--format", "html"];
@@ -194,34 +188,21 @@ fn only_profiles_whose_versions_differ_have_a_calendar() {
     let image = "  - name: suse-chost\n";
     let with = "  - name: other\n    versions:\n    - version: 1.0.0\n      capabilityFlavors:\n      - \
                 architecture: [amd64]\n";
-    let [types, added] = [
-        old.replace("cpu: \"2\"", "cpu: \"4\""),
-        old.replace(image, &format!("{with}{image}")),
-    ];
-    let dir = Dir::with(&[
-        ("old.yaml", &old),
-        ("types.yaml", &types),
-        ("added.yaml", &added),
-    ]);
+    let [types, added] =
+        [old.replace("cpu: \"2\"", "cpu: \"4\""), old.replace(image, &format!("{with}{image}"))];
+    let dir = Dir::with(&[("old.yaml", &old), ("types.yaml", &types), ("added.yaml", &added)]);
     in_tab(|tab| {
         let names =
             "[...document.querySelectorAll('.cal-names > *')].map(e => e.textContent.trim())";
         let expected: [(&str, &[&str]); 3] = [
             ("types.yaml", &[]),
-            (
-                "added.yaml",
-                &["Before: no versions", "After", "other", "+ 1.0.0 added"],
-            ),
+            ("added.yaml", &["Before: no versions", "After", "other", "+ 1.0.0 added"]),
             ("old.yaml", &[]),
         ];
         for (new, expected) in expected {
             let args = ["diff", "old.yaml", new, "--format", "html"];
             tab.open_file(&page_of(&dir, dir.path(), &args));
-            assert_eq!(
-                tab.eval(names),
-                Value::from_iter(expected.to_vec()),
-                "{new}"
-            );
+            assert_eq!(tab.eval(names), Value::from_iter(expected.to_vec()), "{new}");
         }
     });
 }

@@ -37,11 +37,7 @@ fn a_tab_loads_a_page_and_receives_keys() {
         assert!(tab.picture().starts_with(b"\x89PNG"));
         assert_accessible(tab, "the page");
         assert_eq!(tab.complaints, [""; 0]);
-        assert!(
-            tab.requests.iter().all(|url| url.starts_with("file://")),
-            "{:?}",
-            tab.requests
-        );
+        assert!(tab.requests.iter().all(|url| url.starts_with("file://")), "{:?}", tab.requests);
     });
 }
 

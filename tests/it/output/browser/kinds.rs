@@ -31,9 +31,7 @@ fn every_command_with_html_output_is_covered() {
     let names: Vec<&str> = with_pages.map(clap::Command::get_name).collect();
     assert!(!names.is_empty());
     for name in names {
-        let known = KINDS
-            .iter()
-            .any(|line| line.split(' ').next() == Some(name));
+        let known = KINDS.iter().any(|line| line.split(' ').next() == Some(name));
         assert!(known, "the pages of `cpcap {name}` are not tested");
     }
 }
@@ -87,9 +85,8 @@ fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::Pa
     let ran = run_in(cwd, &args, "", &[]);
     let files = std::fs::read_dir(&site).unwrap_or_else(|error| panic!("{error}: {}", ran.stderr));
     let files = files.map(|entry| entry.unwrap().path());
-    let mut pages: Vec<_> = files
-        .filter(|path| path.extension().is_some_and(|end| end == "html"))
-        .collect();
+    let mut pages: Vec<_> =
+        files.filter(|path| path.extension().is_some_and(|end| end == "html")).collect();
     pages.sort();
     pages
 }
@@ -109,14 +106,10 @@ fn report_pages_are_accessible_and_linked_from_the_index() {
         tab.open_file(&out.path().join("site/index.html"));
         let links = tab.eval("[...document.querySelectorAll('main table a')].map(a => a.href)");
         let links: Vec<String> = serde_json::from_value(links).unwrap();
-        let known = pages
-            .iter()
-            .map(|path| format!("file://{}", path.display()));
+        let known = pages.iter().map(|path| format!("file://{}", path.display()));
         let known: Vec<String> = known.filter(|page| !page.ends_with("index.html")).collect();
-        let mut pages: Vec<&str> = links
-            .iter()
-            .map(|link| link.split('#').next().unwrap())
-            .collect();
+        let mut pages: Vec<&str> =
+            links.iter().map(|link| link.split('#').next().unwrap()).collect();
         pages.sort_unstable();
         pages.dedup();
         assert_eq!(pages, known);
@@ -213,52 +206,17 @@ fn hostile() -> Dir {
         ("old/profile.yaml", &profile(&versions, &types)),
         (
             "new/profile.yaml",
-            &profile(
-                &versions.replace("1.3", "1.2"),
-                &types.replace("amd64", "arm64"),
-            ),
+            &profile(&versions.replace("1.3", "1.2"), &types.replace("amd64", "arm64")),
         ),
     ])
 }
 
 const HOSTILE_KINDS: &[&[&str]] = &[
     &["table", "--format", "html", "<b>profile.yaml"],
-    &[
-        "table",
-        "--format",
-        "html",
-        "<b>profile.yaml",
-        "--by",
-        "image",
-    ],
-    &[
-        "maintain",
-        "--format",
-        "html",
-        "-p",
-        "<b>profile.yaml",
-        "--with",
-        "shoot.yaml",
-    ],
-    &[
-        "maintain",
-        "--format",
-        "html",
-        "shoot.yaml",
-        "-p",
-        "<b>profile.yaml",
-        "--explain",
-    ],
-    &[
-        "diff",
-        "--format",
-        "html",
-        "old",
-        "new",
-        "--with",
-        "shoot.yaml",
-        "--expand",
-    ],
+    &["table", "--format", "html", "<b>profile.yaml", "--by", "image"],
+    &["maintain", "--format", "html", "-p", "<b>profile.yaml", "--with", "shoot.yaml"],
+    &["maintain", "--format", "html", "shoot.yaml", "-p", "<b>profile.yaml", "--explain"],
+    &["diff", "--format", "html", "old", "new", "--with", "shoot.yaml", "--expand"],
 ];
 
 /// Expands every collapsible element.
@@ -280,11 +238,7 @@ fn untrusted_names_are_rendered_as_text() {
             tab.open_file(&path);
             let before = tab.eval("document.querySelectorAll('script, style').length");
             touch(tab);
-            assert_eq!(
-                tab.eval("window.hacked ?? null"),
-                serde_json::Value::Null,
-                "{label}"
-            );
+            assert_eq!(tab.eval("window.hacked ?? null"), serde_json::Value::Null, "{label}");
             assert_eq!(before, 3, "{label}");
             let strange = "document.querySelectorAll('img, b:not([class]) b, textarea, iframe, \
                            object, embed, [style], [onerror], [onclick]').length";
@@ -301,11 +255,7 @@ fn untrusted_names_are_rendered_as_text() {
             let label = path.display().to_string();
             tab.open_file(&path);
             touch(tab);
-            assert_eq!(
-                tab.eval("window.hacked ?? null"),
-                serde_json::Value::Null,
-                "{label}"
-            );
+            assert_eq!(tab.eval("window.hacked ?? null"), serde_json::Value::Null, "{label}");
             assert_eq!(tab.eval("document.images.length"), 0, "{label}");
             assert_quiet(tab, &path, &label);
             tab.requests.clear();

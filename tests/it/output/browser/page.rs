@@ -18,11 +18,7 @@ pub fn page(dir: &Dir, args: &str) -> PathBuf {
 /// Runs a command in the given directory and saves its page.
 pub fn page_of(dir: &Dir, cwd: &Path, args: &[&str]) -> PathBuf {
     let ran = run_in(cwd, args, "", &[]);
-    assert!(
-        ran.stdout.starts_with("<!DOCTYPE html>"),
-        "{args:?}: {}",
-        ran.stderr
-    );
+    assert!(ran.stdout.starts_with("<!DOCTYPE html>"), "{args:?}: {}", ran.stderr);
     dir.write("page.html", &ran.stdout);
     dir.path().join("page.html")
 }
@@ -41,13 +37,7 @@ pub fn assert_quiet(tab: &Tab<'_>, path: &Path, label: &str) {
 #[track_caller]
 pub fn assert_usable(tab: &mut Tab<'_>, path: &Path, label: &str) {
     for scheme in ["light", "dark"] {
-        tab.media(
-            "",
-            &[
-                ("prefers-color-scheme", scheme),
-                ("prefers-reduced-motion", "reduce"),
-            ],
-        );
+        tab.media("", &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")]);
         tab.open_file(path);
         assert_accessible(tab, &format!("{label}, {scheme}"));
     }

@@ -12,18 +12,10 @@ type Picture = (&'static str, &'static str, u32, fn(&mut Tab<'_>));
 
 const WIDTH: u32 = 900;
 const PICTURES: &[Picture] = &[
-    (
-        "table",
-        "table --format html testdata/maintain/profile.yaml",
-        620,
-        |_| {},
-    ),
-    (
-        "reasons",
-        "table --format html testdata/maintain/profile.yaml",
-        560,
-        |tab| tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)"),
-    ),
+    ("table", "table --format html testdata/maintain/profile.yaml", 620, |_| {}),
+    ("reasons", "table --format html testdata/maintain/profile.yaml", 560, |tab| {
+        tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)")
+    }),
     (
         "calendar",
         "maintain --format html -p testdata/maintain/profile.yaml --with \
@@ -56,12 +48,10 @@ fn screenshots_are_up_to_date() {
     for (name, line, height, before) in PICTURES {
         let args: Vec<&str> = line.split_whitespace().collect();
         let page = run_in(&root(), &args, "", &[]).stdout;
-        let hash: String = Sha256::digest(&page)
-            .iter()
-            .fold(String::new(), |mut text, byte| {
-                let _ = write!(text, "{byte:02x}");
-                text
-            });
+        let hash: String = Sha256::digest(&page).iter().fold(String::new(), |mut text, byte| {
+            let _ = write!(text, "{byte:02x}");
+            text
+        });
         let _ = writeln!(pages, "{hash}  {name}.png: cpcap {}", args.join(" "));
         let picture = root().join(format!("docs/images/{name}.png"));
         let taken =

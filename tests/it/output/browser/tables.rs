@@ -39,11 +39,7 @@ fn sign(cell: &Value) -> String {
         }
         _ if cell["flavor"].is_null() => "✓".to_owned(),
         _ if list("documentedFlavors").is_empty() => format!("✓ flavor {}", cell["flavor"]),
-        _ => format!(
-            "✓ flavor {}≠{}",
-            cell["flavor"],
-            list("documentedFlavors").join(",")
-        ),
+        _ => format!("✓ flavor {}≠{}", cell["flavor"], list("documentedFlavors").join(",")),
     }
 }
 
@@ -77,10 +73,7 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
         let tables = shown.as_array().unwrap().iter().filter(with_kind);
         let found: Vec<Value> = tables.map(|table| table["cells"].clone()).collect();
         assert_eq!(found, expected, "{file}: {kind}");
-        cells += expected
-            .iter()
-            .flat_map(|rows| rows.as_array().unwrap())
-            .count();
+        cells += expected.iter().flat_map(|rows| rows.as_array().unwrap()).count();
     }
     cells
 }
@@ -157,9 +150,8 @@ fn cells_of_public_files_match_the_json() {
     let dir = recorded::required_real_files();
     let dir = dir.join("CloudProfile");
     let entries = std::fs::read_dir(&dir).unwrap();
-    let mut files: Vec<String> = entries
-        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-        .collect();
+    let mut files: Vec<String> =
+        entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     files.sort();
     in_tab(|tab| {
         let (mut pages, mut cells) = (0, 0);
@@ -199,10 +191,7 @@ fn filters_apply_and_are_stored_in_the_url() {
         assert_eq!(tab.eval(notes)[0], "Shown: 1 × 7, of 3 × 7");
         tab.click("[name=image]");
         tab.type_text("suse");
-        assert_eq!(
-            names(tab),
-            json!([["m5.large"], ["15.6.20250901", "15.5.20240101"]])
-        );
+        assert_eq!(names(tab), json!([["m5.large"], ["15.6.20250901", "15.5.20240101"]]));
         assert_eq!(tab.text("location.hash"), "#machine=m5&image=suse");
         let filtered = names(tab);
         tab.reload();
@@ -241,17 +230,9 @@ fn regions_filter_versions_and_zones() {
              s.dispatchEvent(new Event('input', {{bubbles: true}})); }})()"
         ));
         let shown = tab.eval(SHOWN);
-        for table in shown
-            .as_array()
-            .unwrap()
-            .iter()
-            .filter(|item| item["kind"] == "regions")
-        {
+        for table in shown.as_array().unwrap().iter().filter(|item| item["kind"] == "regions") {
             let columns = table["columns"].as_array().unwrap();
-            assert!(
-                columns.iter().all(|name| name == last.as_str()),
-                "{columns:?}"
-            );
+            assert!(columns.iter().all(|name| name == last.as_str()), "{columns:?}");
         }
     });
 }
@@ -330,10 +311,7 @@ fn filters_match_names_as_displayed() {
         let value = "[...document.querySelector('[name=region]').options]\
                      .map(o => o.value).find(value => value.includes('central'))";
         let name = tab.text(value);
-        assert!(
-            name.contains("200b") && !name.contains('\u{200b}'),
-            "{name}"
-        );
+        assert!(name.contains("200b") && !name.contains('\u{200b}'), "{name}");
         tab.eval(&format!(
             "(() => {{ const s = document.querySelector('[name=region]'); s.value = {value}; \
              s.dispatchEvent(new Event('input', {{bubbles: true}})); }})()"

@@ -52,14 +52,7 @@ fn parsable_versions<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
 
 /// A cluster with automatic updates.
 fn cluster<'t>(kubernetes: &'t str, pools: Vec<MaintainedPool<'t>>) -> Cluster<'t> {
-    Cluster {
-        kubernetes,
-        auto_update: AutoUpdate {
-            kubernetes: true,
-            images: true,
-        },
-        pools,
-    }
+    Cluster { kubernetes, auto_update: AutoUpdate { kubernetes: true, images: true }, pools }
 }
 
 /// The result of one window for a pool, or `None` if the pool is invalid.
@@ -75,18 +68,12 @@ fn window<'t>(
         name: "",
         machine_type: *item.machine_type.name,
         architecture: item.architecture?,
-        image: Some(PoolImage {
-            name: *listed.image.name,
-            version: *listed.version.version(),
-        }),
+        image: Some(PoolImage { name: *listed.image.name, version: *listed.version.version() }),
         cri: cris.first().map_or("containerd", |cri| *cri.name),
         container_runtimes: Vec::new(),
         in_place,
         kubernetes: None,
-        demand: cpcap::gardener::capability::WorkerRequirements {
-            in_place,
-            ..Default::default()
-        },
+        demand: cpcap::gardener::capability::WorkerRequirements { in_place, ..Default::default() },
     };
     let cluster = cluster(kubernetes, vec![pool.clone()]);
     let step = maintenance.images(&cluster, at).unwrap().remove(0);
@@ -103,13 +90,7 @@ fn a_pool_without_an_upgrade_path_fails_maintenance() {
         let matcher = maintenance.matcher();
         for dead_ends in maintenance.dead_ends(now, Time::MAX) {
             let at = dead_ends.date.map_or(now, just_after);
-            let StuckOn::Image {
-                version,
-                machines,
-                kubernetes,
-                in_place,
-            } = &dead_ends.on
-            else {
+            let StuckOn::Image { version, machines, kubernetes, in_place } = &dead_ends.on else {
                 continue;
             };
             let version = &matcher.versions()[*version];
@@ -135,22 +116,10 @@ fn a_pool_without_an_upgrade_path_fails_maintenance() {
                     ..Default::default()
                 },
             };
-            let auto_update = AutoUpdate {
-                kubernetes: false,
-                images: true,
-            };
-            let plan = maintenance.plan(
-                &Cluster {
-                    kubernetes,
-                    auto_update,
-                    pools: vec![pool],
-                },
-                at,
-            );
-            assert!(
-                plan.images.unwrap()[0].outcome.fails(),
-                "{dead_ends:?} {context}"
-            );
+            let auto_update = AutoUpdate { kubernetes: false, images: true };
+            let plan =
+                maintenance.plan(&Cluster { kubernetes, auto_update, pools: vec![pool] }, at);
+            assert!(plan.images.unwrap()[0].outcome.fails(), "{dead_ends:?} {context}");
         }
     });
 }
@@ -187,10 +156,8 @@ fn expiration_analysis_matches_individual_windows() {
                 assert!(findings.is_none() && way.is_none(), "{context}");
                 continue;
             };
-            let outcome = maintenance
-                .plan(&cluster(*version.version, Vec::new()), time)
-                .kubernetes
-                .outcome;
+            let outcome =
+                maintenance.plan(&cluster(*version.version, Vec::new()), time).kubernetes.outcome;
             let fault = match &outcome {
                 Outcome::Fails { fault, .. } => Some((date, *fault)),
                 _ => None,
@@ -241,13 +208,7 @@ fn expiration_analysis_matches_individual_windows() {
         let mut findings: [BTreeSet<(usize, usize, String, UpdateFailure)>; 2] = Default::default();
         let mut known = BTreeSet::new();
         for item in &dead_ends {
-            let StuckOn::Image {
-                version,
-                machines,
-                kubernetes,
-                in_place,
-            } = &item.on
-            else {
+            let StuckOn::Image { version, machines, kubernetes, in_place } = &item.on else {
                 continue;
             };
             let expires = expiry(&matcher.versions()[*version].version.expirable);
@@ -304,19 +265,10 @@ fn thousands_of_versions_that_expire() {
         "spec:\n  kubernetes:\n    versions:\n    - {version: 1.31.1}\n  machineTypes:\n  - {name: x, architecture: \
          amd64}\n  machineImages:\n",
     );
-    let day = |n: usize| {
-        format!(
-            "{}-{:02}-{:02}",
-            2027 + n / 336,
-            1 + n / 28 % 12,
-            1 + n % 28
-        )
-    };
+    let day = |n: usize| format!("{}-{:02}-{:02}", 2027 + n / 336, 1 + n / 28 % 12, 1 + n % 28);
     for strategy in ["patch", "minor", "major"] {
-        let _ = writeln!(
-            text,
-            "  - name: {strategy}\n    updateStrategy: {strategy}\n    versions:"
-        );
+        let _ =
+            writeln!(text, "  - name: {strategy}\n    updateStrategy: {strategy}\n    versions:");
         for n in 0..4000 {
             let _ = writeln!(
                 text,
@@ -348,10 +300,7 @@ fn thousands_of_versions_that_expire() {
     assert_eq!([item(0), item(1), item(2)], [4, 1, 1]);
     for image in 0..3 {
         let ways = maintenance.ways_of_image(image, now, Time::MAX);
-        assert_eq!(
-            ways.iter().filter(|ways| ways.len() == 1).count(),
-            4000 - item(image)
-        );
+        assert_eq!(ways.iter().filter(|ways| ways.len() == 1).count(), 4000 - item(image));
     }
 }
 
@@ -362,14 +311,8 @@ fn alternating_profile(count: usize) -> String {
          amd64}\n  machineImages:\n  - name: linux\n    updateStrategy: patch\n    versions:\n",
     );
     for n in 0..count {
-        let _ = writeln!(
-            text,
-            "    - {{version: 1.{n}.0, classification: supported}}"
-        );
-        let _ = writeln!(
-            text,
-            "    - {{version: 1.{n}.1, classification: deprecated}}"
-        );
+        let _ = writeln!(text, "    - {{version: 1.{n}.0, classification: supported}}");
+        let _ = writeln!(text, "    - {{version: 1.{n}.1, classification: deprecated}}");
     }
     text
 }
@@ -426,12 +369,8 @@ fn withdrawn_versions_match_individual_windows() {
         let mut expected = BTreeSet::new();
         for ((to, from), pools) in moving {
             let all = &all[&from];
-            let machines = Some(pools.0)
-                .filter(|item| *item != all.0)
-                .unwrap_or_default();
-            let versions = Some(pools.1)
-                .filter(|item| *item != all.1)
-                .unwrap_or_default();
+            let machines = Some(pools.0).filter(|item| *item != all.0).unwrap_or_default();
+            let versions = Some(pools.1).filter(|item| *item != all.1).unwrap_or_default();
             expected.insert((to, from, machines, versions, all.2 && !pools.2));
         }
         let mut findings = BTreeSet::new();
@@ -443,19 +382,14 @@ fn withdrawn_versions_match_individual_windows() {
                     first + item.to,
                     first + from,
                     item.only.machines.iter().copied().collect::<BTreeSet<_>>(),
-                    item.only
-                        .kubernetes
-                        .iter()
-                        .copied()
-                        .collect::<BTreeSet<_>>(),
+                    item.only.kubernetes.iter().copied().collect::<BTreeSet<_>>(),
                     item.only.in_place,
                 ));
             }
         }
         assert_eq!(findings, expected, "{context}");
-        let only = findings
-            .iter()
-            .filter(|item| !item.2.is_empty() || !item.3.is_empty() || item.4);
+        let only =
+            findings.iter().filter(|item| !item.2.is_empty() || !item.3.is_empty() || item.4);
         let [moves, parts] = seen.get();
         seen.set([moves + findings.len(), parts + only.count()]);
     });

@@ -24,12 +24,7 @@ const CLASSES: [&str; 4] = ["preview", "supported", "deprecated", "unavailable"]
 const CONSTRAINTS: [&str; 4] = ["< 1.31", ">= 1.31", "1.30.x", "~1"];
 
 fn date(rng: &mut Rng) -> String {
-    format!(
-        "{}-{:02}-{:02}T00:00:00Z",
-        rng.u32(2024..2030),
-        rng.u32(1..13),
-        rng.u32(1..28)
-    )
+    format!("{}-{:02}-{:02}T00:00:00Z", rng.u32(2024..2030), rng.u32(1..13), rng.u32(1..28))
 }
 
 /// Writes a lifecycle in either format, or none.
@@ -84,10 +79,8 @@ fn text(rng: &mut Rng) -> (String, String) {
     profile.push_str("  machineImages:\n");
     for image in ["one", "two"] {
         let strategy = ["patch", "minor", "major"][rng.usize(..3)];
-        let _ = writeln!(
-            profile,
-            "  - name: {image}\n    updateStrategy: {strategy}\n    versions:"
-        );
+        let _ =
+            writeln!(profile, "  - name: {image}\n    updateStrategy: {strategy}\n    versions:");
         for _ in 0..rng.usize(1..10) {
             let _ = writeln!(profile, "    - version: \"{}\"", image_version(rng));
             write_lifecycle(rng, &mut profile);
@@ -128,21 +121,15 @@ fn text(rng: &mut Rng) -> (String, String) {
         let kinds = if rng.u8(..4) == 0 { 5 } else { 4 };
         let machine = ["x", "x", "x", "y", "z"][rng.usize(..kinds)];
         let image = ["one", "two", "ONE"][rng.usize(..3)];
-        let (version, architecture) = (
-            image_version(rng),
-            if machine == "y" { "arm64" } else { "amd64" },
-        );
+        let (version, architecture) =
+            (image_version(rng), if machine == "y" { "arm64" } else { "amd64" });
         let _ = write!(
             shoot,
             "    - {{name: p{pool}, machine: {{type: {machine}, architecture: {architecture}, \
              image: {{name: {image}, version: \"{version}\"}}}}"
         );
         if rng.u8(..3) == 0 {
-            let _ = write!(
-                shoot,
-                ", kubernetes: {{version: \"{}\"}}",
-                kubernetes_version(rng)
-            );
+            let _ = write!(shoot, ", kubernetes: {{version: \"{}\"}}", kubernetes_version(rng));
         }
         if rng.u8(..5) == 0 {
             shoot.push_str(", updateStrategy: AutoInPlaceUpdate");
@@ -184,21 +171,16 @@ fn is_not_downgraded(from: &str, outcome: &Outcome<'_>) -> bool {
 fn maintenance_never_downgrades() {
     for_each_case(|maintenance, cluster, now, context| {
         let plan = maintenance.plan(cluster, now);
-        assert!(
-            is_not_downgraded(cluster.kubernetes, &plan.kubernetes.outcome),
-            "{context}"
-        );
+        assert!(is_not_downgraded(cluster.kubernetes, &plan.kubernetes.outcome), "{context}");
         for (pool, step) in cluster.pools.iter().zip(&plan.workers_kubernetes) {
             assert!(
-                pool.kubernetes
-                    .is_none_or(|version| is_not_downgraded(version, &step.outcome)),
+                pool.kubernetes.is_none_or(|version| is_not_downgraded(version, &step.outcome)),
                 "{context}"
             );
         }
         for (pool, step) in cluster.pools.iter().zip(plan.images.iter().flatten()) {
             assert!(
-                pool.image
-                    .is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
+                pool.image.is_none_or(|image| is_not_downgraded(image.version, &step.outcome)),
                 "{context}"
             );
         }
@@ -217,10 +199,7 @@ fn maintenance_windows_reach_a_fixed_point() {
             windows.len()
         );
         let (last, before) = windows.split_last().unwrap();
-        assert!(
-            !last.plan.moves() && before.iter().all(|window| window.plan.moves()),
-            "{context}"
-        );
+        assert!(!last.plan.moves() && before.iter().all(|window| window.plan.moves()), "{context}");
         assert_eq!(last.cluster.after(&last.plan), last.cluster);
     });
 }
@@ -231,19 +210,11 @@ fn the_plan_cache_key_covers_all_inputs() {
     for_each_case(|maintenance, cluster, now, context| {
         let plans = PlanCache::new(Maintenance::new(maintenance.matcher()), now);
         let mut renamed = cluster.clone();
-        renamed
-            .pools
-            .iter_mut()
-            .for_each(|pool| pool.name = "other");
-        assert!(
-            std::sync::Arc::ptr_eq(&plans.of(cluster), &plans.of(&renamed)),
-            "{context}"
-        );
+        renamed.pools.iter_mut().for_each(|pool| pool.name = "other");
+        assert!(std::sync::Arc::ptr_eq(&plans.of(cluster), &plans.of(&renamed)), "{context}");
         for variant in variants(cluster) {
             assert!(
-                plans
-                    .of(&variant)
-                    .is_equivalent(&maintenance.plan(&variant, now)),
+                plans.of(&variant).is_equivalent(&maintenance.plan(&variant, now)),
                 "{variant:?}\n{context}"
             );
         }
@@ -311,12 +282,7 @@ fn a_timeline_matches_a_window_at_any_time() {
         }
         for pair in timeline.windows(2) {
             assert!(!pair[0].plan.is_equivalent(&pair[1].plan), "{context}");
-            assert!(
-                pair[1]
-                    .date
-                    .is_some_and(|date| just_after(date) == pair[1].at),
-                "{context}"
-            );
+            assert!(pair[1].date.is_some_and(|date| just_after(date) == pair[1].at), "{context}");
         }
     });
 }

@@ -35,17 +35,9 @@ fn missing_config_is_treated_as_empty() {
 
 #[test]
 fn ncs_provider_images_are_validated() {
-    let found = child(
-        false,
-        &second("architectures: [amd64]"),
-        &second_config("regions: [{name: eu}]"),
-    );
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {AT}[0].versions[0].regions[0].ami"
-        )]
-    );
+    let found =
+        child(false, &second("architectures: [amd64]"), &second_config("regions: [{name: eu}]"));
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].regions[0].ami")]);
     // In the format of the parent.
     let found = child(
         true,
@@ -63,10 +55,7 @@ fn unmapped_image() {
              '2040-01-01T00:00:00Z'}}]}}]\n"
         )
     };
-    assert_eq!(
-        child(false, &core("other"), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, &core("other"), ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(false, &core("gl"), "").is_empty());
 }
 
@@ -78,57 +67,36 @@ fn unmapped_version() {
              [amd64]}}]}}]\n"
         )
     };
-    assert_eq!(
-        child(false, &core("2.0.0"), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, &core("2.0.0"), ""), [format!("FieldValueRequired {AT}")]);
     assert!(
-        child(
-            false,
-            &core("2.0.0"),
-            &second_config("regions: [{name: eu, ami: a}]")
-        )
-        .is_empty()
+        child(false, &core("2.0.0"), &second_config("regions: [{name: eu, ami: a}]")).is_empty()
     );
 }
 
 #[test]
 fn version_of_the_parent_needs_no_mapping() {
     assert!(
-        child(
-            false,
-            "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n",
-            ""
-        )
-        .is_empty()
+        child(false, "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n", "")
+            .is_empty()
     );
 }
 
 #[test]
 fn legacy_excess_architecture_of_a_region() {
     let regions = |architecture: &str| {
-        second_config(&format!(
-            "regions: [{{name: eu, ami: a, architecture: {architecture}}}]"
-        ))
+        second_config(&format!("regions: [{{name: eu, ami: a, architecture: {architecture}}}]"))
     };
     let core = second("architectures: [arm64]");
     assert_eq!(
         child(false, &core, &regions("amd64")),
-        [
-            format!("FieldValueForbidden {AT}"),
-            format!("FieldValueRequired {AT}")
-        ]
+        [format!("FieldValueForbidden {AT}"), format!("FieldValueRequired {AT}")]
     );
     assert!(child(false, &core, &regions("arm64")).is_empty());
 }
 
 #[test]
 fn legacy_architecture_without_regions() {
-    let found = child(
-        false,
-        &second("architectures: [amd64]"),
-        &second_config("regions: []"),
-    );
+    let found = child(false, &second("architectures: [amd64]"), &second_config("regions: []"));
     assert_eq!(
         found,
         [
@@ -142,11 +110,8 @@ fn legacy_architecture_without_regions() {
 fn legacy_region_without_an_architecture() {
     let core = second("architectures: [amd64, arm64]");
     let eu = "{name: eu, ami: a}, {name: eu, ami: b, architecture: arm64}";
-    let found = child(
-        false,
-        &core,
-        &second_config(&format!("regions: [{eu}, {{name: us, ami: c}}]")),
-    );
+    let found =
+        child(false, &core, &second_config(&format!("regions: [{eu}, {{name: us, ami: c}}]")));
     assert_eq!(found, [format!("FieldValueRequired {AT}")]);
     assert!(child(false, &core, &second_config(&format!("regions: [{eu}]"))).is_empty());
 }
@@ -182,10 +147,7 @@ fn flavors_both_ways() {
     );
     assert_eq!(
         child(true, &core, &flavors(&["arm64"])),
-        [
-            format!("FieldValueForbidden {AT}"),
-            format!("FieldValueRequired {AT}")
-        ]
+        [format!("FieldValueForbidden {AT}"), format!("FieldValueRequired {AT}")]
     );
     assert!(child(true, &core, &flavors(&["amd64"])).is_empty());
 }
@@ -195,10 +157,7 @@ fn regions_are_symmetric() {
     let flavor = |architecture: &str, regions: &str| {
         format!("{{capabilities: {{architecture: [{architecture}]}}, regions: [{regions}]}}")
     };
-    let (eu, both) = (
-        "{name: eu, ami: a}",
-        "{name: eu, ami: a}, {name: us, ami: b}",
-    );
+    let (eu, both) = ("{name: eu, ami: a}", "{name: eu, ami: a}, {name: us, ami: b}");
     let core = second("capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     let config = |arm64| {
         second_config(&format!(
@@ -207,10 +166,7 @@ fn regions_are_symmetric() {
             flavor("arm64", arm64)
         ))
     };
-    assert_eq!(
-        child(true, &core, &config(eu)),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(true, &core, &config(eu)), [format!("FieldValueRequired {AT}")]);
     assert!(child(true, &core, &config(both)).is_empty());
     // A CloudProfile with the same content is accepted.
     let profile = format!("{VOCABULARY}{core}");
@@ -221,20 +177,14 @@ fn regions_are_symmetric() {
 fn legacy_format_with_capabilities_compares_architectures() {
     let core = second("capabilityFlavors: [{architecture: [amd64]}]");
     let regions = |list: &str| second_config(&format!("regions: [{list}]"));
-    let (amd64, arm64) = (
-        "{name: eu, ami: a}",
-        "{name: us, ami: b, architecture: arm64}",
-    );
+    let (amd64, arm64) = ("{name: eu, ami: a}", "{name: us, ami: b, architecture: arm64}");
     assert_eq!(
         child(true, &core, &regions(&format!("{amd64}, {arm64}"))),
         [format!("FieldValueForbidden {AT}")]
     );
     assert_eq!(
         child(true, &core, &regions(arm64)),
-        [
-            format!("FieldValueForbidden {AT}"),
-            format!("FieldValueRequired {AT}")
-        ]
+        [format!("FieldValueForbidden {AT}"), format!("FieldValueRequired {AT}")]
     );
     assert!(child(true, &core, &regions(amd64)).is_empty());
     // No region needs to have all of them.
@@ -262,23 +212,14 @@ fn neither_format_with_capabilities() {
 fn version_of_the_parent_in_the_provider_config() {
     let core =
         "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
-    assert_eq!(
-        child(false, core, PARENT),
-        [format!("FieldValueForbidden {AT}[0].versions[0]")]
-    );
-    assert_eq!(
-        pointed_in_child("aws", [IMAGE, core], [PARENT, PARENT]),
-        ["1.0.0"]
-    );
+    assert_eq!(child(false, core, PARENT), [format!("FieldValueForbidden {AT}[0].versions[0]")]);
+    assert_eq!(pointed_in_child("aws", [IMAGE, core], [PARENT, PARENT]), ["1.0.0"]);
 }
 
 #[test]
 fn image_not_in_the_child() {
     let config = second_config("regions: [{name: eu, ami: a}]");
-    assert_eq!(
-        child(false, "", &config),
-        [format!("FieldValueRequired {AT}[0]")]
-    );
+    assert_eq!(child(false, "", &config), [format!("FieldValueRequired {AT}[0]")]);
     assert!(child(false, &second("architectures: [amd64]"), &config).is_empty());
 }
 

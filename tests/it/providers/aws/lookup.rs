@@ -19,10 +19,7 @@ fn worker<'a>(region: &'a str, machine_type: &'a str) -> [&'a str; 5] {
 fn lookup_reports_what_is_missing() {
     let core = machine_types(IMAGE);
     let find = |worker| look_up("aws", &core, REGION, worker);
-    assert_eq!(
-        find(worker("eu", "any")),
-        "ami ami-1 {architecture: [amd64]}"
-    );
+    assert_eq!(find(worker("eu", "any")), "ami ami-1 {architecture: [amd64]}");
     assert_eq!(find(["other", "1.0.0", "eu", "any", "amd64"]), "no image");
     assert_eq!(find(["gl", "1.0", "eu", "any", "amd64"]), "no version");
     assert_eq!(find(worker("us", "any")), "only elsewhere");
@@ -66,10 +63,7 @@ fn lookup_merges_duplicate_versions_and_tries_the_next_image() {
     let images = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}]}, \
         {name: gl, versions: [{version: 1.0.0, regions: [{name: us, ami: b}]}]}]\n";
-    assert_eq!(
-        look_up("aws", &core, images, worker("us", "any")),
-        "ami b {architecture: [amd64]}"
-    );
+    assert_eq!(look_up("aws", &core, images, worker("us", "any")), "ami b {architecture: [amd64]}");
 }
 
 #[test]
@@ -78,10 +72,7 @@ fn a_flavor_without_an_architecture_is_unusable() {
         [{name: any}]\n\x20 machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
     let flavors = config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]");
     assert!(validator("aws", core, &flavors).is_empty());
-    assert_eq!(
-        look_up("aws", core, &flavors, worker("eu", "any")),
-        "no architecture"
-    );
+    assert_eq!(look_up("aws", core, &flavors, worker("eu", "any")), "no architecture");
     let message = config(&format!("capabilityFlavors: [{FLAVOR}]"));
     assert_eq!(
         look_up("aws", core, &message, worker("eu", "any")),
@@ -93,10 +84,7 @@ fn a_flavor_without_an_architecture_is_unusable() {
 fn equal_flavors_are_ambiguous() {
     let core = machine_types(&core("capabilityFlavors: [{architecture: [amd64]}]"));
     let twice = config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]"));
-    assert_eq!(
-        look_up("aws", &core, &twice, worker("eu", "any")),
-        "2 flavors alike"
-    );
+    assert_eq!(look_up("aws", &core, &twice, worker("eu", "any")), "2 flavors alike");
 }
 
 #[test]
@@ -109,22 +97,14 @@ fn lookup_defaults_to_the_pool_architecture() {
              {ami}}}]}}"
         )
     };
-    let config = config(&format!(
-        "capabilityFlavors: [{}, {}]",
-        flavor("amd64", "a"),
-        flavor("arm64", "b")
-    ));
+    let config =
+        config(&format!("capabilityFlavors: [{}, {}]", flavor("amd64", "a"), flavor("arm64", "b")));
     assert_eq!(
         look_up("aws", &core, &config, worker("eu", "uefi")),
         "ami a {architecture: [amd64]}"
     );
     assert_eq!(
-        look_up(
-            "aws",
-            &core,
-            &config,
-            ["gl", "1.0.0", "eu", "uefi", "arm64"]
-        ),
+        look_up("aws", &core, &config, ["gl", "1.0.0", "eu", "uefi", "arm64"]),
         "ami b {architecture: [arm64]}"
     );
 }

@@ -38,10 +38,7 @@ fn both(core_fields: &str, fields: &str) -> Vec<String> {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("aws", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("aws", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
     assert_eq!(
         validator("aws", IMAGE, "  providerConfig: null\n"),
         ["FieldValueRequired spec.providerConfig"]
@@ -55,9 +52,7 @@ fn decoding_is_strict_and_needs_a_header() {
     for webhook in [Webhook::Mutator, Webhook::Validator] {
         assert_eq!(
             decode_error(unknown, webhook),
-            Some(Undecodable::UnknownFields(vec![
-                "machineImages[0].image".to_owned()
-            ]))
+            Some(Undecodable::UnknownFields(vec!["machineImages[0].image".to_owned()]))
         );
         assert_eq!(
             decode_error(
@@ -69,10 +64,7 @@ fn decoding_is_strict_and_needs_a_header() {
         assert_eq!(decode_error(REGION, webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(
-        decode_error(headless, Webhook::Validator),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error(headless, Webhook::Validator), Some(Undecodable::Kind));
     assert_eq!(decode_error(headless, Webhook::Mutator), None);
     let header = |kind| {
         format!(
@@ -80,18 +72,9 @@ fn decoding_is_strict_and_needs_a_header() {
              kind: {kind}}}\n"
         )
     };
-    assert_eq!(
-        decode_error(&header("WorkerConfig"), Webhook::Mutator),
-        Some(Undecodable::Kind)
-    );
-    assert_eq!(
-        decode_error(&header("WorkerConfig"), Webhook::Validator),
-        Some(Undecodable::Kind)
-    );
-    assert_eq!(
-        decode_error(&header("CloudProfileConfig"), Webhook::Validator),
-        None
-    );
+    assert_eq!(decode_error(&header("WorkerConfig"), Webhook::Mutator), Some(Undecodable::Kind));
+    assert_eq!(decode_error(&header("WorkerConfig"), Webhook::Validator), Some(Undecodable::Kind));
+    assert_eq!(decode_error(&header("CloudProfileConfig"), Webhook::Validator), None);
 }
 
 #[test]
@@ -124,10 +107,7 @@ fn name_empty() {
 #[test]
 fn no_versions() {
     let found = validator("aws", "", "    machineImages: [{name: gl, versions: []}]\n");
-    assert_eq!(
-        found,
-        ["FieldValueRequired spec.providerConfig.machineImages[0].versions"]
-    );
+    assert_eq!(found, ["FieldValueRequired spec.providerConfig.machineImages[0].versions"]);
     assert!(validator("aws", "", REGION).is_empty());
 }
 
@@ -186,11 +166,7 @@ fn flavors_must_match_capability_definitions() {
         "{architecture: [amd64, arm64]}",
         "{architecture: [amd64, amd64]}",
     ] {
-        assert_eq!(
-            found(not_one),
-            [format!("FieldValueInvalid {at}.architecture")],
-            "{not_one}"
-        );
+        assert_eq!(found(not_one), [format!("FieldValueInvalid {at}.architecture")], "{not_one}");
     }
     assert!(found("{architecture: [amd64], boot: [uefi]}").is_empty());
     assert!(found("{architecture: [amd64], boot: []}").is_empty());
@@ -253,12 +229,7 @@ fn region_name_empty() {
         )
     };
     let found = validator("aws", VOCABULARY, &config(&flavor("")));
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {at}.capabilityFlavors[0].regions[0].name"
-        )]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {at}.capabilityFlavors[0].regions[0].name")]);
     assert!(validator("aws", VOCABULARY, &config(&flavor("eu"))).is_empty());
 }
 
@@ -276,12 +247,7 @@ fn ami_empty() {
         )
     };
     let found = validator("aws", VOCABULARY, &config(&flavor("")));
-    assert_eq!(
-        found,
-        [format!(
-            "FieldValueRequired {at}.capabilityFlavors[0].regions[0].ami"
-        )]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {at}.capabilityFlavors[0].regions[0].ami")]);
     assert!(validator("aws", VOCABULARY, &config(&flavor("anything"))).is_empty());
 }
 
@@ -298,36 +264,20 @@ fn architecture_in_the_regions_of_a_flavor() {
         )
     };
     let at = "spec.providerConfig.machineImages[0].versions[0].capabilityFlavors[0].regions[0].architecture";
-    assert_eq!(
-        found(", architecture: amd64"),
-        [format!("FieldValueForbidden {at}")]
-    );
-    assert_eq!(
-        found(", architecture: ''"),
-        [format!("FieldValueForbidden {at}")]
-    );
+    assert_eq!(found(", architecture: amd64"), [format!("FieldValueForbidden {at}")]);
+    assert_eq!(found(", architecture: ''"), [format!("FieldValueForbidden {at}")]);
     assert!(found("").is_empty());
 }
 
 #[test]
 fn unknown_architecture() {
     let found = |architecture: &str| {
-        validator(
-            "aws",
-            "",
-            &config(&format!("regions: [{{name: eu, ami: a{architecture}}}]")),
-        )
+        validator("aws", "", &config(&format!("regions: [{{name: eu, ami: a{architecture}}}]")))
     };
     let at = "spec.providerConfig.machineImages[0].versions[0].regions[0].architecture";
-    assert_eq!(
-        found(", architecture: riscv"),
-        [format!("FieldValueNotSupported {at}")]
-    );
+    assert_eq!(found(", architecture: riscv"), [format!("FieldValueNotSupported {at}")]);
     // An explicit empty string does not default to amd64.
-    assert_eq!(
-        found(", architecture: ''"),
-        [format!("FieldValueNotSupported {at}")]
-    );
+    assert_eq!(found(", architecture: ''"), [format!("FieldValueNotSupported {at}")]);
     assert!(found("").is_empty());
     assert!(found(", architecture: arm64").is_empty());
 }
@@ -336,12 +286,8 @@ fn unknown_architecture() {
 fn capability_definitions_do_not_matter() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n";
     assert!(
-        validator(
-            "aws",
-            core,
-            &config("regions: [{name: eu, ami: a, architecture: arm64}]")
-        )
-        .is_empty()
+        validator("aws", core, &config("regions: [{name: eu, ami: a, architecture: arm64}]"))
+            .is_empty()
     );
 }
 
@@ -357,15 +303,9 @@ fn flavors_without_capabilities() {
             format!("FieldValueRequired {at}.regions")
         ]
     );
-    let found = validator(
-        "aws",
-        "",
-        &config(&format!("regions: [{{name: eu, ami: a}}], {flavors}")),
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueForbidden {at}.capabilityFlavors")]
-    );
+    let found =
+        validator("aws", "", &config(&format!("regions: [{{name: eu, ami: a}}], {flavors}")));
+    assert_eq!(found, [format!("FieldValueForbidden {at}.capabilityFlavors")]);
     assert!(validator("aws", VOCABULARY, &config(&flavors)).is_empty());
 }
 
@@ -390,12 +330,7 @@ fn image_not_in_provider_config() {
 #[test]
 fn images_without_versions_need_no_mapping() {
     assert!(
-        validator(
-            "aws",
-            "  machineImages: [{name: other, versions: []}]\n",
-            REGION
-        )
-        .is_empty()
+        validator("aws", "  machineImages: [{name: other, versions: []}]\n", REGION).is_empty()
     );
 }
 
@@ -429,16 +364,10 @@ fn flavor_without_a_matching_provider_flavor() {
     assert!(both("capabilityFlavors: [{architecture: [amd64]}]", &flavors).is_empty());
     // Flavors are equal if they have the same values in any order.
     assert!(
-        both(
-            "capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]",
-            &flavors
-        )
-        .is_empty()
+        both("capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]", &flavors)
+            .is_empty()
     );
-    let found = both(
-        "capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]",
-        &flavors,
-    );
+    let found = both("capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]", &flavors);
     assert_eq!(
         found,
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[0]"]
@@ -447,10 +376,7 @@ fn flavor_without_a_matching_provider_flavor() {
 
 #[test]
 fn omitted_flavors_imply_one_with_all_values() {
-    let found = both(
-        "cri: [{name: containerd}]",
-        &format!("capabilityFlavors: [{FLAVOR}]"),
-    );
+    let found = both("cri: [{name: containerd}]", &format!("capabilityFlavors: [{FLAVOR}]"));
     assert_eq!(
         found,
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[0]"]
@@ -475,10 +401,7 @@ fn flavors_are_compared_even_if_regions_are_set() {
 fn architecture_without_region() {
     let fields = "regions: [{name: eu, ami: a}]";
     let flavors = |list: &str| format!("capabilityFlavors: {list}");
-    let found = both(
-        &flavors("[{architecture: [amd64]}, {architecture: [arm64]}]"),
-        fields,
-    );
+    let found = both(&flavors("[{architecture: [amd64]}, {architecture: [arm64]}]"), fields);
     assert_eq!(
         found,
         ["FieldValueRequired spec.machineImages[0].versions[0].capabilityFlavors[1]"]
@@ -513,11 +436,8 @@ fn neither_format() {
         ]
     );
     assert!(
-        both(
-            "capabilityFlavors: [{architecture: [amd64]}]",
-            "regions: [{name: eu, ami: a}]"
-        )
-        .is_empty()
+        both("capabilityFlavors: [{architecture: [amd64]}]", "regions: [{name: eu, ami: a}]")
+            .is_empty()
     );
 }
 
@@ -566,12 +486,8 @@ fn legacy_architecture_without_region() {
     assert!(validator("aws", &core("[amd64]"), REGION).is_empty());
     // Without architectures the server fills in amd64.
     assert!(
-        validator(
-            "aws",
-            "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n",
-            REGION
-        )
-        .is_empty()
+        validator("aws", "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n", REGION)
+            .is_empty()
     );
     // Any region will do.
     let regions = config("regions: [{name: eu, ami: a}, {name: us, ami: b, architecture: arm64}]");
@@ -586,10 +502,7 @@ fn the_last_duplicate_entry_wins() {
              {{version: 1.0.0, regions: [{second}]}}]}}]\n"
         )
     };
-    let (amd64, arm64) = (
-        "{name: eu, ami: a}",
-        "{name: eu, ami: b, architecture: arm64}",
-    );
+    let (amd64, arm64) = ("{name: eu, ami: a}", "{name: eu, ami: b, architecture: arm64}");
     assert!(validator("aws", IMAGE, &twice(arm64, amd64)).is_empty());
     assert_eq!(
         validator("aws", IMAGE, &twice(amd64, arm64)),
@@ -611,10 +524,7 @@ fn the_last_duplicate_entry_wins() {
 #[test]
 fn errors_point_at_the_value_or_at_the_nearest_key() {
     let at = |fields: &str| pointed("aws", "", &config(fields));
-    assert_eq!(
-        at("regions: [{name: eu, ami: a, architecture: riscv}]"),
-        ["riscv"]
-    );
+    assert_eq!(at("regions: [{name: eu, ami: a, architecture: riscv}]"), ["riscv"]);
     assert_eq!(at("regions: [{name: eu, ami: ''}]"), ["''"]);
     assert_eq!(at("regions: [{name: eu}]"), ["name: eu"]);
     assert_eq!(at("regions: []"), ["regions"]);
@@ -629,21 +539,13 @@ fn errors_point_at_the_value_or_at_the_nearest_key() {
 fn the_mutator_overwrites_flavors() {
     let two = core("capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
-        mutated(
-            "aws",
-            &two,
-            &config(&format!("capabilityFlavors: [{FLAVOR}]"))
-        ),
+        mutated("aws", &two, &config(&format!("capabilityFlavors: [{FLAVOR}]"))),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
     // Legacy profiles are not mutated.
     let legacy = "  machineImages: [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert_eq!(
-        mutated(
-            "aws",
-            legacy,
-            &config(&format!("capabilityFlavors: [{FLAVOR}]"))
-        ),
+        mutated("aws", legacy, &config(&format!("capabilityFlavors: [{FLAVOR}]"))),
         ["gl@1.0.0 "]
     );
 }
@@ -689,13 +591,7 @@ fn equal_flavors_are_accepted() {
 fn an_empty_list_equals_only_an_empty_list() {
     let empty = "capabilityFlavors: [{capabilities: {architecture: [amd64], boot: []}, regions: \
         [{name: eu, ami: a}]}]";
-    assert!(
-        both(
-            "capabilityFlavors: [{architecture: [amd64], boot: []}]",
-            empty
-        )
-        .is_empty()
-    );
+    assert!(both("capabilityFlavors: [{architecture: [amd64], boot: []}]", empty).is_empty());
     let found = both("capabilityFlavors: [{architecture: [amd64]}]", empty);
     assert_eq!(
         found,
@@ -718,12 +614,8 @@ fn core_and_provider_flavors_have_different_syntax() {
 #[test]
 fn architecture_ignore_is_treated_as_unset() {
     assert!(
-        validator(
-            "aws",
-            IMAGE,
-            &config("regions: [{name: eu, ami: a, architecture: ignore}]")
-        )
-        .is_empty()
+        validator("aws", IMAGE, &config("regions: [{name: eu, ami: a, architecture: ignore}]"))
+            .is_empty()
     );
     let flavor = "capabilityFlavors: [{capabilities: {architecture: [amd64]}, regions: \
         [{name: eu, ami: a, architecture: ignore}]}]";
@@ -745,10 +637,7 @@ fn mutator_creates_one_flavor_per_architecture() {
     let regions = "regions: [{name: eu, ami: a, architecture: arm64}, {name: eu, ami: b}, \
         {name: us, ami: c, architecture: arm64}]";
     let found = mutated("aws", &core("capabilityFlavors: []"), &config(regions));
-    assert_eq!(
-        found,
-        ["gl@1.0.0 {architecture: [amd64]} {architecture: [arm64]}"]
-    );
+    assert_eq!(found, ["gl@1.0.0 {architecture: [amd64]} {architecture: [arm64]}"]);
 }
 
 #[test]
@@ -757,14 +646,8 @@ fn mutator_prefers_flavors_and_skips_entries_in_neither_format() {
     let fields = format!(
         "regions: [{{name: eu, ami: a, architecture: arm64}}], capabilityFlavors: [{FLAVOR}]"
     );
-    assert_eq!(
-        mutated("aws", &written, &config(&fields)),
-        ["gl@1.0.0 {architecture: [amd64]}"]
-    );
-    assert_eq!(
-        mutated("aws", &written, &config("regions: []")),
-        ["gl@1.0.0 {boot: [uefi]}"]
-    );
+    assert_eq!(mutated("aws", &written, &config(&fields)), ["gl@1.0.0 {architecture: [amd64]}"]);
+    assert_eq!(mutated("aws", &written, &config("regions: []")), ["gl@1.0.0 {boot: [uefi]}"]);
     assert_eq!(mutated("aws", &written, ""), ["gl@1.0.0 {boot: [uefi]}"]);
 }
 
@@ -778,10 +661,7 @@ fn mutator_lets_the_last_of_several_entries_win_and_rewrites_the_first_core_vers
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}, \
         {version: 1.0.0, regions: [{name: eu, ami: a, architecture: arm64}]}, \
         {version: 1.0.0}]}]\n";
-    assert_eq!(
-        mutated("aws", &core, config),
-        ["gl@1.0.0 {architecture: [arm64]}", "gl@1.0.0 "]
-    );
+    assert_eq!(mutated("aws", &core, config), ["gl@1.0.0 {architecture: [arm64]}", "gl@1.0.0 "]);
 }
 
 #[test]
@@ -789,12 +669,8 @@ fn a_flavor_without_capabilities() {
     let core = "  machineCapabilities: [{name: architecture, values: [amd64]}]\n  machineImages: \
         [{name: gl, versions: [{version: 1.0.0}]}]\n";
     assert!(
-        validator(
-            "aws",
-            core,
-            &config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]")
-        )
-        .is_empty()
+        validator("aws", core, &config("capabilityFlavors: [{regions: [{name: eu, ami: a}]}]"))
+            .is_empty()
     );
 }
 
@@ -818,8 +694,5 @@ fn a_flavor_without_an_architecture() {
         ["FieldValueInvalid \
             spec.providerConfig.machineImages[0].versions[0].capabilityFlavors[0].capabilities.architecture"]
     );
-    assert_eq!(
-        mutated("aws", &core("capabilityFlavors: []"), &flavors),
-        ["gl@1.0.0 {}"]
-    );
+    assert_eq!(mutated("aws", &core("capabilityFlavors: []"), &flavors), ["gl@1.0.0 {}"]);
 }

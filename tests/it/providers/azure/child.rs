@@ -14,10 +14,7 @@ const PARENT: &str = "  machineImages: \
 /// The spec and `providerConfig` of a parent with `gl@1.0.0` and the machine type `small`,
 /// optionally with `machineCapabilities`.
 fn parent(vocabulary: bool) -> (String, String) {
-    (
-        format!("{}{PARENT}", if vocabulary { VOCABULARY } else { "" }),
-        super::config(OLD),
-    )
+    (format!("{}{PARENT}", if vocabulary { VOCABULARY } else { "" }), super::config(OLD))
 }
 
 /// The errors of a child under the parent.
@@ -34,14 +31,9 @@ fn own(image: &str, fields: &str) -> String {
 
 /// The `providerConfig` entries for that version.
 fn own_config(image: &str, entries: &[&str]) -> String {
-    let entries: Vec<String> = entries
-        .iter()
-        .map(|fields| format!("{{version: 2.0.0, {fields}}}"))
-        .collect();
-    format!(
-        "    machineImages: [{{name: {image}, versions: [{}]}}]\n",
-        entries.join(", ")
-    )
+    let entries: Vec<String> =
+        entries.iter().map(|fields| format!("{{version: 2.0.0, {fields}}}")).collect();
+    format!("    machineImages: [{{name: {image}, versions: [{}]}}]\n", entries.join(", "))
 }
 
 const AMD64: &str = "architectures: [amd64]";
@@ -57,25 +49,15 @@ fn missing_config_is_treated_as_empty() {
 fn cloud_configuration_is_forbidden() {
     for value in ["{}", "{name: AzureChina}"] {
         let found = child(false, "", &format!("    cloudConfiguration: {value}\n"));
-        assert_eq!(
-            found,
-            ["FieldValueForbidden spec.providerConfig.cloudConfiguration"]
-        );
+        assert_eq!(found, ["FieldValueForbidden spec.providerConfig.cloudConfiguration"]);
     }
     assert!(child(false, "", "    cloudConfiguration: null\n").is_empty());
 }
 
 #[test]
 fn update_domains_are_forbidden() {
-    let found = child(
-        false,
-        "",
-        "    countUpdateDomains: [{region: eu, count: 5}]\n",
-    );
-    assert_eq!(
-        found,
-        ["FieldValueForbidden spec.providerConfig.countUpdateDomains"]
-    );
+    let found = child(false, "", "    countUpdateDomains: [{region: eu, count: 5}]\n");
+    assert_eq!(found, ["FieldValueForbidden spec.providerConfig.countUpdateDomains"]);
     assert!(child(false, "", "    countUpdateDomains: []\n").is_empty());
 }
 
@@ -87,20 +69,14 @@ fn fault_domains_are_forbidden() {
         ["FieldValueForbidden spec.providerConfig.countFaultDomains"]
     );
     let (core, parent) = parent(false);
-    assert_eq!(
-        pointed_in_child("azure", [&core, ""], [&parent, config]),
-        ["countFaultDomains"]
-    );
+    assert_eq!(pointed_in_child("azure", [&core, ""], [&parent, config]), ["countFaultDomains"]);
     assert!(child(false, "", "    countFaultDomains: null\n").is_empty());
 }
 
 #[test]
 fn ncs_provider_images_are_validated() {
     let found = child(false, &own("gl", AMD64), &own_config("gl", &["urn: x"]));
-    assert_eq!(
-        found,
-        [format!("FieldValueInvalid {AT}[0].versions[0].urn")]
-    );
+    assert_eq!(found, [format!("FieldValueInvalid {AT}[0].versions[0].urn")]);
     let found = child(true, &own("gl", AMD64), &own_config("gl", &[AMD64_FLAVORS]));
     assert!(found.is_empty(), "{found:?}");
 }
@@ -112,10 +88,7 @@ const ARM64_FLAVORS: &str =
 
 #[test]
 fn unmapped_image() {
-    assert_eq!(
-        child(false, &own("other", AMD64), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, &own("other", AMD64), ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(false, &own("other", AMD64), &own_config("other", &[OLD])).is_empty());
 }
 
@@ -140,21 +113,14 @@ fn legacy_missing_architecture() {
 fn a_new_version_of_a_legacy_parent_image_is_not_checked() {
     assert!(child(false, &own("gl", AMD64), "").is_empty());
     assert!(
-        child(
-            false,
-            &own("gl", "architectures: [amd64, arm64]"),
-            &own_config("gl", &[OLD])
-        )
-        .is_empty()
+        child(false, &own("gl", "architectures: [amd64, arm64]"), &own_config("gl", &[OLD]))
+            .is_empty()
     );
 }
 
 #[test]
 fn unmapped_version() {
-    assert_eq!(
-        child(true, &own("gl", AMD64), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(true, &own("gl", AMD64), ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(true, &own("gl", AMD64), &own_config("gl", &[OLD])).is_empty());
 }
 
@@ -185,14 +151,8 @@ fn missing_flavor() {
 
 #[test]
 fn missing_architecture_of_the_legacy_format() {
-    let core = own(
-        "gl",
-        "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
-    );
-    assert_eq!(
-        child(true, &core, &own_config("gl", &[OLD])),
-        [format!("FieldValueRequired {AT}")]
-    );
+    let core = own("gl", "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
+    assert_eq!(child(true, &core, &own_config("gl", &[OLD])), [format!("FieldValueRequired {AT}")]);
     assert!(child(true, &core, &own_config("gl", &[OLD, ARM64_ENTRY])).is_empty());
 }
 
@@ -202,10 +162,7 @@ fn version_is_in_the_parent() {
         "  machineImages: [{name: gl, versions: [{version: 1.0.0, architectures: [amd64]}]}]\n";
     let config =
         format!("    machineImages: [{{name: gl, versions: [{{version: 1.0.0, {OLD}}}]}}]\n");
-    assert_eq!(
-        child(false, core, &config),
-        [format!("FieldValueForbidden {AT}[0].versions[0]")]
-    );
+    assert_eq!(child(false, core, &config), [format!("FieldValueForbidden {AT}[0].versions[0]")]);
     // It is still compared.
     let flavors = config.replace(OLD, ARM64_FLAVORS);
     assert_eq!(
@@ -245,10 +202,7 @@ fn version_not_in_the_child() {
 #[test]
 fn legacy_excess_architecture() {
     let config = own_config("gl", &[OLD, ARM64_ENTRY]);
-    assert_eq!(
-        child(false, &own("gl", AMD64), &config),
-        [format!("FieldValueForbidden {AT}")]
-    );
+    assert_eq!(child(false, &own("gl", AMD64), &config), [format!("FieldValueForbidden {AT}")]);
     let (core, parent) = parent(false);
     assert_eq!(
         pointed_in_child("azure", [&core, &own("gl", AMD64)], [&parent, &config]),
@@ -260,11 +214,7 @@ fn legacy_excess_architecture() {
 #[test]
 fn omitted_legacy_architectures_make_every_entry_extra() {
     assert_eq!(
-        child(
-            false,
-            &own("gl", "architectures: []"),
-            &own_config("gl", &[OLD])
-        ),
+        child(false, &own("gl", "architectures: []"), &own_config("gl", &[OLD])),
         [format!("FieldValueForbidden {AT}")]
     );
 }
@@ -273,30 +223,15 @@ fn omitted_legacy_architectures_make_every_entry_extra() {
 fn excess_flavor_of_the_last_entry() {
     let core = own("gl", "capabilityFlavors: [{architecture: [amd64]}]");
     assert_eq!(
-        child(
-            true,
-            &core,
-            &own_config("gl", &[AMD64_FLAVORS, ARM64_FLAVORS])
-        ),
+        child(true, &core, &own_config("gl", &[AMD64_FLAVORS, ARM64_FLAVORS])),
         [format!("FieldValueForbidden {AT}")]
     );
     // The check for missing flavors uses the first entry with flavors instead.
     assert_eq!(
-        child(
-            true,
-            &core,
-            &own_config("gl", &[ARM64_FLAVORS, AMD64_FLAVORS])
-        ),
+        child(true, &core, &own_config("gl", &[ARM64_FLAVORS, AMD64_FLAVORS])),
         [format!("FieldValueRequired {AT}")]
     );
-    assert!(
-        child(
-            true,
-            &core,
-            &own_config("gl", &[AMD64_FLAVORS, ARM64_ENTRY])
-        )
-        .is_empty()
-    );
+    assert!(child(true, &core, &own_config("gl", &[AMD64_FLAVORS, ARM64_ENTRY])).is_empty());
 }
 
 #[test]
@@ -308,15 +243,8 @@ fn excess_architecture_of_the_legacy_format() {
     );
     assert!(child(true, &core, &own_config("gl", &[OLD])).is_empty());
     // An entry without an ID is not compared, but the missing ID is reported.
-    let found = child(
-        true,
-        &core,
-        &own_config("gl", &[OLD, "architecture: arm64"]),
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {AT}[0].versions[1].image")]
-    );
+    let found = child(true, &core, &own_config("gl", &[OLD, "architecture: arm64"]));
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[1].image")]);
 }
 
 #[test]
@@ -330,10 +258,7 @@ fn machine_type_of_the_parent() {
     // One entry can have both errors.
     assert_eq!(
         child(false, "", config),
-        [
-            format!("FieldValueForbidden {at}"),
-            format!("FieldValueRequired {at}")
-        ]
+        [format!("FieldValueForbidden {at}"), format!("FieldValueRequired {at}")]
     );
 }
 
@@ -357,11 +282,8 @@ fn mutator_writes_the_flavors_of_a_child() {
     );
     assert_eq!(found, ["gl@2.0.0 {architecture: [amd64]}"]);
     let (core, parent) = self::parent(false);
-    let found = mutated_child(
-        "azure",
-        [&core, &own("gl", AMD64)],
-        [&parent, &own_config("gl", &[OLD])],
-    );
+    let found =
+        mutated_child("azure", [&core, &own("gl", AMD64)], [&parent, &own_config("gl", &[OLD])]);
     assert_eq!(found, ["gl@2.0.0 "]);
 }
 
@@ -373,12 +295,8 @@ fn merging_appends_duplicate_versions() {
          {ARM64_ENTRY}}}]}}]\n"
     );
     let images = merged("azure", [&core, ""], [&parent, &again]);
-    let versions: Vec<String> = images[0]["versions"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(Value::to_string)
-        .collect();
+    let versions: Vec<String> =
+        images[0]["versions"].as_array().unwrap().iter().map(Value::to_string).collect();
     assert_eq!(
         versions,
         [
@@ -392,11 +310,7 @@ fn merging_appends_duplicate_versions() {
 #[test]
 fn merging_fills_in_the_architecture_of_the_legacy_format_only() {
     let (core, parent) = parent(true);
-    let images = merged(
-        "azure",
-        [&core, ""],
-        [&parent, &own_config("gl", &[AMD64_FLAVORS])],
-    );
+    let images = merged("azure", [&core, ""], [&parent, &own_config("gl", &[AMD64_FLAVORS])]);
     assert_eq!(images[0]["versions"][0]["architecture"], "amd64");
     assert!(images[0]["versions"][1].get("architecture").is_none());
 }
@@ -408,18 +322,13 @@ fn merging_adds_machine_types_that_the_parent_lacks() {
         on_child("azure", [&core, ""], [parent, child], |child| {
             let (parent_part, part) = (child.parent_section.unwrap(), child.part.unwrap());
             let merged =
-                child
-                    .provider
-                    .merged(&parent_part.config, &part.config, &child.parent.vocabulary);
+                child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
             cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)
                 .unwrap()
         })
     };
     let types = |list: &str| format!("    machineTypes: {list}\n");
-    let parent_part = format!(
-        "{parent}{}",
-        types("[{name: a, acceleratedNetworking: true}]")
-    );
+    let parent_part = format!("{parent}{}", types("[{name: a, acceleratedNetworking: true}]"));
     let merged = part(
         &parent_part,
         &types("[{name: a}, {name: b, acceleratedNetworking: false}, {name: c}]"),
@@ -429,13 +338,6 @@ fn merging_adds_machine_types_that_the_parent_lacks() {
         r#"[{"acceleratedNetworking":true,"name":"a"},{"acceleratedNetworking":false,"name":"b"},{"name":"c"}]"#
     );
     // All other fields come from the parent.
-    assert_eq!(
-        merged["countFaultDomains"].to_string(),
-        r#"[{"count":2,"region":"eu"}]"#
-    );
-    assert!(
-        part(&parent, &own_config("gl", &[OLD]))
-            .get("machineTypes")
-            .is_none()
-    );
+    assert_eq!(merged["countFaultDomains"].to_string(), r#"[{"count":2,"region":"eu"}]"#);
+    assert!(part(&parent, &own_config("gl", &[OLD])).get("machineTypes").is_none());
 }

@@ -31,10 +31,7 @@ fn lookup_reports_what_is_missing() {
     let find = |worker| look_up("azure", &core, &config(OLD), worker);
     assert_eq!(find(["other", "1.0.0", "eu", "any", "amd64"]), "no image");
     assert_eq!(find(["gl", "1.0", "eu", "any", "amd64"]), "no version");
-    assert_eq!(
-        find(["gl", "1.0.0", "eu", "none", "amd64"]),
-        "unknown machine type"
-    );
+    assert_eq!(find(["gl", "1.0.0", "eu", "none", "amd64"]), "unknown machine type");
     assert_eq!(
         find(["gl", "1.0.0", "eu", "any", "arm64"]),
         r#"incompatible in [["architecture"]]"#
@@ -58,23 +55,15 @@ fn lookup_prefers_accelerated_networking() {
 #[test]
 fn lookup_is_ambiguous_without_the_networking_capability() {
     let both = entries(&[OLD, ACCELERATED]);
-    assert_eq!(
-        find(&core("[{architecture: [amd64]}]"), &both, "any"),
-        "2 flavors alike"
-    );
+    assert_eq!(find(&core("[{architecture: [amd64]}]"), &both, "any"), "2 flavors alike");
 }
 
 #[test]
 fn lookup_merges_entries_of_both_formats() {
     let core = core("[{architecture: [amd64]}]");
-    let entries = entries(&[
-        "id: old, architecture: arm64",
-        &format!("capabilityFlavors: [{FLAVOR}]"),
-    ]);
-    assert_eq!(
-        find(&core, &entries, "any"),
-        "urn a:b:c:d {architecture: [amd64]}"
-    );
+    let entries =
+        entries(&["id: old, architecture: arm64", &format!("capabilityFlavors: [{FLAVOR}]")]);
+    assert_eq!(find(&core, &entries, "any"), "urn a:b:c:d {architecture: [amd64]}");
     let worker = ["gl", "1.0.0", "anywhere", "any", "arm64"];
     let any = format!("{core}  machineTypes: [{{name: any, capabilities: {{boot: [uefi]}}}}]\n");
     assert_eq!(
@@ -98,11 +87,7 @@ fn lookup_tries_the_next_image_with_the_same_name() {
 #[test]
 fn equal_flavors_are_ambiguous() {
     assert_eq!(
-        find(
-            &core("[]"),
-            &config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]")),
-            "any"
-        ),
+        find(&core("[]"), &config(&format!("capabilityFlavors: [{FLAVOR}, {FLAVOR}]")), "any"),
         "2 flavors alike"
     );
 }
@@ -114,14 +99,8 @@ fn accelerated(core: &str, config: &str, machine_type: &str) -> bool {
         let stored = effective::stored(profile.written);
         let part = &profile.part.unwrap().config;
         let catalog = Catalog::new(profile.provider, &stored, part);
-        let artifact = catalog
-            .find("gl", "1.0.0", "anywhere", machine_type, "amd64")
-            .unwrap();
-        let item = stored
-            .machine_types
-            .iter()
-            .find(|item| *item.name == machine_type)
-            .unwrap();
+        let artifact = catalog.find("gl", "1.0.0", "anywhere", machine_type, "amd64").unwrap();
+        let item = stored.machine_types.iter().find(|item| *item.name == machine_type).unwrap();
         PROVIDER.accelerates.unwrap()(&stored, part, item, &artifact)
     })
 }
@@ -132,11 +111,7 @@ fn networking_is_accelerated_if_image_and_machine_type_support_it() {
     assert!(!accelerated(NETWORKING, &config(ACCELERATED), "basic"));
     assert!(!accelerated(NETWORKING, &config(OLD), "any"));
     // A flavor that omits the capability supports all values.
-    assert!(accelerated(
-        NETWORKING,
-        &config(&format!("capabilityFlavors: [{FLAVOR}]")),
-        "any"
-    ));
+    assert!(accelerated(NETWORKING, &config(&format!("capabilityFlavors: [{FLAVOR}]")), "any"));
 }
 
 #[test]
@@ -159,15 +134,7 @@ fn networking_is_never_accelerated_if_the_capability_is_undefined() {
         "{}    machineTypes: [{{name: any, acceleratedNetworking: true}}]\n",
         config(ACCELERATED)
     );
-    assert!(!accelerated(
-        &core("[{architecture: [amd64]}]"),
-        &config,
-        "any"
-    ));
+    assert!(!accelerated(&core("[{architecture: [amd64]}]"), &config, "any"));
     // A machine type's `acceleratedNetworking` is also ignored if the capability is defined.
-    assert!(!accelerated(
-        NETWORKING,
-        &config.replace("name: any", "name: basic"),
-        "basic"
-    ));
+    assert!(!accelerated(NETWORKING, &config.replace("name: any", "name: basic"), "basic"));
 }

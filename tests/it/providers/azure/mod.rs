@@ -25,14 +25,9 @@ const CORE: &str = "spec.machineImages[0].versions[0]";
 
 /// A `providerConfig` with these entries for one version.
 fn entries(entries: &[&str]) -> String {
-    let entries: Vec<String> = entries
-        .iter()
-        .map(|fields| format!("{{version: 1.0.0, {fields}}}"))
-        .collect();
-    format!(
-        "{DOMAINS}    machineImages: [{{name: gl, versions: [{}]}}]\n",
-        entries.join(", ")
-    )
+    let entries: Vec<String> =
+        entries.iter().map(|fields| format!("{{version: 1.0.0, {fields}}}")).collect();
+    format!("{DOMAINS}    machineImages: [{{name: gl, versions: [{}]}}]\n", entries.join(", "))
 }
 
 /// One version with these fields in `providerConfig`.
@@ -64,10 +59,7 @@ fn entry(fields: &str) -> Vec<String> {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("azure", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("azure", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -82,49 +74,32 @@ fn decoding_is_strict_and_needs_a_header() {
             ]))
         );
         assert_eq!(
-            decode_error(
-                "    countFaultDomains: [{region: eu, count: 4000000000}]\n",
-                webhook
-            ),
+            decode_error("    countFaultDomains: [{region: eu, count: 4000000000}]\n", webhook),
             Some(Undecodable::Value)
         );
         assert_eq!(decode_error(&config(OLD), webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(
-        decode_error(headless, Webhook::Validator),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error(headless, Webhook::Validator), Some(Undecodable::Kind));
     assert_eq!(decode_error(headless, Webhook::Mutator), None);
     let other = "  providerConfig: \
         {apiVersion: azure.provider.extensions.gardener.cloud/v1alpha1, kind: WorkerConfig}\n";
-    assert_eq!(
-        decode_error(other, Webhook::Mutator),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error(other, Webhook::Mutator), Some(Undecodable::Kind));
 }
 
 #[test]
 fn no_fault_domains() {
     let config =
         |list: &str| config(OLD).replace("countFaultDomains: [{region: eu, count: 2}]", list);
-    for list in [
-        "countFaultDomains: []",
-        "countFaultDomains: null",
-        "machineTypes: []",
-    ] {
+    for list in ["countFaultDomains: []", "countFaultDomains: null", "machineTypes: []"] {
         assert_eq!(
             validator("azure", IMAGE, &config(list)),
             ["FieldValueRequired spec.providerConfig.countFaultDomains"]
         );
     }
     assert!(
-        validator(
-            "azure",
-            IMAGE,
-            &config("countFaultDomains: [{region: eu, count: 0}]")
-        )
-        .is_empty()
+        validator("azure", IMAGE, &config("countFaultDomains: [{region: eu, count: 0}]"))
+            .is_empty()
     );
 }
 
@@ -133,10 +108,7 @@ fn fault_domain_without_a_region() {
     let config = |region: &str| config(OLD).replace("{region: eu, count: 2}", region);
     let faults = ["FieldValueRequired spec.providerConfig.countFaultDomains[0].region"];
     assert_eq!(validator("azure", IMAGE, &config("{count: 2}")), faults);
-    assert_eq!(
-        validator("azure", IMAGE, &config("{region: '', count: 2}")),
-        faults
-    );
+    assert_eq!(validator("azure", IMAGE, &config("{region: '', count: 2}")), faults);
     assert!(validator("azure", IMAGE, &config("{region: nowhere}")).is_empty());
 }
 
@@ -155,30 +127,16 @@ fn negative_count_of_fault_domains() {
 fn update_domains() {
     let config = |list: &str| config(OLD).replace("[{region: eu, count: 5}]", list);
     let at = "spec.providerConfig.countUpdateDomains";
-    assert_eq!(
-        validator("azure", IMAGE, &config("[]")),
-        [format!("FieldValueRequired {at}")]
-    );
-    let found = validator(
-        "azure",
-        IMAGE,
-        &config("[{region: eu, count: 5}, {count: -5}]"),
-    );
+    assert_eq!(validator("azure", IMAGE, &config("[]")), [format!("FieldValueRequired {at}")]);
+    let found = validator("azure", IMAGE, &config("[{region: eu, count: 5}, {count: -5}]"));
     assert_eq!(
         found,
-        [
-            format!("FieldValueInvalid {at}[1].count"),
-            format!("FieldValueRequired {at}[1].region")
-        ]
+        [format!("FieldValueInvalid {at}[1].count"), format!("FieldValueRequired {at}[1].region")]
     );
     // Neither repeated nor unknown regions are checked.
     assert!(
-        validator(
-            "azure",
-            IMAGE,
-            &config("[{region: eu, count: 5}, {region: eu, count: 6}]")
-        )
-        .is_empty()
+        validator("azure", IMAGE, &config("[{region: eu, count: 5}, {region: eu, count: 6}]"))
+            .is_empty()
     );
 }
 
@@ -197,26 +155,15 @@ fn names_and_versions() {
     let config = |images: &str| format!("{DOMAINS}    machineImages: {images}\n");
     let at = "spec.providerConfig.machineImages[0]";
     assert_eq!(
-        validator(
-            "azure",
-            "",
-            &config("[{versions: [{version: 1.0.0, urn: 'a:b:c:d'}]}]")
-        ),
+        validator("azure", "", &config("[{versions: [{version: 1.0.0, urn: 'a:b:c:d'}]}]")),
         [format!("FieldValueRequired {at}.name")]
     );
     assert_eq!(
         validator("azure", "", &config("[{name: gl}]")),
         [format!("FieldValueRequired {at}.versions")]
     );
-    let found = validator(
-        "azure",
-        "",
-        &config("[{name: gl, versions: [{urn: 'a:b:c:d'}]}]"),
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {at}.versions[0].version")]
-    );
+    let found = validator("azure", "", &config("[{name: gl, versions: [{urn: 'a:b:c:d'}]}]"));
+    assert_eq!(found, [format!("FieldValueRequired {at}.versions[0].version")]);
     assert!(
         validator(
             "azure",
@@ -230,22 +177,10 @@ fn names_and_versions() {
 #[test]
 fn id_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
-    for id in [
-        OLD,
-        "id: x",
-        "urn: ''",
-        "sharedGalleryImageID: x",
-        "communityGalleryImageID: x",
-    ] {
-        assert_eq!(
-            entry(&format!("{id}, {flavors}")),
-            [format!("FieldValueForbidden {AT}.image")]
-        );
+    for id in [OLD, "id: x", "urn: ''", "sharedGalleryImageID: x", "communityGalleryImageID: x"] {
+        assert_eq!(entry(&format!("{id}, {flavors}")), [format!("FieldValueForbidden {AT}.image")]);
     }
-    assert_eq!(
-        pointed("azure", VOCABULARY, &config(&format!("{OLD}, {flavors}"))),
-        ["'a:b:c:d'"]
-    );
+    assert_eq!(pointed("azure", VOCABULARY, &config(&format!("{OLD}, {flavors}"))), ["'a:b:c:d'"]);
     assert!(entry(&format!("urn: null, {flavors}")).is_empty());
 }
 
@@ -266,27 +201,20 @@ fn accelerated_networking_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
     for value in ["true", "false"] {
         let found = entry(&format!("acceleratedNetworking: {value}, {flavors}"));
-        assert_eq!(
-            found,
-            [format!("FieldValueForbidden {AT}.acceleratedNetworking")]
-        );
+        assert_eq!(found, [format!("FieldValueForbidden {AT}.acceleratedNetworking")]);
     }
     // `skipMarketplaceAgreement` is allowed in both formats.
     assert!(entry(&format!("skipMarketplaceAgreement: true, {flavors}")).is_empty());
     assert!(
-        entry(&format!(
-            "skipMarketplaceAgreement: true, acceleratedNetworking: true, {OLD}"
-        ))
-        .is_empty()
+        entry(&format!("skipMarketplaceAgreement: true, acceleratedNetworking: true, {OLD}"))
+            .is_empty()
     );
 }
 
 #[test]
 fn flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
-        entry(&format!(
-            "capabilityFlavors: [{{urn: 'a:b:c:d', capabilities: {capabilities}}}]"
-        ))
+        entry(&format!("capabilityFlavors: [{{urn: 'a:b:c:d', capabilities: {capabilities}}}]"))
     };
     let at = format!("{AT}.capabilityFlavors[0].capabilities");
     assert_eq!(
@@ -297,10 +225,7 @@ fn flavors_must_match_capability_definitions() {
         flavors("{architecture: [amd64], boot: [uefi, grub]}"),
         [format!("FieldValueNotSupported {at}.boot[1]")]
     );
-    assert_eq!(
-        flavors("{boot: [uefi]}"),
-        [format!("FieldValueInvalid {at}.architecture")]
-    );
+    assert_eq!(flavors("{boot: [uefi]}"), [format!("FieldValueInvalid {at}.architecture")]);
     assert!(flavors("{architecture: [amd64], boot: [uefi]}").is_empty());
     // Each flavor needs its own image reference.
     let found = entry(
@@ -341,27 +266,16 @@ fn neither_format() {
 
 #[test]
 fn exactly_one_id() {
-    assert_eq!(
-        entry(&format!("{OLD}, id: x")),
-        [format!("FieldValueRequired {AT}")]
-    );
-    assert_eq!(
-        pointed("azure", VOCABULARY, &config(&format!("{OLD}, id: second"))),
-        ["second"]
-    );
+    assert_eq!(entry(&format!("{OLD}, id: x")), [format!("FieldValueRequired {AT}")]);
+    assert_eq!(pointed("azure", VOCABULARY, &config(&format!("{OLD}, id: second"))), ["second"]);
     // An empty one counts.
     assert_eq!(
         entry(&format!("{OLD}, id: ''")),
-        [
-            format!("FieldValueRequired {AT}"),
-            format!("FieldValueRequired {AT}.id")
-        ]
+        [format!("FieldValueRequired {AT}"), format!("FieldValueRequired {AT}.id")]
     );
     assert!(entry(&format!("{OLD}, id: null")).is_empty());
     let flavor = |ids: &str| {
-        entry(&format!(
-            "capabilityFlavors: [{{{ids}, capabilities: {{architecture: [amd64]}}}}]"
-        ))
+        entry(&format!("capabilityFlavors: [{{{ids}, capabilities: {{architecture: [amd64]}}}}]"))
     };
     assert_eq!(
         flavor("skipMarketplaceAgreement: true"),
@@ -377,10 +291,8 @@ fn id(field: &str, value: &str) -> Vec<String> {
     let flavor_index = entry(&format!(
         "capabilityFlavors: [{{{field}: '{value}', capabilities: {{architecture: [amd64]}}}}]"
     ));
-    let lifted: Vec<String> = flavor_index
-        .iter()
-        .map(|fault| fault.replace(".capabilityFlavors[0]", ""))
-        .collect();
+    let lifted: Vec<String> =
+        flavor_index.iter().map(|fault| fault.replace(".capabilityFlavors[0]", "")).collect();
     assert_eq!(found, lifted, "a flavor is validated like an entry");
     found
 }
@@ -411,13 +323,7 @@ fn empty_community_gallery_image() {
         id("communityGalleryImageID", ""),
         [format!("FieldValueRequired {AT}.communityGalleryImageID")]
     );
-    assert!(
-        id(
-            "communityGalleryImageID",
-            "/CommunityGalleries/g/Images/i/versions/1"
-        )
-        .is_empty()
-    );
+    assert!(id("communityGalleryImageID", "/CommunityGalleries/g/Images/i/versions/1").is_empty());
 }
 
 #[test]
@@ -443,13 +349,7 @@ fn community_gallery_image_of_another_kind() {
         id("communityGalleryImageID", value),
         [format!("FieldValueInvalid {AT}.communityGalleryImageID")]
     );
-    assert!(
-        id(
-            "communityGalleryImageID",
-            "/communitygalleries/g/Images/i/versions/1"
-        )
-        .is_empty()
-    );
+    assert!(id("communityGalleryImageID", "/communitygalleries/g/Images/i/versions/1").is_empty());
 }
 
 #[test]
@@ -458,13 +358,7 @@ fn empty_shared_gallery_image() {
         id("sharedGalleryImageID", ""),
         [format!("FieldValueRequired {AT}.sharedGalleryImageID")]
     );
-    assert!(
-        id(
-            "sharedGalleryImageID",
-            "/SharedGalleries/g/Images/i/Versions/1"
-        )
-        .is_empty()
-    );
+    assert!(id("sharedGalleryImageID", "/SharedGalleries/g/Images/i/Versions/1").is_empty());
 }
 
 #[test]
@@ -483,54 +377,29 @@ fn shared_gallery_image_of_another_kind() {
         id("sharedGalleryImageID", value),
         [format!("FieldValueInvalid {AT}.sharedGalleryImageID")]
     );
-    assert!(
-        id(
-            "sharedGalleryImageID",
-            "/SHAREDGALLERIES/g/Images/i/Versions/1"
-        )
-        .is_empty()
-    );
+    assert!(id("sharedGalleryImageID", "/SHAREDGALLERIES/g/Images/i/Versions/1").is_empty());
 }
 
 #[test]
 fn flavors_without_capabilities() {
-    let found = validator(
-        "azure",
-        IMAGE,
-        &config(&format!("{OLD}, capabilityFlavors: [{FLAVOR}]")),
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueForbidden {AT}.capabilityFlavors")]
-    );
+    let found =
+        validator("azure", IMAGE, &config(&format!("{OLD}, capabilityFlavors: [{FLAVOR}]")));
+    assert_eq!(found, [format!("FieldValueForbidden {AT}.capabilityFlavors")]);
     assert!(
-        validator(
-            "azure",
-            IMAGE,
-            &config(&format!("{OLD}, capabilityFlavors: []"))
-        )
-        .is_empty()
+        validator("azure", IMAGE, &config(&format!("{OLD}, capabilityFlavors: []"))).is_empty()
     );
 }
 
 #[test]
 fn legacy_format_without_capabilities() {
     let found = |fields: &str| validator("azure", "", &config(fields));
-    assert_eq!(
-        found("architecture: amd64"),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(found("architecture: amd64"), [format!("FieldValueRequired {AT}")]);
     assert_eq!(found("urn: a"), [format!("FieldValueInvalid {AT}.urn")]);
     assert_eq!(
         found(&format!("{OLD}, architecture: riscv")),
         [format!("FieldValueNotSupported {AT}.architecture")]
     );
-    assert!(
-        found(&format!(
-            "{OLD}, architecture: arm64, acceleratedNetworking: false"
-        ))
-        .is_empty()
-    );
+    assert!(found(&format!("{OLD}, architecture: arm64, acceleratedNetworking: false")).is_empty());
 }
 
 #[test]
@@ -586,21 +455,11 @@ fn flavor_not_in_the_first_entry_with_flavors() {
         validator("azure", &two, &entries(&[&new(amd64)])),
         [format!("FieldValueRequired {CORE}.capabilityFlavors[1]")]
     );
-    assert!(
-        validator(
-            "azure",
-            &two,
-            &entries(&[&new(&format!("{arm64}, {amd64}"))])
-        )
-        .is_empty()
-    );
+    assert!(validator("azure", &two, &entries(&[&new(&format!("{arm64}, {amd64}"))])).is_empty());
     // Only the first entry with flavors is used. Legacy and later entries are ignored.
     let old = format!("{OLD}, architecture: arm64");
     let found = validator("azure", &two, &entries(&[&old, &new(amd64), &new(arm64)]));
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {CORE}.capabilityFlavors[1]")]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {CORE}.capabilityFlavors[1]")]);
 }
 
 #[test]
@@ -612,12 +471,8 @@ fn architecture_without_an_entry_in_the_legacy_format() {
     );
     // The architecture is the only capability to compare.
     assert!(
-        validator(
-            "azure",
-            &two,
-            &entries(&[OLD, &format!("{OLD}, architecture: arm64")])
-        )
-        .is_empty()
+        validator("azure", &two, &entries(&[OLD, &format!("{OLD}, architecture: arm64")]))
+            .is_empty()
     );
     // Every architecture of a flavor is compared.
     assert_eq!(
@@ -645,10 +500,7 @@ fn legacy_architecture_without_an_entry() {
         validator("azure", &legacy("[amd64, arm64]"), &config(OLD)),
         [format!("FieldValueRequired {CORE}")]
     );
-    assert_eq!(
-        pointed("azure", &legacy("[amd64, arm64]"), &config(OLD)),
-        ["arm64"]
-    );
+    assert_eq!(pointed("azure", &legacy("[amd64, arm64]"), &config(OLD)), ["arm64"]);
     assert!(
         validator(
             "azure",
@@ -660,10 +512,7 @@ fn legacy_architecture_without_an_entry() {
     // A missing version is reported once, at the version.
     let core = "  machineImages: \
         [{name: gl, versions: [{version: 2.0.0, architectures: [amd64, arm64]}]}]\n";
-    assert_eq!(
-        validator("azure", core, &config(OLD)),
-        [format!("FieldValueRequired {CORE}")]
-    );
+    assert_eq!(validator("azure", core, &config(OLD)), [format!("FieldValueRequired {CORE}")]);
     assert_eq!(pointed("azure", core, &config(OLD)), ["2.0.0"]);
 }
 
@@ -671,11 +520,7 @@ fn legacy_architecture_without_an_entry() {
 fn the_last_duplicate_image_wins() {
     let image = |fields: &str| format!("{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}");
     let images = |first: &str, second: &str| {
-        format!(
-            "{DOMAINS}    machineImages: [{}, {}]\n",
-            image(first),
-            image(second)
-        )
+        format!("{DOMAINS}    machineImages: [{}, {}]\n", image(first), image(second))
     };
     let arm64 = format!("{OLD}, architecture: arm64");
     assert!(validator("azure", IMAGE, &images(&arm64, OLD)).is_empty());
@@ -697,11 +542,7 @@ fn errors_point_at_the_value_or_at_the_nearest_key() {
         ["capabilities"]
     );
     assert_eq!(
-        pointed(
-            "azure",
-            "",
-            &config(OLD).replace("[{region: eu, count: 5}]", "[]")
-        ),
+        pointed("azure", "", &config(OLD).replace("[{region: eu, count: 5}]", "[]")),
         ["countUpdateDomains"]
     );
 }
@@ -734,28 +575,17 @@ fn mutator_creates_one_flavor_per_architecture_and_networking_type() {
     };
     assert_eq!(
         found,
-        [format!(
-            "gl@1.0.0 {{architecture: [amd64]}} {} {}",
-            basic("amd64"),
-            basic("arm64")
-        )]
+        [format!("gl@1.0.0 {{architecture: [amd64]}} {} {}", basic("amd64"), basic("arm64"))]
     );
 }
 
 #[test]
 fn mutator_clears_flavors_for_entries_in_neither_format() {
     assert_eq!(
-        mutated(
-            "azure",
-            &core("[{boot: [uefi]}]"),
-            &config("architecture: amd64")
-        ),
+        mutated("azure", &core("[{boot: [uefi]}]"), &config("architecture: amd64")),
         ["gl@1.0.0 "]
     );
-    assert_eq!(
-        mutated("azure", &core("[{boot: [uefi]}]"), ""),
-        ["gl@1.0.0 {boot: [uefi]}"]
-    );
+    assert_eq!(mutated("azure", &core("[{boot: [uefi]}]"), ""), ["gl@1.0.0 {boot: [uefi]}"]);
     // Legacy profiles are not mutated.
     assert_eq!(mutated("azure", IMAGE, &config(OLD)), ["gl@1.0.0 "]);
 }
@@ -764,11 +594,7 @@ fn mutator_clears_flavors_for_entries_in_neither_format() {
 fn the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
-        mutated(
-            "azure",
-            &two,
-            &config(&format!("capabilityFlavors: [{FLAVOR}]"))
-        ),
+        mutated("azure", &two, &config(&format!("capabilityFlavors: [{FLAVOR}]"))),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
 }
@@ -804,10 +630,7 @@ fn legacy_entries_add_an_undefined_capability() {
         ["gl@1.0.0 {architecture: [amd64], azure-networking: [basic]}"]
     );
     let accelerated = config(&format!("{OLD}, acceleratedNetworking: true"));
-    assert_eq!(
-        mutated("azure", core, &accelerated),
-        ["gl@1.0.0 {architecture: [amd64]}"]
-    );
+    assert_eq!(mutated("azure", core, &accelerated), ["gl@1.0.0 {architecture: [amd64]}"]);
 }
 
 #[test]
@@ -824,14 +647,7 @@ fn missing_update_domains_skip_the_mapping_check() {
 fn an_empty_list_equals_only_an_empty_list() {
     let empty =
         config("capabilityFlavors: [{id: x, capabilities: {architecture: [amd64], boot: []}}]");
-    assert!(
-        validator(
-            "azure",
-            &core("[{architecture: [amd64], boot: []}]"),
-            &empty
-        )
-        .is_empty()
-    );
+    assert!(validator("azure", &core("[{architecture: [amd64], boot: []}]"), &empty).is_empty());
     assert_eq!(
         validator("azure", &core("[{architecture: [amd64]}]"), &empty),
         [format!("FieldValueRequired {CORE}.capabilityFlavors[0]")]
@@ -872,20 +688,12 @@ fn core_and_provider_flavors_have_different_syntax() {
 #[test]
 fn images_without_versions_are_compared_too() {
     assert_eq!(
-        validator(
-            "azure",
-            "  machineImages: [{name: other, versions: []}]\n",
-            &config(OLD)
-        ),
+        validator("azure", "  machineImages: [{name: other, versions: []}]\n", &config(OLD)),
         ["FieldValueRequired spec.machineImages[0]"]
     );
     assert!(
-        validator(
-            "azure",
-            "  machineImages: [{name: gl, versions: []}]\n",
-            &config(OLD)
-        )
-        .is_empty()
+        validator("azure", "  machineImages: [{name: gl, versions: []}]\n", &config(OLD))
+            .is_empty()
     );
 }
 

@@ -11,10 +11,7 @@ const AT: &str = "spec.providerConfig.machineImages";
 /// The spec and `providerConfig` of a parent with `gl@1.0.0`, optionally with
 /// `machineCapabilities`.
 fn parent(vocabulary: bool) -> (String, String) {
-    (
-        format!("{}{IMAGE}", if vocabulary { VOCABULARY } else { "" }),
-        super::config(OLD),
-    )
+    (format!("{}{IMAGE}", if vocabulary { VOCABULARY } else { "" }), super::config(OLD))
 }
 
 /// The errors of a child under the parent.
@@ -31,14 +28,9 @@ fn own(image: &str, fields: &str) -> String {
 
 /// The `providerConfig` entries for that version.
 fn own_config(image: &str, entries: &[&str]) -> String {
-    let entries: Vec<String> = entries
-        .iter()
-        .map(|fields| format!("{{version: 2.0.0, {fields}}}"))
-        .collect();
-    format!(
-        "    machineImages: [{{name: {image}, versions: [{}]}}]\n",
-        entries.join(", ")
-    )
+    let entries: Vec<String> =
+        entries.iter().map(|fields| format!("{{version: 2.0.0, {fields}}}")).collect();
+    format!("    machineImages: [{{name: {image}, versions: [{}]}}]\n", entries.join(", "))
 }
 
 /// Replaces the child's version with the parent's.
@@ -61,34 +53,21 @@ fn missing_config_is_treated_as_empty() {
 #[test]
 fn ncs_provider_images_are_validated() {
     let found = child(false, &own("gl", LISTED), &own_config("gl", &["image: ''"]));
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {AT}[0].versions[0].image")]
-    );
+    assert_eq!(found, [format!("FieldValueRequired {AT}[0].versions[0].image")]);
     // Validation uses the parent's capability definitions.
-    let found = child(
-        true,
-        &own("gl", LISTED),
-        &own_config("gl", &[AMD64_FLAVORS]),
-    );
+    let found = child(true, &own("gl", LISTED), &own_config("gl", &[AMD64_FLAVORS]));
     assert!(found.is_empty(), "{found:?}");
 }
 
 #[test]
 fn unmapped_image() {
-    assert_eq!(
-        child(false, &own("other", LISTED), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, &own("other", LISTED), ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(false, &own("other", LISTED), &own_config("other", &[OLD])).is_empty());
 }
 
 #[test]
 fn unmapped_version() {
-    assert_eq!(
-        child(true, &own("gl", LISTED), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(true, &own("gl", LISTED), ""), [format!("FieldValueRequired {AT}")]);
     assert!(child(true, &own("gl", LISTED), &own_config("gl", &[OLD])).is_empty());
 }
 
@@ -96,31 +75,22 @@ fn unmapped_version() {
 fn version_of_the_parent_is_not_compared() {
     assert!(child(true, &again(&own("gl", LISTED)), "").is_empty());
     // It is not compared even if it has an entry, although that entry is forbidden.
-    let found = child(
-        true,
-        &again(&own("gl", LISTED)),
-        &again(&own_config("gl", &[ARM64_FLAVORS])),
-    );
+    let found =
+        child(true, &again(&own("gl", LISTED)), &again(&own_config("gl", &[ARM64_FLAVORS])));
     assert_eq!(found, [format!("FieldValueForbidden {AT}[0].versions[0]")]);
 }
 
 #[test]
 fn legacy_missing_architecture() {
-    assert_eq!(
-        child(false, &own("gl", LISTED), ""),
-        [format!("FieldValueRequired {AT}")]
-    );
+    assert_eq!(child(false, &own("gl", LISTED), ""), [format!("FieldValueRequired {AT}")]);
     let core = own("gl", "architectures: [amd64, arm64]");
     assert_eq!(
         child(false, &core, &own_config("gl", &[OLD])),
         [format!("FieldValueRequired {AT}")]
     );
     let (parent_core, parent_config) = parent(false);
-    let at = pointed_in_child(
-        "gcp",
-        [&parent_core, &core],
-        [&parent_config, &own_config("gl", &[OLD])],
-    );
+    let at =
+        pointed_in_child("gcp", [&parent_core, &core], [&parent_config, &own_config("gl", &[OLD])]);
     assert_eq!(at, ["arm64"]);
     assert!(child(false, &core, &own_config("gl", &[OLD, ARM64])).is_empty());
 }
@@ -137,22 +107,12 @@ fn excess_flavor_of_the_first_entry_with_flavors() {
     );
     assert!(child(true, &core, &own_config("gl", &[AMD64_FLAVORS])).is_empty());
     // Others are not checked.
-    assert!(
-        child(
-            true,
-            &core,
-            &own_config("gl", &[AMD64_FLAVORS, ARM64_FLAVORS])
-        )
-        .is_empty()
-    );
+    assert!(child(true, &core, &own_config("gl", &[AMD64_FLAVORS, ARM64_FLAVORS])).is_empty());
 }
 
 #[test]
 fn missing_flavor() {
-    let core = own(
-        "gl",
-        "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
-    );
+    let core = own("gl", "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
         child(true, &core, &own_config("gl", &[AMD64_FLAVORS])),
         [format!("FieldValueRequired {AT}")]
@@ -182,33 +142,20 @@ fn excess_architecture_of_the_legacy_format() {
     let found = child(true, &again(&core), &again(&own_config("gl", &[ARM64])));
     assert_eq!(
         found,
-        [
-            format!("FieldValueForbidden {AT}"),
-            format!("FieldValueForbidden {AT}[0].versions[0]")
-        ]
+        [format!("FieldValueForbidden {AT}"), format!("FieldValueForbidden {AT}[0].versions[0]")]
     );
 }
 
 #[test]
 fn missing_architecture_of_the_legacy_format() {
-    let core = own(
-        "gl",
-        "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
-    );
-    assert_eq!(
-        child(true, &core, &own_config("gl", &[OLD])),
-        [format!("FieldValueRequired {AT}")]
-    );
+    let core = own("gl", "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]");
+    assert_eq!(child(true, &core, &own_config("gl", &[OLD])), [format!("FieldValueRequired {AT}")]);
     assert!(child(true, &core, &own_config("gl", &[OLD, ARM64])).is_empty());
 }
 
 #[test]
 fn version_is_in_the_parent() {
-    let found = child(
-        false,
-        &again(&own("gl", LISTED)),
-        &again(&own_config("gl", &[OLD])),
-    );
+    let found = child(false, &again(&own("gl", LISTED)), &again(&own_config("gl", &[OLD])));
     assert_eq!(found, [format!("FieldValueForbidden {AT}[0].versions[0]")]);
     assert!(child(false, &own("gl", LISTED), &own_config("gl", &[OLD])).is_empty());
 }
@@ -237,20 +184,13 @@ fn version_not_in_the_child() {
 #[test]
 fn legacy_excess_architecture() {
     let config = own_config("gl", &[OLD, ARM64]);
-    assert_eq!(
-        child(false, &own("gl", LISTED), &config),
-        [format!("FieldValueForbidden {AT}")]
-    );
+    assert_eq!(child(false, &own("gl", LISTED), &config), [format!("FieldValueForbidden {AT}")]);
     assert!(child(false, &own("gl", "architectures: [arm64, amd64]"), &config).is_empty());
 }
 
 #[test]
 fn omitted_legacy_architectures_make_every_entry_extra() {
-    let found = child(
-        false,
-        &own("gl", "architectures: []"),
-        &own_config("gl", &[OLD]),
-    );
+    let found = child(false, &own("gl", "architectures: []"), &own_config("gl", &[OLD]));
     assert_eq!(found, [format!("FieldValueForbidden {AT}")]);
 }
 
@@ -258,11 +198,7 @@ fn omitted_legacy_architectures_make_every_entry_extra() {
 fn mutator_writes_the_flavors_of_a_child() {
     let (core, config) = parent(true);
     let own = own("gl", "architectures: [arm64]");
-    let found = mutated_child(
-        "gcp",
-        [&core, &own],
-        [&config, &own_config("gl", &[AMD64_FLAVORS])],
-    );
+    let found = mutated_child("gcp", [&core, &own], [&config, &own_config("gl", &[AMD64_FLAVORS])]);
     assert_eq!(found, ["gl@2.0.0 {architecture: [amd64]}"]);
     let (core, config) = parent(false);
     assert_eq!(
@@ -274,17 +210,10 @@ fn mutator_writes_the_flavors_of_a_child() {
 #[test]
 fn merging_appends_duplicate_versions() {
     let (core, config) = parent(false);
-    let images = merged(
-        "gcp",
-        [&core, ""],
-        [&config, &again(&own_config("gl", &["image: x", ARM64]))],
-    );
-    let versions: Vec<String> = images[0]["versions"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(Value::to_string)
-        .collect();
+    let images =
+        merged("gcp", [&core, ""], [&config, &again(&own_config("gl", &["image: x", ARM64]))]);
+    let versions: Vec<String> =
+        images[0]["versions"].as_array().unwrap().iter().map(Value::to_string).collect();
     assert_eq!(
         versions,
         [
@@ -298,11 +227,7 @@ fn merging_appends_duplicate_versions() {
 #[test]
 fn merging_fills_in_the_architecture_of_the_legacy_format_only() {
     let (core, config) = parent(true);
-    let images = merged(
-        "gcp",
-        [&core, ""],
-        [&config, &own_config("gl", &[AMD64_FLAVORS])],
-    );
+    let images = merged("gcp", [&core, ""], [&config, &own_config("gl", &[AMD64_FLAVORS])]);
     assert_eq!(images[0]["versions"][0]["architecture"], "amd64");
     assert_eq!(
         images[0]["versions"][1].to_string(),

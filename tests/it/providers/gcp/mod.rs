@@ -23,14 +23,9 @@ const CORE: &str = "spec.machineImages[0].versions[0]";
 
 /// A `providerConfig` with these entries for one version.
 fn entries(entries: &[&str]) -> String {
-    let entries: Vec<String> = entries
-        .iter()
-        .map(|fields| format!("{{version: 1.0.0, {fields}}}"))
-        .collect();
-    format!(
-        "    machineImages: [{{name: gl, versions: [{}]}}]\n",
-        entries.join(", ")
-    )
+    let entries: Vec<String> =
+        entries.iter().map(|fields| format!("{{version: 1.0.0, {fields}}}")).collect();
+    format!("    machineImages: [{{name: gl, versions: [{}]}}]\n", entries.join(", "))
 }
 
 /// One version with these fields in `providerConfig`.
@@ -62,10 +57,7 @@ fn entry(fields: &str) -> Vec<String> {
 
 #[test]
 fn no_provider_config() {
-    assert_eq!(
-        validator("gcp", IMAGE, ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("gcp", IMAGE, ""), ["FieldValueRequired spec.providerConfig"]);
 }
 
 #[test]
@@ -84,10 +76,7 @@ fn decoding_is_strict_and_needs_a_header() {
         assert_eq!(decode_error(&config(OLD), webhook), None);
     }
     let headless = "  providerConfig: {machineImages: []}\n";
-    assert_eq!(
-        decode_error(headless, Webhook::Validator),
-        Some(Undecodable::Kind)
-    );
+    assert_eq!(decode_error(headless, Webhook::Validator), Some(Undecodable::Kind));
     assert_eq!(decode_error(headless, Webhook::Mutator), None);
 }
 
@@ -112,10 +101,7 @@ fn names_and_versions() {
         found("[{name: '', versions: [{version: 1.0.0, image: x}]}]"),
         [format!("FieldValueRequired {at}.name")]
     );
-    assert_eq!(
-        found("[{name: gl, versions: []}]"),
-        [format!("FieldValueRequired {at}.versions")]
-    );
+    assert_eq!(found("[{name: gl, versions: []}]"), [format!("FieldValueRequired {at}.versions")]);
     assert_eq!(
         found("[{name: gl, versions: [{version: '', image: x}]}]"),
         [format!("FieldValueRequired {at}.versions[0].version")]
@@ -126,23 +112,15 @@ fn names_and_versions() {
 #[test]
 fn image_with_flavors() {
     let flavors = format!("capabilityFlavors: [{FLAVOR}]");
-    assert_eq!(
-        entry(&format!("{OLD}, {flavors}")),
-        [format!("FieldValueForbidden {AT}.image")]
-    );
-    assert_eq!(
-        pointed("gcp", VOCABULARY, &config(&format!("{OLD}, {flavors}"))),
-        ["i/amd64"]
-    );
+    assert_eq!(entry(&format!("{OLD}, {flavors}")), [format!("FieldValueForbidden {AT}.image")]);
+    assert_eq!(pointed("gcp", VOCABULARY, &config(&format!("{OLD}, {flavors}"))), ["i/amd64"]);
     assert!(entry(&format!("image: '', {flavors}")).is_empty());
 }
 
 #[test]
 fn flavors_must_match_capability_definitions() {
     let flavors = |capabilities: &str| {
-        entry(&format!(
-            "capabilityFlavors: [{{image: x, capabilities: {capabilities}}}]"
-        ))
+        entry(&format!("capabilityFlavors: [{{image: x, capabilities: {capabilities}}}]"))
     };
     let at = format!("{AT}.capabilityFlavors[0].capabilities");
     assert_eq!(
@@ -163,13 +141,9 @@ fn flavors_must_match_capability_definitions() {
 #[test]
 fn flavor_without_an_image() {
     let flavor = |fields: &str| {
-        config(&format!(
-            "capabilityFlavors: [{{{fields}capabilities: {{architecture: [amd64]}}}}]"
-        ))
+        config(&format!("capabilityFlavors: [{{{fields}capabilities: {{architecture: [amd64]}}}}]"))
     };
-    let faults = [format!(
-        "FieldValueRequired {AT}.capabilityFlavors[0].image"
-    )];
+    let faults = [format!("FieldValueRequired {AT}.capabilityFlavors[0].image")];
     assert_eq!(validator("gcp", VOCABULARY, &flavor("")), faults);
     assert_eq!(pointed("gcp", VOCABULARY, &flavor("")), ["capabilities"]);
     assert_eq!(validator("gcp", VOCABULARY, &flavor("image: '', ")), faults);
@@ -201,39 +175,18 @@ fn architecture_of_the_legacy_format() {
 
 #[test]
 fn neither_format() {
-    for fields in [
-        "architecture: riscv",
-        "image: ''",
-        "image: null, capabilityFlavors: []",
-    ] {
+    for fields in ["architecture: riscv", "image: ''", "image: null, capabilityFlavors: []"] {
         assert_eq!(entry(fields), [format!("FieldValueRequired {AT}.image")]);
     }
-    assert_eq!(
-        pointed("gcp", VOCABULARY, &config("architecture: amd64")),
-        ["version: 1.0.0"]
-    );
+    assert_eq!(pointed("gcp", VOCABULARY, &config("architecture: amd64")), ["version: 1.0.0"]);
     assert!(entry(OLD).is_empty());
 }
 
 #[test]
 fn flavors_without_capabilities() {
-    let found = validator(
-        "gcp",
-        IMAGE,
-        &config(&format!("{OLD}, capabilityFlavors: [{FLAVOR}]")),
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueForbidden {AT}.capabilityFlavors")]
-    );
-    assert!(
-        validator(
-            "gcp",
-            IMAGE,
-            &config(&format!("{OLD}, capabilityFlavors: []"))
-        )
-        .is_empty()
-    );
+    let found = validator("gcp", IMAGE, &config(&format!("{OLD}, capabilityFlavors: [{FLAVOR}]")));
+    assert_eq!(found, [format!("FieldValueForbidden {AT}.capabilityFlavors")]);
+    assert!(validator("gcp", IMAGE, &config(&format!("{OLD}, capabilityFlavors: []"))).is_empty());
 }
 
 #[test]
@@ -252,17 +205,10 @@ fn no_image_without_capabilities() {
 #[test]
 fn architecture_without_capabilities() {
     for architecture in ["riscv", "''"] {
-        let found = validator(
-            "gcp",
-            "",
-            &config(&format!("{OLD}, architecture: {architecture}")),
-        );
+        let found = validator("gcp", "", &config(&format!("{OLD}, architecture: {architecture}")));
         assert_eq!(found, [format!("FieldValueNotSupported {AT}.architecture")]);
     }
-    assert_eq!(
-        pointed("gcp", "", &config(&format!("{OLD}, architecture: riscv"))),
-        ["riscv"]
-    );
+    assert_eq!(pointed("gcp", "", &config(&format!("{OLD}, architecture: riscv"))), ["riscv"]);
     assert!(validator("gcp", "", &config(ARM64)).is_empty());
 }
 
@@ -292,22 +238,15 @@ fn image_not_in_provider_config() {
     assert!(validator("gcp", &core("gl"), &config(OLD)).is_empty());
     // Images without versions are skipped.
     assert!(
-        validator(
-            "gcp",
-            "  machineImages: [{name: other, versions: []}]\n",
-            &config(OLD)
-        )
-        .is_empty()
+        validator("gcp", "  machineImages: [{name: other, versions: []}]\n", &config(OLD))
+            .is_empty()
     );
 }
 
 #[test]
 fn version_not_in_provider_config() {
     let other = core("[{architecture: [amd64]}]").replace("1.0.0", "2.0.0");
-    assert_eq!(
-        validator("gcp", &other, &config(OLD)),
-        [format!("FieldValueRequired {CORE}")]
-    );
+    assert_eq!(validator("gcp", &other, &config(OLD)), [format!("FieldValueRequired {CORE}")]);
     assert!(validator("gcp", &core("[{architecture: [amd64]}]"), &config(OLD)).is_empty());
 }
 
@@ -318,20 +257,11 @@ fn flavor_not_in_the_first_entry_with_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     let missing = [format!("FieldValueRequired {CORE}.capabilityFlavors[1]")];
     assert_eq!(validator("gcp", &two, &config(&new(FLAVOR))), missing);
-    assert_eq!(
-        validator("gcp", &two, &entries(&[ARM64, &new(FLAVOR), &new(arm64)])),
-        missing
-    );
+    assert_eq!(validator("gcp", &two, &entries(&[ARM64, &new(FLAVOR), &new(arm64)])), missing);
     assert!(validator("gcp", &two, &config(&new(&format!("{arm64}, {FLAVOR}")))).is_empty());
     // That entry is used even if it has both formats.
     let found = validator("gcp", &two, &config(&format!("{OLD}, {}", new(FLAVOR))));
-    assert_eq!(
-        found,
-        [
-            format!("FieldValueForbidden {AT}.image"),
-            missing[0].clone()
-        ]
-    );
+    assert_eq!(found, [format!("FieldValueForbidden {AT}.image"), missing[0].clone()]);
 }
 
 #[test]
@@ -374,17 +304,11 @@ fn legacy_architecture_without_an_entry() {
         validator("gcp", &legacy("[amd64, arm64]"), &config(OLD)),
         [format!("FieldValueRequired {CORE}")]
     );
-    assert_eq!(
-        pointed("gcp", &legacy("[amd64, arm64]"), &config(OLD)),
-        ["arm64"]
-    );
+    assert_eq!(pointed("gcp", &legacy("[amd64, arm64]"), &config(OLD)), ["arm64"]);
     assert!(validator("gcp", &legacy("[amd64, arm64]"), &entries(&[OLD, ARM64])).is_empty());
     // A missing version is reported once, at the version.
     let other = legacy("[amd64, arm64]").replace("1.0.0", "2.0.0");
-    assert_eq!(
-        validator("gcp", &other, &config(OLD)),
-        [format!("FieldValueRequired {CORE}")]
-    );
+    assert_eq!(validator("gcp", &other, &config(OLD)), [format!("FieldValueRequired {CORE}")]);
     assert_eq!(pointed("gcp", &other, &config(OLD)), ["2.0.0"]);
 }
 
@@ -426,17 +350,10 @@ fn mutator_creates_one_flavor_per_architecture() {
 #[test]
 fn mutator_clears_flavors_for_entries_in_neither_format() {
     assert_eq!(
-        mutated(
-            "gcp",
-            &core("[{boot: [uefi]}]"),
-            &config("architecture: amd64")
-        ),
+        mutated("gcp", &core("[{boot: [uefi]}]"), &config("architecture: amd64")),
         ["gl@1.0.0 "]
     );
-    assert_eq!(
-        mutated("gcp", &core("[{boot: [uefi]}]"), ""),
-        ["gl@1.0.0 {boot: [uefi]}"]
-    );
+    assert_eq!(mutated("gcp", &core("[{boot: [uefi]}]"), ""), ["gl@1.0.0 {boot: [uefi]}"]);
     // Legacy profiles are not mutated.
     assert_eq!(mutated("gcp", IMAGE, &config(OLD)), ["gl@1.0.0 "]);
 }
@@ -445,11 +362,7 @@ fn mutator_clears_flavors_for_entries_in_neither_format() {
 fn the_mutator_overwrites_flavors() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(
-        mutated(
-            "gcp",
-            &two,
-            &config(&format!("capabilityFlavors: [{FLAVOR}]"))
-        ),
+        mutated("gcp", &two, &config(&format!("capabilityFlavors: [{FLAVOR}]"))),
         ["gl@1.0.0 {architecture: [amd64]}"]
     );
 }
@@ -480,20 +393,9 @@ fn flavors_cannot_be_combined_to_map_another() {
     let flavor = |boot: &str| {
         format!("{{image: x, capabilities: {{architecture: [amd64], boot: [{boot}]}}}}")
     };
-    let both = config(&format!(
-        "capabilityFlavors: [{}, {}]",
-        flavor("uefi"),
-        flavor("bios")
-    ));
-    let found = validator(
-        "gcp",
-        &core("[{architecture: [amd64], boot: [uefi, bios]}]"),
-        &both,
-    );
-    assert_eq!(
-        found,
-        [format!("FieldValueRequired {CORE}.capabilityFlavors[0]")]
-    );
+    let both = config(&format!("capabilityFlavors: [{}, {}]", flavor("uefi"), flavor("bios")));
+    let found = validator("gcp", &core("[{architecture: [amd64], boot: [uefi, bios]}]"), &both);
+    assert_eq!(found, [format!("FieldValueRequired {CORE}.capabilityFlavors[0]")]);
     // Value order does not matter, and an omitted capability has all values.
     let all = config(&format!("capabilityFlavors: [{}]", flavor("bios, uefi")));
     assert!(validator("gcp", &core("[{architecture: [amd64]}]"), &all).is_empty());
@@ -574,10 +476,7 @@ fn lookup_reports_what_is_missing() {
     );
     assert_eq!(find(["other", "1.0.0", "eu", "any", "amd64"]), "no image");
     assert_eq!(find(["gl", "1.0", "eu", "any", "amd64"]), "no version");
-    assert_eq!(
-        find(["gl", "1.0.0", "eu", "none", "amd64"]),
-        "unknown machine type"
-    );
+    assert_eq!(find(["gl", "1.0.0", "eu", "none", "amd64"]), "unknown machine type");
     assert_eq!(
         find(["gl", "1.0.0", "eu", "any", "arm64"]),
         r#"incompatible in [["architecture"]]"#
@@ -587,19 +486,10 @@ fn lookup_reports_what_is_missing() {
 #[test]
 fn lookup_merges_entries_of_both_formats_and_skips_those_without_an_image() {
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
-    let entries = entries(&[
-        "architecture: amd64",
-        ARM64,
-        &format!("capabilityFlavors: [{FLAVOR}]"),
-    ]);
-    assert_eq!(
-        find(&two, &entries, "uefi", "amd64"),
-        "image i/new {architecture: [amd64]}"
-    );
-    assert_eq!(
-        find(&two, &entries, "uefi", "arm64"),
-        "image i/arm64 {architecture: [arm64]}"
-    );
+    let entries =
+        entries(&["architecture: amd64", ARM64, &format!("capabilityFlavors: [{FLAVOR}]")]);
+    assert_eq!(find(&two, &entries, "uefi", "amd64"), "image i/new {architecture: [amd64]}");
+    assert_eq!(find(&two, &entries, "uefi", "arm64"), "image i/arm64 {architecture: [arm64]}");
     assert_eq!(
         find(&two, &entries, "net", "amd64"),
         r#"incompatible in [["architecture", "boot"], ["boot"]]"#
@@ -612,10 +502,7 @@ fn lookup_tries_the_next_image_with_the_same_name() {
         "    machineImages: [{{name: gl, versions: [{{version: 1.0.0}}]}}, {{name: gl, versions: \
          [{{version: 1.0.0, {OLD}}}]}}]\n"
     );
-    assert_eq!(
-        find(IMAGE, &images, "any", "amd64"),
-        "image i/amd64 {architecture: [amd64]}"
-    );
+    assert_eq!(find(IMAGE, &images, "any", "amd64"), "image i/amd64 {architecture: [amd64]}");
 }
 
 #[test]

@@ -59,25 +59,16 @@ fn child_under_a_legacy_parent_is_compared_by_region() {
     let rejected = all(["Required machineImages"]);
     let both = own_core("architectures: [amd64, arm64]");
     assert!(
-        found(
-            &both,
-            "regions: [{name: eu, id: a}, {name: eu, id: b, architecture: arm64}]"
-        )
-        .is_empty()
+        found(&both, "regions: [{name: eu, id: a}, {name: eu, id: b, architecture: arm64}]")
+            .is_empty()
     );
     // Every region must have every architecture.
     assert_eq!(
-        found(
-            &both,
-            "regions: [{name: eu, id: a}, {name: us, id: b, architecture: arm64}]"
-        ),
+        found(&both, "regions: [{name: eu, id: a}, {name: us, id: b, architecture: arm64}]"),
         [rejected.clone(), rejected.clone()].concat()
     );
     // A global image alone does not count in a child.
-    assert_eq!(
-        found(&own_core("architectures: [amd64]"), "image: a"),
-        rejected
-    );
+    assert_eq!(found(&own_core("architectures: [amd64]"), "image: a"), rejected);
     let excess = found(
         &own_core("architectures: [amd64]"),
         "regions: [{name: eu, id: a}, {name: eu, id: b, architecture: arm64}]",
@@ -90,20 +81,12 @@ fn child_without_architectures_has_only_excess_ones() {
     // T12: a child's architectures are not defaulted.
     let (legacy, _) = parents();
     assert_eq!(
-        child(
-            legacy,
-            &own_core("classification: supported"),
-            &own("regions: [{name: eu, id: a}]")
-        ),
+        child(legacy, &own_core("classification: supported"), &own("regions: [{name: eu, id: a}]")),
         all(["Forbidden machineImages"])
     );
     assert!(
-        child(
-            legacy,
-            &own_core("architectures: [amd64]"),
-            &own("regions: [{name: eu, id: a}]")
-        )
-        .is_empty()
+        child(legacy, &own_core("architectures: [amd64]"), &own("regions: [{name: eu, id: a}]"))
+            .is_empty()
     );
 }
 
@@ -114,39 +97,22 @@ fn child_flavors_are_compared_both_ways_and_by_region() {
         format!("{{capabilities: {{architecture: [{architecture}]}}, regions: [{regions}]}}")
     };
     let found = |core: &str, flavors: &str| {
-        child(
-            &parent,
-            &own_core(core),
-            &own(&format!("capabilityFlavors: [{flavors}]")),
-        )
+        child(&parent, &own_core(core), &own(&format!("capabilityFlavors: [{flavors}]")))
     };
     let (eu, both) = ("{name: eu, id: a}", "{name: eu, id: a}, {name: us, id: a}");
     assert!(found(AMD64, &flavor("amd64", both)).is_empty());
     assert_eq!(
-        found(
-            AMD64,
-            &format!("{}, {}", flavor("amd64", eu), flavor("arm64", eu))
-        ),
+        found(AMD64, &format!("{}, {}", flavor("amd64", eu), flavor("arm64", eu))),
         all(["Forbidden machineImages"])
     );
     let two = "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]";
-    assert_eq!(
-        found(two, &flavor("amd64", eu)),
-        all(["Required machineImages"])
-    );
+    assert_eq!(found(two, &flavor("amd64", eu)), all(["Required machineImages"]));
     assert!(
-        found(
-            two,
-            &format!("{}, {}", flavor("amd64", both), flavor("arm64", both))
-        )
-        .is_empty()
+        found(two, &format!("{}, {}", flavor("amd64", both), flavor("arm64", both))).is_empty()
     );
     // A region that one flavor has must be there for the others.
     assert_eq!(
-        found(
-            two,
-            &format!("{}, {}", flavor("amd64", both), flavor("arm64", eu))
-        ),
+        found(two, &format!("{}, {}", flavor("amd64", both), flavor("arm64", eu))),
         all(["Required machineImages"])
     );
 }
@@ -161,10 +127,7 @@ fn child_in_the_legacy_format_is_compared_by_first_architecture() {
     assert!(found("capabilityFlavors: [{architecture: [amd64, arm64]}]", amd64).is_empty());
     let arm64_too = "regions: [{name: eu, id: a}, {name: eu, id: b, architecture: arm64}]";
     assert_eq!(
-        found(
-            "capabilityFlavors: [{architecture: [amd64, arm64]}]",
-            arm64_too
-        ),
+        found("capabilityFlavors: [{architecture: [amd64, arm64]}]", arm64_too),
         all(["Forbidden machineImages"])
     );
     assert_eq!(
@@ -209,16 +172,10 @@ fn child_provider_config_maps_inherited_or_undeclared_entries() {
     let (legacy, _) = parents();
     let entry = own("regions: [{name: eu, id: a}]");
     let image = own_core("architectures: [amd64]");
-    let in_parent = child(
-        legacy,
-        &image.replace("1.0.1", "1.0.0"),
-        &entry.replace("1.0.1", "1.0.0"),
-    );
+    let in_parent =
+        child(legacy, &image.replace("1.0.1", "1.0.0"), &entry.replace("1.0.1", "1.0.0"));
     assert_eq!(in_parent, all(["Forbidden machineImages[0].versions[0]"]));
-    assert_eq!(
-        child(legacy, "", &entry),
-        all(["Required machineImages[0]"])
-    );
+    assert_eq!(child(legacy, "", &entry), all(["Required machineImages[0]"]));
     let other = child(legacy, &image.replace("1.0.1", "1.0.0"), &entry);
     assert_eq!(other, all(["Invalid machineImages[0].versions[0]"]));
     assert!(child(legacy, &image, &entry).is_empty());
@@ -226,10 +183,8 @@ fn child_provider_config_maps_inherited_or_undeclared_entries() {
 
 #[test]
 fn merge_replaces_versions_and_keeps_the_rest_of_the_parent() {
-    let parent = format!(
-        "{KEYSTONE}{CONSTRAINTS}{}",
-        own("image: parent").replace("1.0.1", "1.0.0")
-    );
+    let parent =
+        format!("{KEYSTONE}{CONSTRAINTS}{}", own("image: parent").replace("1.0.1", "1.0.0"));
     let child = "    machineImages: [{name: gl, versions: [{version: 1.0.0, image: a}, \
         {version: 1.0.1, image: b}, {version: 1.0.1, image: c}]}]\n";
     let merged = merged_part("openstack", [PARENT_IMAGES, ""], [&parent, child]);

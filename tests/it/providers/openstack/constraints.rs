@@ -6,33 +6,22 @@ const UUID: &str = "5f3a1c9e-7b2d-4e6f-8a10-3c5d7e9f1b24";
 
 /// Validates a `providerConfig` with these constraints.
 fn constraints(text: &str) -> Vec<String> {
-    validator(
-        "openstack",
-        "",
-        &format!("{KEYSTONE}    constraints: {text}\n{IMAGES}"),
-    )
+    validator("openstack", "", &format!("{KEYSTONE}    constraints: {text}\n{IMAGES}"))
 }
 
 fn pools(pools: &str) -> Vec<String> {
-    constraints(&format!(
-        "{{floatingPools: [{pools}], loadBalancerProviders: [{{name: lb}}]}}"
-    ))
+    constraints(&format!("{{floatingPools: [{pools}], loadBalancerProviders: [{{name: lb}}]}}"))
 }
 
 fn providers(providers: &str) -> Vec<String> {
-    constraints(&format!(
-        "{{floatingPools: [{{name: fp}}], loadBalancerProviders: [{providers}]}}"
-    ))
+    constraints(&format!("{{floatingPools: [{{name: fp}}], loadBalancerProviders: [{providers}]}}"))
 }
 
 /// Validates a pool with these classes. Error paths are relative to the class list.
 fn classes(classes: &str) -> Vec<String> {
     let found = pools(&format!("{{name: fp, loadBalancerClasses: [{classes}]}}"));
     let list = "spec.providerConfig.constraints.floatingPools[0].loadBalancerClasses";
-    found
-        .iter()
-        .map(|fault| fault.replace(list, "").replace("FieldValue", ""))
-        .collect()
+    found.iter().map(|fault| fault.replace(list, "").replace("FieldValue", "")).collect()
 }
 
 #[test]
@@ -71,14 +60,8 @@ fn pool_with_an_empty_domain() {
 #[test]
 fn pool_twice() {
     let twice = all(["Duplicate constraints.floatingPools[1].name"]);
-    assert_eq!(
-        pools("{name: fp, region: eu}, {name: fp, region: eu}"),
-        twice
-    );
-    assert_eq!(
-        pools("{name: fp, region: eu}, {name: fp, region: eu, domain: '*'}"),
-        twice
-    );
+    assert_eq!(pools("{name: fp, region: eu}, {name: fp, region: eu}"), twice);
+    assert_eq!(pools("{name: fp, region: eu}, {name: fp, region: eu, domain: '*'}"), twice);
     assert!(
         pools("{name: fp, region: eu}, {name: fp, region: us}, {name: fp, domain: eu}").is_empty()
     );
@@ -92,10 +75,7 @@ fn aliased_entries_are_duplicates() {
         pools("&pool {name: fp, region: eu}, *pool"),
         all(["Duplicate constraints.floatingPools[1].name"])
     );
-    assert_eq!(
-        classes("&class {name: default}, *class"),
-        ["Duplicate [1].name", "Invalid "]
-    );
+    assert_eq!(classes("&class {name: default}, *class"), ["Duplicate [1].name", "Invalid "]);
 }
 
 #[test]
@@ -113,29 +93,20 @@ fn purpose_of_a_class() {
 
 #[test]
 fn network_of_a_class() {
-    assert_eq!(
-        classes("{name: c, floatingNetworkID: net}"),
-        ["Invalid [0].floatingNetworkID"]
-    );
+    assert_eq!(classes("{name: c, floatingNetworkID: net}"), ["Invalid [0].floatingNetworkID"]);
     assert!(classes(&format!("{{name: c, floatingNetworkID: {UUID}}}")).is_empty());
 }
 
 #[test]
 fn subnet_id_of_a_class() {
-    assert_eq!(
-        classes("{name: c, floatingSubnetID: ''}"),
-        ["Invalid [0].floatingSubnetID"]
-    );
+    assert_eq!(classes("{name: c, floatingSubnetID: ''}"), ["Invalid [0].floatingSubnetID"]);
     for id in [
         UUID.to_owned(),
         format!("urn:uuid:{UUID}"),
         format!("'{{{UUID}}}'"),
         UUID.replace('-', ""),
     ] {
-        assert!(
-            classes(&format!("{{name: c, floatingSubnetID: {id}}}")).is_empty(),
-            "{id}"
-        );
+        assert!(classes(&format!("{{name: c, floatingSubnetID: {id}}}")).is_empty(), "{id}");
     }
     assert!(classes("{name: c, subnetID: nobody looks at it}").is_empty());
 }
@@ -148,25 +119,15 @@ fn class_without_a_name() {
 
 #[test]
 fn empty_subnet_name_or_tags() {
-    assert_eq!(
-        classes("{name: c, floatingSubnetName: ''}"),
-        ["Required [0].floatingSubnetName"]
-    );
-    assert_eq!(
-        classes("{name: c, floatingSubnetTags: ''}"),
-        ["Required [0].floatingSubnetTags"]
-    );
+    assert_eq!(classes("{name: c, floatingSubnetName: ''}"), ["Required [0].floatingSubnetName"]);
+    assert_eq!(classes("{name: c, floatingSubnetTags: ''}"), ["Required [0].floatingSubnetTags"]);
     assert!(classes("{name: c, floatingSubnetName: null, floatingSubnetTags: 'a,b'}").is_empty());
 }
 
 #[test]
 fn class_string_fields() {
     for wrong in ["a{b", "a}b", "a[b", "a]b", "a\\nb"] {
-        assert_eq!(
-            classes(&format!("{{name: \"{wrong}\"}}")),
-            ["Invalid [0].name"],
-            "{wrong}"
-        );
+        assert_eq!(classes(&format!("{{name: \"{wrong}\"}}")), ["Invalid [0].name"], "{wrong}");
         assert_eq!(
             classes(&format!("{{name: c, floatingSubnetName: \"{wrong}\"}}")),
             ["Invalid [0].floatingSubnetName"]
@@ -183,21 +144,13 @@ fn class_string_fields() {
 fn class_string_field_lengths() {
     // Characters count, not bytes.
     let text = |length: usize| "ü".repeat(length);
-    assert_eq!(
-        classes(&format!("{{name: {}}}", text(256))),
-        ["Invalid [0].name"]
-    );
+    assert_eq!(classes(&format!("{{name: {}}}", text(256))), ["Invalid [0].name"]);
     assert_eq!(
         classes(&format!("{{name: c, floatingSubnetTags: {}}}", text(256))),
         ["Invalid [0].floatingSubnetTags"]
     );
     assert!(
-        classes(&format!(
-            "{{name: {}, floatingSubnetName: {}}}",
-            text(255),
-            text(255)
-        ))
-        .is_empty()
+        classes(&format!("{{name: {}, floatingSubnetName: {}}}", text(255), text(255))).is_empty()
     );
 }
 
@@ -209,11 +162,7 @@ fn subnet_chosen_in_several_ways() {
         format!("floatingSubnetID: {UUID}, floatingSubnetTags: t"),
         "floatingSubnetName: sub, floatingSubnetTags: t".to_owned(),
     ] {
-        assert_eq!(
-            classes(&format!("{{name: c, {ways}}}")),
-            ["Forbidden [0]"],
-            "{ways}"
-        );
+        assert_eq!(classes(&format!("{{name: c, {ways}}}")), ["Forbidden [0]"], "{ways}");
     }
     for way in [
         format!("floatingSubnetID: {UUID}"),
@@ -226,10 +175,7 @@ fn subnet_chosen_in_several_ways() {
 
 #[test]
 fn class_name_twice() {
-    assert_eq!(
-        classes("{name: c}, {name: d}, {name: c}"),
-        ["Duplicate [2].name"]
-    );
+    assert_eq!(classes("{name: c}, {name: d}, {name: c}"), ["Duplicate [2].name"]);
     assert!(classes("{name: c}, {name: C}").is_empty());
     assert!(
         pools(
@@ -244,9 +190,7 @@ fn class_name_twice() {
 fn several_default_classes() {
     for item in ["default", "private"] {
         assert_eq!(
-            classes(&format!(
-                "{{name: a, purpose: {item}}}, {{name: b, purpose: {item}}}"
-            )),
+            classes(&format!("{{name: a, purpose: {item}}}, {{name: b, purpose: {item}}}")),
             ["Invalid "]
         );
         assert_eq!(
@@ -266,10 +210,7 @@ fn several_default_classes() {
 
 #[test]
 fn no_load_balancer_providers() {
-    assert_eq!(
-        providers(""),
-        all(["Required constraints.loadBalancerProviders"])
-    );
+    assert_eq!(providers(""), all(["Required constraints.loadBalancerProviders"]));
     assert!(providers("{name: lb}").is_empty());
 }
 

@@ -27,11 +27,7 @@ fn all<const N: usize>(faults: [&str; N]) -> Vec<String> {
 
 /// Validates an otherwise valid `providerConfig` with these additional fields.
 fn with(fields: &str) -> Vec<String> {
-    validator(
-        "openstack",
-        "",
-        &format!("{KEYSTONE}{CONSTRAINTS}{IMAGES}{fields}"),
-    )
+    validator("openstack", "", &format!("{KEYSTONE}{CONSTRAINTS}{IMAGES}{fields}"))
 }
 
 /// An otherwise valid `providerConfig` with these images.
@@ -41,9 +37,7 @@ fn part(images: &str) -> String {
 
 /// A `providerConfig` whose `gl@1.0.0` has these fields.
 fn version(fields: &str) -> String {
-    part(&format!(
-        "{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}"
-    ))
+    part(&format!("{{name: gl, versions: [{{version: 1.0.0, {fields}}}]}}"))
 }
 
 /// The structural errors of such a version, in a profile without `spec.machineImages`.
@@ -78,19 +72,13 @@ const OF_FLAVOR: [&str; 1] =
 
 #[test]
 fn os_no_provider_config() {
-    assert_eq!(
-        validator("openstack", "", ""),
-        ["FieldValueRequired spec.providerConfig"]
-    );
+    assert_eq!(validator("openstack", "", ""), ["FieldValueRequired spec.providerConfig"]);
     assert!(with("").is_empty());
 }
 
 #[test]
 fn no_provider_images() {
-    assert_eq!(
-        validator("openstack", "", &part("")),
-        all(["Required machineImages"])
-    );
+    assert_eq!(validator("openstack", "", &part("")), all(["Required machineImages"]));
     assert!(with("").is_empty());
 }
 
@@ -101,10 +89,7 @@ fn names_of_images_and_versions() {
         images("{name: '', versions: [{version: 1.0.0}]}"),
         all(["Required machineImages[0].name"])
     );
-    assert_eq!(
-        images("{name: gl, versions: []}"),
-        all(["Required machineImages[0].versions"])
-    );
+    assert_eq!(images("{name: gl, versions: []}"), all(["Required machineImages[0].versions"]));
     assert_eq!(
         images("{name: gl, versions: [{image: a}]}"),
         all(["Required machineImages[0].versions[0].version"])
@@ -119,34 +104,19 @@ fn both_formats() {
     assert_eq!(structure(VOCABULARY, both), ["Forbidden "]);
     assert!(structure(VOCABULARY, NEW_AMD64).is_empty());
     assert!(
-        structure(
-            VOCABULARY,
-            &format!("image: beside flavors it is ignored, {NEW_AMD64}")
-        )
-        .is_empty()
+        structure(VOCABULARY, &format!("image: beside flavors it is ignored, {NEW_AMD64}"))
+            .is_empty()
     );
     // The mapping check still runs, using the flavors.
-    let both = format!(
-        "regions: [{{name: eu, id: a}}], {}",
-        NEW_AMD64.replace("amd64", "arm64")
-    );
+    let both = format!("regions: [{{name: eu, id: a}}], {}", NEW_AMD64.replace("amd64", "arm64"));
     let found = validator("openstack", &capable(AMD64), &version(&both));
-    assert_eq!(
-        found,
-        [
-            at("Forbidden machineImages[0].versions[0]").as_str(),
-            OF_FLAVOR[0]
-        ]
-    );
+    assert_eq!(found, [at("Forbidden machineImages[0].versions[0]").as_str(), OF_FLAVOR[0]]);
 }
 
 #[test]
 fn flavors_must_match_capability_definitions() {
     let flavor = |capabilities: &str| {
-        structure(
-            VOCABULARY,
-            &format!("capabilityFlavors: [{{capabilities: {capabilities}}}]"),
-        )
+        structure(VOCABULARY, &format!("capabilityFlavors: [{{capabilities: {capabilities}}}]"))
     };
     assert_eq!(
         flavor("{architecture: [amd64], bogus: [x]}"),
@@ -173,29 +143,17 @@ fn flavors_must_match_capability_definitions() {
 
 #[test]
 fn region_without_a_name() {
-    assert_eq!(
-        structure("", "regions: [{id: a}]"),
-        ["Required .regions[0].name"]
-    );
+    assert_eq!(structure("", "regions: [{id: a}]"), ["Required .regions[0].name"]);
     let flavor = NEW_AMD64.replace("name: eu, ", "");
-    assert_eq!(
-        structure(VOCABULARY, &flavor),
-        ["Required .capabilityFlavors[0].regions[0].name"]
-    );
+    assert_eq!(structure(VOCABULARY, &flavor), ["Required .capabilityFlavors[0].regions[0].name"]);
     assert!(structure("", "regions: [{name: eu, id: a}]").is_empty());
 }
 
 #[test]
 fn region_without_an_id() {
-    assert_eq!(
-        structure("", "image: a, regions: [{name: eu}]"),
-        ["Required .regions[0].id"]
-    );
+    assert_eq!(structure("", "image: a, regions: [{name: eu}]"), ["Required .regions[0].id"]);
     let flavor = NEW_AMD64.replace("id: a", "id: ''");
-    assert_eq!(
-        structure(VOCABULARY, &flavor),
-        ["Required .capabilityFlavors[0].regions[0].id"]
-    );
+    assert_eq!(structure(VOCABULARY, &flavor), ["Required .capabilityFlavors[0].regions[0].id"]);
     assert!(structure(VOCABULARY, NEW_AMD64).is_empty());
 }
 
@@ -210,11 +168,8 @@ fn unknown_architecture_of_a_region() {
         ["NotSupported .regions[0].architecture"]
     );
     assert!(
-        structure(
-            "",
-            "regions: [{name: eu, id: a, architecture: arm64}, {name: eu, id: a}]"
-        )
-        .is_empty()
+        structure("", "regions: [{name: eu, id: a, architecture: arm64}, {name: eu, id: a}]")
+            .is_empty()
     );
 }
 
@@ -225,11 +180,7 @@ fn architectures_are_not_compared_with_capability_definitions() {
     let config = version("regions: [{name: eu, id: a, architecture: arm64}]");
     assert!(validator("openstack", vocabulary, &config).is_empty());
     assert_eq!(
-        mutated(
-            "openstack",
-            &format!("{vocabulary}{}", core(AMD64)),
-            &config
-        ),
+        mutated("openstack", &format!("{vocabulary}{}", core(AMD64)), &config),
         ["gl@1.0.0 {architecture: [arm64]}"]
     );
 }
@@ -262,14 +213,7 @@ fn image_not_in_provider_config() {
         validator("openstack", core, &version("image: a")),
         ["FieldValueRequired spec.machineImages[0]"]
     );
-    assert!(
-        validator(
-            "openstack",
-            &core.replace("other", "gl"),
-            &version("image: a")
-        )
-        .is_empty()
-    );
+    assert!(validator("openstack", &core.replace("other", "gl"), &version("image: a")).is_empty());
 }
 
 #[test]
@@ -285,15 +229,11 @@ fn flavor_without_a_matching_provider_flavor() {
     assert_eq!(found(&capable(&AMD64.replace("amd64", "arm64"))), OF_FLAVOR);
     // Listing all values equals omitting the capability. Listing a subset does not.
     assert!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]"
-        ))
-        .is_empty()
+        found(&capable("capabilityFlavors: [{architecture: [amd64], boot: [bios, uefi]}]"))
+            .is_empty()
     );
     assert_eq!(
-        found(&capable(
-            "capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]"
-        )),
+        found(&capable("capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]")),
         OF_FLAVOR
     );
 }
@@ -304,11 +244,7 @@ fn flavors_cannot_be_combined_to_map_another() {
     let flavors = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}, \
         {capabilities: {architecture: [arm64]}}]";
     assert_eq!(
-        validator(
-            "openstack",
-            &capable("classification: supported"),
-            &version(flavors)
-        ),
+        validator("openstack", &capable("classification: supported"), &version(flavors)),
         OF_FLAVOR
     );
     let listed = "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]";
@@ -320,22 +256,13 @@ fn first_architecture_only() {
     let found =
         |flavors: &str, regions: &str| validator("openstack", &capable(flavors), &version(regions));
     let amd64 = "regions: [{name: eu, id: a}]";
-    assert_eq!(
-        found("capabilityFlavors: [{architecture: [arm64]}]", amd64),
-        OF_FLAVOR
-    );
+    assert_eq!(found("capabilityFlavors: [{architecture: [arm64]}]", amd64), OF_FLAVOR);
     // T17, T24: further architectures and other capabilities do not matter.
     assert!(
-        found(
-            "capabilityFlavors: [{architecture: [amd64, arm64], boot: [uefi]}]",
-            amd64
-        )
-        .is_empty()
+        found("capabilityFlavors: [{architecture: [amd64, arm64], boot: [uefi]}]", amd64)
+            .is_empty()
     );
-    assert_eq!(
-        found("capabilityFlavors: [{architecture: [arm64, amd64]}]", amd64),
-        OF_FLAVOR
-    );
+    assert_eq!(found("capabilityFlavors: [{architecture: [arm64, amd64]}]", amd64), OF_FLAVOR);
 }
 
 #[test]
@@ -348,22 +275,12 @@ fn a_global_image_alone_is_not_enough() {
 
 #[test]
 fn unknown_architecture() {
-    let found = validator(
-        "openstack",
-        &core("architectures: [amd64, riscv]"),
-        &version("image: a"),
-    );
-    assert_eq!(
-        found,
-        ["FieldValueNotSupported spec.machineImages[0].versions[0].architectures"]
-    );
+    let found =
+        validator("openstack", &core("architectures: [amd64, riscv]"), &version("image: a"));
+    assert_eq!(found, ["FieldValueNotSupported spec.machineImages[0].versions[0].architectures"]);
     assert!(
-        validator(
-            "openstack",
-            &core("architectures: [amd64, arm64]"),
-            &version("image: a")
-        )
-        .is_empty()
+        validator("openstack", &core("architectures: [amd64, arm64]"), &version("image: a"))
+            .is_empty()
     );
 }
 
@@ -373,10 +290,7 @@ fn legacy_version_not_in_provider_config() {
     let found = validator("openstack", &core, &version("image: a"));
     assert_eq!(
         found,
-        [
-            "FieldValueNotSupported spec.machineImages[0].versions[0].architectures",
-            OF_VERSION[0]
-        ]
+        ["FieldValueNotSupported spec.machineImages[0].versions[0].architectures", OF_VERSION[0]]
     );
     assert!(
         validator(
@@ -391,11 +305,7 @@ fn legacy_version_not_in_provider_config() {
 #[test]
 fn architecture_without_a_region() {
     let found = |fields: &str| {
-        validator(
-            "openstack",
-            &core("architectures: [amd64, arm64]"),
-            &version(fields),
-        )
+        validator("openstack", &core("architectures: [amd64, arm64]"), &version(fields))
     };
     assert_eq!(found("image: a, regions: [{name: eu, id: a}]"), OF_VERSION);
     assert!(
@@ -430,14 +340,8 @@ fn strict_decoding() {
     let decode_error = |fields: &str| {
         undecodable("openstack", fields, Webhook::Validator).map(|error| format!("{error:?}"))
     };
-    assert_eq!(
-        decode_error("    requestTimeout: 1 minute\n").unwrap(),
-        "Value"
-    );
-    assert_eq!(
-        decode_error("    keyStoneURL: k\n").unwrap(),
-        "UnknownFields([\"keyStoneURL\"])"
-    );
+    assert_eq!(decode_error("    requestTimeout: 1 minute\n").unwrap(), "Value");
+    assert_eq!(decode_error("    keyStoneURL: k\n").unwrap(), "UnknownFields([\"keyStoneURL\"])");
     // T27: entries of `providerConfig` need `capabilities`.
     let bare = "    machineImages: \
         [{name: gl, versions: [{version: a, capabilityFlavors: [{architecture: [amd64]}]}]}]\n";
@@ -449,10 +353,7 @@ fn strict_decoding() {
         decode_error("    requestTimeout: 1m\n    nodeVolumeAttachLimit: 25\n    useSNAT: false\n"),
         None
     );
-    assert_eq!(
-        decode_error(&format!("  providerConfig:\n{IMAGES}")).unwrap(),
-        "Kind"
-    );
+    assert_eq!(decode_error(&format!("  providerConfig:\n{IMAGES}")).unwrap(), "Kind");
 }
 
 #[test]
@@ -472,16 +373,9 @@ fn mutation_overwrites_core_flavors() {
         ["gl@1.0.0 {architecture: [amd64]} {architecture: [arm64]}"]
     );
     // An entry in neither format clears the flavors, even if it has a global image.
+    assert_eq!(mutated("openstack", &core, &version("image: a")), ["gl@1.0.0 "]);
     assert_eq!(
-        mutated("openstack", &core, &version("image: a")),
-        ["gl@1.0.0 "]
-    );
-    assert_eq!(
-        mutated(
-            "openstack",
-            &core,
-            &version(NEW_AMD64).replace("1.0.0", "2.0.0")
-        ),
+        mutated("openstack", &core, &version(NEW_AMD64).replace("1.0.0", "2.0.0")),
         ["gl@1.0.0 {architecture: [arm64], boot: [uefi]} {architecture: [amd64]}"]
     );
 }
@@ -493,10 +387,7 @@ fn mutation_uses_the_last_entry_even_if_it_is_empty() {
             "{{name: gl, versions: [{{version: 1.0.0, {NEW_AMD64}}}, {{version: 1.0.0, {last}}}]}}"
         ))
     };
-    assert_eq!(
-        mutated("openstack", &capable(AMD64), &config("image: a")),
-        ["gl@1.0.0 "]
-    );
+    assert_eq!(mutated("openstack", &capable(AMD64), &config("image: a")), ["gl@1.0.0 "]);
     assert_eq!(
         mutated(
             "openstack",
@@ -523,17 +414,10 @@ fn unused_provider_entries_are_accepted() {
 #[test]
 fn regions_of_a_profile_are_not_compared() {
     // T5.
-    let core = format!(
-        "{}  regions: [{{name: eu}}, {{name: us}}]\n",
-        capable(AMD64)
-    );
+    let core = format!("{}  regions: [{{name: eu}}, {{name: us}}]\n", capable(AMD64));
     assert!(
-        validator(
-            "openstack",
-            &core,
-            &version(&NEW_AMD64.replace("name: eu", "name: nowhere"))
-        )
-        .is_empty()
+        validator("openstack", &core, &version(&NEW_AMD64.replace("name: eu", "name: nowhere")))
+            .is_empty()
     );
 }
 
@@ -541,29 +425,18 @@ fn regions_of_a_profile_are_not_compared() {
 fn a_version_or_flavor_without_any_image_is_accepted() {
     // T16.
     assert!(
-        validator(
-            "openstack",
-            &core("architectures: [amd64]"),
-            &version("image: ''")
-        )
-        .is_empty()
+        validator("openstack", &core("architectures: [amd64]"), &version("image: ''")).is_empty()
     );
     let flavor = "capabilityFlavors: [{capabilities: {architecture: [amd64]}}]";
     assert!(validator("openstack", &capable(AMD64), &version(flavor)).is_empty());
-    assert_eq!(
-        artifact("openstack", &capable(AMD64), &version(flavor), "eu", "any"),
-        "nowhere"
-    );
+    assert_eq!(artifact("openstack", &capable(AMD64), &version(flavor), "eu", "any"), "nowhere");
 }
 
 #[test]
 fn an_empty_list_equals_only_an_empty_list() {
     // T22.
     let flavor = "capabilityFlavors: [{capabilities: {architecture: [amd64], boot: []}, image: a}]";
-    assert_eq!(
-        validator("openstack", &capable(AMD64), &version(flavor)),
-        OF_FLAVOR
-    );
+    assert_eq!(validator("openstack", &capable(AMD64), &version(flavor)), OF_FLAVOR);
     let empty = capable("capabilityFlavors: [{architecture: [amd64], boot: []}]");
     assert!(validator("openstack", &empty, &version(flavor)).is_empty());
     assert_eq!(
@@ -582,31 +455,19 @@ fn names_are_case_sensitive() {
             &version("image: a").replace(from, to),
         )
     };
-    assert_eq!(
-        found("name: gl", "name: GL"),
-        ["FieldValueRequired spec.machineImages[0]"]
-    );
+    assert_eq!(found("name: gl", "name: GL"), ["FieldValueRequired spec.machineImages[0]"]);
     assert_eq!(found("1.0.0", "v1.0.0"), OF_VERSION);
 }
 
 #[test]
 fn the_last_entry_of_a_version_is_compared_and_all_are_looked_up() {
     // T6.
-    let other = NEW_AMD64
-        .replace("amd64", "arm64")
-        .replace("id: a", "id: b");
+    let other = NEW_AMD64.replace("amd64", "arm64").replace("id: a", "id: b");
     let config = part(&format!(
         "{{name: gl, versions: [{{version: 1.0.0, {NEW_AMD64}}}, {{version: 1.0.0, {other}}}]}}"
     ));
     assert_eq!(validator("openstack", &capable(AMD64), &config), OF_FLAVOR);
-    assert!(
-        validator(
-            "openstack",
-            &capable(&AMD64.replace("amd64", "arm64")),
-            &config
-        )
-        .is_empty()
-    );
+    assert!(validator("openstack", &capable(&AMD64.replace("amd64", "arm64")), &config).is_empty());
     assert_eq!(
         artifact("openstack", &capable(AMD64), &config, "eu", "any"),
         "id a {architecture: [amd64]}"
@@ -618,10 +479,7 @@ fn the_last_entry_of_a_version_is_compared_and_all_are_looked_up() {
     let same = part(&format!(
         "{{name: gl, versions: [{{version: 1.0.0, {NEW_AMD64}}}, {{version: 1.0.0, {NEW_AMD64}}}]}}"
     ));
-    assert_eq!(
-        artifact("openstack", &capable(AMD64), &same, "eu", "any"),
-        "2 flavors alike"
-    );
+    assert_eq!(artifact("openstack", &capable(AMD64), &same, "eu", "any"), "2 flavors alike");
 }
 
 #[test]
@@ -642,23 +500,11 @@ fn lookup_falls_back_to_the_global_image() {
     assert_eq!(find(both, "us", "arm"), "id c {architecture: [arm64]}");
     // One name for all architectures of the version.
     assert_eq!(find(both, "eu", "arm"), "image any {architecture: [arm64]}");
-    assert_eq!(
-        find(both, "nowhere", "any"),
-        "image any {architecture: [amd64]}"
-    );
-    assert_eq!(
-        find("image: any", "eu", "any"),
-        "image any {architecture: [amd64]}"
-    );
+    assert_eq!(find(both, "nowhere", "any"), "image any {architecture: [amd64]}");
+    assert_eq!(find("image: any", "eu", "any"), "image any {architecture: [amd64]}");
     // T18: a global image alone is for amd64.
-    assert_eq!(
-        find("image: any", "eu", "arm"),
-        r#"incompatible in [["architecture"]]"#
-    );
-    assert_eq!(
-        find("regions: [{name: eu, id: a}]", "us", "any"),
-        "only elsewhere"
-    );
+    assert_eq!(find("image: any", "eu", "arm"), r#"incompatible in [["architecture"]]"#);
+    assert_eq!(find("regions: [{name: eu, id: a}]", "us", "any"), "only elsewhere");
     // An id that is empty does not count.
     assert_eq!(
         find("image: any, regions: [{name: eu, id: ''}]", "eu", "any"),
@@ -677,13 +523,7 @@ fn a_flavor_with_only_the_global_image_can_win() {
     );
     let without = flavors.replace(", image: any", "");
     assert_eq!(
-        artifact(
-            "openstack",
-            &capable(AMD64),
-            &version(&without),
-            "eu",
-            "any"
-        ),
+        artifact("openstack", &capable(AMD64), &version(&without), "eu", "any"),
         "id a {architecture: [amd64], boot: [bios]}"
     );
 }

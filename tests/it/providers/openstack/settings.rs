@@ -10,10 +10,7 @@ fn no_keystone() {
     let found =
         |keystone: &str| validator("openstack", "", &format!("{keystone}{CONSTRAINTS}{IMAGES}"));
     assert_eq!(found(""), all(["Required keyStoneURL"]));
-    assert_eq!(
-        found("    keystoneURL: ''\n    keystoneURLs: []\n"),
-        all(["Required keyStoneURL"])
-    );
+    assert_eq!(found("    keystoneURL: ''\n    keystoneURLs: []\n"), all(["Required keyStoneURL"]));
     assert!(found("    keystoneURLs: [{region: eu, url: https://k}]\n").is_empty());
     assert!(found(KEYSTONE).is_empty());
 }
@@ -24,20 +21,14 @@ fn certificate() -> String {
 
 #[test]
 fn certificate_of_keystone() {
-    assert_eq!(
-        with("    keystoneCACert: nonsense\n"),
-        all(["Invalid caCert"])
-    );
+    assert_eq!(with("    keystoneCACert: nonsense\n"), all(["Invalid caCert"]));
     assert!(with("    keystoneCACert: ''\n").is_empty());
     assert!(with(&format!("    keystoneCACert: {}\n", certificate())).is_empty());
 }
 
 #[test]
 fn region_and_url_of_a_keystone() {
-    assert_eq!(
-        with("    keystoneURLs: [{url: u}]\n"),
-        all(["Required keyStoneURLs[0].region"])
-    );
+    assert_eq!(with("    keystoneURLs: [{url: u}]\n"), all(["Required keyStoneURLs[0].region"]));
     assert_eq!(
         with("    keystoneURLs: [{region: r, url: ''}]\n"),
         all(["Required keyStoneURLs[0].url"])
@@ -48,9 +39,7 @@ fn region_and_url_of_a_keystone() {
 #[test]
 fn certificate_of_a_keystone() {
     let found = |certificate: &str| {
-        with(&format!(
-            "    keystoneURLs: [{{region: r, url: u, caCert: {certificate}}}]\n"
-        ))
+        with(&format!("    keystoneURLs: [{{region: r, url: u, caCert: {certificate}}}]\n"))
     };
     assert_eq!(found("nonsense"), all(["Invalid keyStoneURLs[0].caCert"]));
     assert!(found("''").is_empty());
@@ -77,14 +66,7 @@ fn duplicate_keystone_region() {
 
 #[test]
 fn dns_servers() {
-    for wrong in [
-        "10.0.0.0/8",
-        "dns.example",
-        "''",
-        "010.0.0.1",
-        "1.2.3",
-        "'fe80::1%eth0'",
-    ] {
+    for wrong in ["10.0.0.0/8", "dns.example", "''", "010.0.0.1", "1.2.3", "'fe80::1%eth0'"] {
         assert_eq!(
             with(&format!("    dnsServers: [1.1.1.1, {wrong}]\n")),
             all(["Invalid dnsServers[1]"]),
@@ -105,10 +87,7 @@ fn empty_dhcp_domain() {
 fn empty_server_group_policy() {
     assert_eq!(
         with("    serverGroupPolicies: [affinity, '', null]\n"),
-        all([
-            "Required serverGroupPolicies[1]",
-            "Required serverGroupPolicies[2]"
-        ])
+        all(["Required serverGroupPolicies[1]", "Required serverGroupPolicies[2]"])
     );
     assert!(with("    serverGroupPolicies: [affinity]\n").is_empty());
 }

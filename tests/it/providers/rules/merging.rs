@@ -64,18 +64,9 @@ impl Family {
             fault: None,
         };
         let (child, parent) = (input("child", &child), input("parent", &parent));
-        let outcome = lint_with_context(
-            &sources,
-            &[child],
-            &[parent],
-            &[],
-            &settings(Operation::Create),
-        );
-        outcome
-            .findings
-            .into_iter()
-            .filter(|finding| finding.rule == rule)
-            .collect()
+        let outcome =
+            lint_with_context(&sources, &[child], &[parent], &[], &settings(Operation::Create));
+        outcome.findings.into_iter().filter(|finding| finding.rule == rule).collect()
     }
 }
 
@@ -108,34 +99,21 @@ fn image(name: &str, versions: &str) -> String {
     format!("[{{name: {name}, versions: [{versions}]}}]")
 }
 
-const MERGED_BY_VERSION: [&str; 7] = [
-    "alicloud",
-    "aws",
-    "ironcore",
-    "ironcore-metal",
-    "local",
-    "openstack",
-    "stackit",
-];
+const MERGED_BY_VERSION: [&str; 7] =
+    ["alicloud", "aws", "ironcore", "ironcore-metal", "local", "openstack", "stackit"];
 
 #[test]
 fn a_shared_image_keeps_one_entry_per_version() {
     for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
-            let item = Family {
-                provider_type: with_type,
-                vocabulary,
-                image: "gl",
-            };
+            let item = Family { provider_type: with_type, vocabulary, image: "gl" };
             let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
                 &image("gl", &entries(with_type, "1.1.0")),
             );
-            let fields: Vec<String> = found
-                .iter()
-                .map(|finding| finding.field.to_string())
-                .collect();
+            let fields: Vec<String> =
+                found.iter().map(|finding| finding.field.to_string()).collect();
             let at = "spec.providerConfig.machineImages[0]";
             let mut expected = [format!("{at}.versions[0]"), format!("{at}.name")];
             expected.sort();
@@ -157,11 +135,7 @@ fn a_shared_image_keeps_one_entry_per_version() {
 fn unshared_images_and_appending_providers_lose_nothing() {
     for with_type in MERGED_BY_VERSION {
         for vocabulary in [false, true] {
-            let item = Family {
-                provider_type: with_type,
-                vocabulary,
-                image: "own",
-            };
+            let item = Family { provider_type: with_type, vocabulary, image: "own" };
             let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
@@ -172,11 +146,7 @@ fn unshared_images_and_appending_providers_lose_nothing() {
     }
     for with_type in ["azure", "gcp"] {
         for vocabulary in [false, true] {
-            let item = Family {
-                provider_type: with_type,
-                vocabulary,
-                image: "gl",
-            };
+            let item = Family { provider_type: with_type, vocabulary, image: "gl" };
             let found = item.lint_child(
                 LOST,
                 &image("gl", &entries(with_type, "1.0.0")),
@@ -194,11 +164,7 @@ fn each_lost_entry_is_reported_once() {
         (["arm64", "amd64", "amd64"], "`amd64` and `arm64`"),
         (["amd64", "amd64", "arm64"], "`amd64`"),
     ] {
-        let item = Family {
-            provider_type: "ironcore-metal",
-            vocabulary: false,
-            image: "gl",
-        };
+        let item = Family { provider_type: "ironcore-metal", vocabulary: false, image: "gl" };
         let all = |version: &str| {
             let entries = architectures.iter().enumerate();
             entries
@@ -208,27 +174,18 @@ fn each_lost_entry_is_reported_once() {
                 .collect::<Vec<_>>()
                 .join(", ")
         };
-        let found = item.lint_child(
-            LOST,
-            &image("gl", &all("1.0.0")),
-            &image("gl", &all("1.1.0")),
-        );
+        let found = item.lint_child(LOST, &image("gl", &all("1.0.0")), &image("gl", &all("1.1.0")));
         assert_eq!(found.len(), 2, "{found:#?}");
         for finding in &found {
             let named = ["1.0.0", "1.1.0"].map(|version| finding.message.matches(version).count());
             assert!(named == [0, 1] || named == [1, 0], "{}", finding.message);
             assert!(
-                finding
-                    .message
-                    .ends_with(&format!("provider images for {names}")),
+                finding.message.ends_with(&format!("provider images for {names}")),
                 "{}",
                 finding.message
             );
             assert!(
-                finding
-                    .related
-                    .iter()
-                    .any(|label| label.text.contains("dropped")),
+                finding.related.iter().any(|label| label.text.contains("dropped")),
                 "{finding:#?}"
             );
         }
@@ -238,11 +195,7 @@ fn each_lost_entry_is_reported_once() {
 #[test]
 fn every_provider_drops_the_first_duplicate_image() {
     for with_type in MERGED_BY_VERSION.into_iter().chain(["azure", "gcp"]) {
-        let item = Family {
-            provider_type: with_type,
-            vocabulary: false,
-            image: "own",
-        };
+        let item = Family { provider_type: with_type, vocabulary: false, image: "own" };
         let one =
             |version: &str| format!("{{name: own, versions: [{}]}}", entries(with_type, version));
         let found = item.lint_child(LOST, "[]", &format!("[{}, {}]", one("1.1.0"), one("1.2.0")));
@@ -253,28 +206,14 @@ fn every_provider_drops_the_first_duplicate_image() {
 
 #[test]
 fn an_equal_entry_is_not_a_loss() {
-    let item = Family {
-        provider_type: "aws",
-        vocabulary: false,
-        image: "gl",
-    };
+    let item = Family { provider_type: "aws", vocabulary: false, image: "gl" };
     let one = "{version: 1.1.0, regions: [{name: eu, ami: a}]}";
     assert!(
-        item.lint_child(
-            LOST,
-            &image("gl", ""),
-            &image("gl", &format!("{one}, {one}"))
-        )
-        .is_empty()
+        item.lint_child(LOST, &image("gl", ""), &image("gl", &format!("{one}, {one}"))).is_empty()
     );
     let other = one.replace("eu", "us");
     assert_eq!(
-        item.lint_child(
-            LOST,
-            &image("gl", ""),
-            &image("gl", &format!("{one}, {other}"))
-        )
-        .len(),
+        item.lint_child(LOST, &image("gl", ""), &image("gl", &format!("{one}, {other}"))).len(),
         1
     );
     // One mistake has one finding.
@@ -291,40 +230,23 @@ fn an_equal_entry_is_not_a_loss() {
 #[test]
 fn errors_that_provider_local_misses_in_children_are_reported() {
     let output = |vocabulary: bool, versions: &str| {
-        let item = Family {
-            provider_type: "local",
-            vocabulary,
-            image: "gl",
-        };
+        let item = Family { provider_type: "local", vocabulary, image: "gl" };
         let found = item.lint_child(UNCHECKED, &image("gl", ""), &image("gl", versions));
         found
             .into_iter()
             .map(|finding| {
-                finding
-                    .field
-                    .to_string()
-                    .replace("spec.providerConfig.machineImages[0]", "")
+                finding.field.to_string().replace("spec.providerConfig.machineImages[0]", "")
             })
             .collect::<Vec<_>>()
     };
     let flavor = |architecture: &str| {
         format!("{{image: i, capabilities: {{architecture: [{architecture}]}}}}")
     };
-    let flavors = |list: &[String]| {
-        format!(
-            "{{version: 1.1.0, capabilityFlavors: [{}]}}",
-            list.join(", ")
-        )
-    };
+    let flavors =
+        |list: &[String]| format!("{{version: 1.1.0, capabilityFlavors: [{}]}}", list.join(", "));
     let both = [flavor("amd64"), flavor("arm64")];
-    assert_eq!(
-        output(true, "{version: 1.1.0, image: i}"),
-        [".versions[0].image"]
-    );
-    assert_eq!(
-        output(true, "{version: 1.1.0, image: ''}"),
-        [".versions[0].image"]
-    );
+    assert_eq!(output(true, "{version: 1.1.0, image: i}"), [".versions[0].image"]);
+    assert_eq!(output(true, "{version: 1.1.0, image: ''}"), [".versions[0].image"]);
     assert!(output(true, &flavors(&both)).is_empty());
     assert_eq!(
         output(true, &flavors(&[flavor("riscv")])),
@@ -336,10 +258,7 @@ fn errors_that_provider_local_misses_in_children_are_reported() {
     );
     assert!(output(false, "{version: 1.1.0, image: i}").is_empty());
     assert!(output(false, &flavors(&both[..1])).is_empty());
-    assert_eq!(
-        output(false, &flavors(&both)),
-        [".versions[0].capabilityFlavors"]
-    );
+    assert_eq!(output(false, &flavors(&both)), [".versions[0].capabilityFlavors"]);
     assert_eq!(output(false, "{version: 1.1.0}"), [".versions[0].image"]);
     assert_eq!(output(false, ""), [".versions"]);
 }

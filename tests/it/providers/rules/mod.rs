@@ -17,31 +17,18 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::check::lint::lint_with_context;
 
 fn settings(operation: Operation) -> Settings {
-    Settings {
-        operation,
-        ..Settings::at(Time::parse("2026-08-21T00:00:00Z").unwrap())
-    }
+    Settings { operation, ..Settings::at(Time::parse("2026-08-21T00:00:00Z").unwrap()) }
 }
 
 /// The findings for an object, excluding notes about core fields.
 fn lint_object(text: &str) -> (Vec<String>, Vec<Finding>) {
     let mut sources = Sources::default();
-    let inputs = [InputFile {
-        file: sources.add(Source::new("object", text)),
-        fault: None,
-    }];
+    let inputs = [InputFile { file: sources.add(Source::new("object", text)), fault: None }];
     let mut outcome = lint_with_context(&sources, &inputs, &[], &[], &settings(Operation::Create));
     outcome.findings.retain(|finding| {
         finding.severity > Severity::Note || finding.rule.starts_with("provider/")
     });
-    (
-        outcome
-            .findings
-            .iter()
-            .map(|finding| finding.rule.to_owned())
-            .collect(),
-        outcome.findings,
-    )
+    (outcome.findings.iter().map(|finding| finding.rule.to_owned()).collect(), outcome.findings)
 }
 
 const HEADER: &str = "    apiVersion: local.provider.extensions.gardener.cloud/v1alpha1\n    \
@@ -79,11 +66,7 @@ fn errors(text: &str, parent: Option<&str>, old: Option<&str>) -> Vec<String> {
         parent.map(|text| input("parent", text)),
         old.map(|text| input("old", text)),
     );
-    let operation = if old.is_some() {
-        Operation::Update
-    } else {
-        Operation::Create
-    };
+    let operation = if old.is_some() { Operation::Update } else { Operation::Create };
     let outcome = lint_with_context(
         &sources,
         &[object],
@@ -91,10 +74,7 @@ fn errors(text: &str, parent: Option<&str>, old: Option<&str>) -> Vec<String> {
         old.as_slice(),
         &settings(operation),
     );
-    let errors = outcome
-        .findings
-        .iter()
-        .filter(|finding| finding.severity == Severity::Error);
+    let errors = outcome.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
         .map(|finding| {
             format!(
@@ -120,10 +100,7 @@ const OWN: &str = "  machineImages: \
 
 /// The messages of a rule about a profile.
 fn messages(text: &str, rule: &str) -> Vec<String> {
-    let found = lint_object(text)
-        .1
-        .into_iter()
-        .filter(|finding| finding.rule == rule);
+    let found = lint_object(text).1.into_iter().filter(|finding| finding.rule == rule);
     found
         .map(|finding| format!("{} | {}", finding.message, finding.help.unwrap_or_default()))
         .collect()

@@ -54,11 +54,7 @@ fn typed(view: &ProviderConfigView<'_>, among: Option<ParentContext<'_>>) -> Vec
 fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
     let pair =
         |fault: &WebhookError<'_>| format!("{} {}", fault.what.error().as_str(), fault.field);
-    let core = view
-        .core
-        .machine_images
-        .iter()
-        .flat_map(|image| image.versions.iter());
+    let core = view.core.machine_images.iter().flat_map(|image| image.versions.iter());
     let copied: BTreeSet<_> = core
         .flat_map(|version| version.capability_flavors.iter())
         .map(|flavor| flavor.at)
@@ -70,12 +66,8 @@ fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
         WebhookErrorKind::UnregisteredCapability(_)
         | WebhookErrorKind::UnregisteredValue { .. }
         | WebhookErrorKind::NotOneArchitecture { .. } => {
-            let indexes: Vec<usize> = fault
-                .field
-                .steps()
-                .iter()
-                .filter_map(PathStep::position)
-                .collect();
+            let indexes: Vec<usize> =
+                fault.field.steps().iter().filter_map(PathStep::position).collect();
             let config = &view.provided.part.as_ref().unwrap().config;
             let flavor = &config.images[indexes[0]].versions[indexes[1]].flavors[indexes[2]];
             view.provided.provider.derive.is_some()
@@ -84,12 +76,8 @@ fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
         }
         _ => false,
     };
-    let mut wanted: Vec<String> = view
-        .faults
-        .iter()
-        .filter(|fault| !left_to_core(fault))
-        .map(pair)
-        .collect();
+    let mut wanted: Vec<String> =
+        view.faults.iter().filter(|fault| !left_to_core(fault)).map(pair).collect();
     let mut got: Vec<String> = found
         .iter()
         .map(|finding| format!("{} {}", finding.error_type.unwrap().as_str(), finding.field))
@@ -98,9 +86,7 @@ fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
     got.sort();
     assert_eq!(got, wanted, "{id}");
     assert!(
-        found
-            .iter()
-            .all(|finding| finding.origin == Origin::Provider && finding.help.is_some()),
+        found.iter().all(|finding| finding.origin == Origin::Provider && finding.help.is_some()),
         "{id}"
     );
 }
@@ -123,9 +109,7 @@ fn every_cloud_profile_error_is_reported_once() {
             let artifacts = ProfileImageReferences::for_profile(&provided, &profile);
             let matcher = Matcher::new(&profile);
             let Ok(faults) =
-                provided
-                    .provider
-                    .validate(&profile, &vocabulary, provided.part.as_ref())
+                provided.provider.validate(&profile, &vocabulary, provided.part.as_ref())
             else {
                 return;
             };
@@ -195,11 +179,7 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
                 settings: &settings,
             };
             let among = ParentContext::new(parent.item, child.parent.name.span);
-            same(
-                case["id"].as_str().unwrap(),
-                &view,
-                &typed(&view, Some(among)),
-            );
+            same(case["id"].as_str().unwrap(), &view, &typed(&view, Some(among)));
         });
     }
 }
@@ -213,12 +193,8 @@ fn lint_agrees_with_the_webhooks() {
     for case in cases(&["provider-cloudprofile", "provider-namespaced"]) {
         let id = case["id"].as_str().unwrap();
         let outcome = lint(&case, None, &settings);
-        let provider_part = || {
-            outcome
-                .findings
-                .iter()
-                .filter(|finding| finding.origin == Origin::Provider)
-        };
+        let provider_part =
+            || outcome.findings.iter().filter(|finding| finding.origin == Origin::Provider);
         let pair = |finding: &Finding| {
             format!("{} {}", finding.error_type.unwrap().as_str(), finding.field)
         };
@@ -228,18 +204,10 @@ fn lint_agrees_with_the_webhooks() {
             .collect();
         if let Some(errors) = case["expect"].get("errors").and_then(Value::as_array) {
             let text = |error: &Value| {
-                format!(
-                    "{} {}",
-                    error["type"].as_str().unwrap(),
-                    error["field"].as_str().unwrap()
-                )
+                format!("{} {}", error["type"].as_str().unwrap(), error["field"].as_str().unwrap())
             };
             let wanted: BTreeSet<String> = errors.iter().map(text).collect();
-            assert_eq!(
-                got.difference(&wanted).collect::<Vec<_>>(),
-                Vec::<&String>::new(),
-                "{id}"
-            );
+            assert_eq!(got.difference(&wanted).collect::<Vec<_>>(), Vec::<&String>::new(), "{id}");
             assert!(
                 errors.is_empty() || outcome.summary.errors > 0,
                 "{id}: accepted, wanted {wanted:?}"
@@ -249,10 +217,7 @@ fn lint_agrees_with_the_webhooks() {
                     && finding.error_type.is_some()
                     && !finding.afterwards
             });
-            assert!(
-                in_core || got == wanted,
-                "{id}: {got:?} instead of {wanted:?}"
-            );
+            assert!(in_core || got == wanted, "{id}: {got:?} instead of {wanted:?}");
         } else if case["expect"]["refused"]["why"] != "parent" {
             assert!(
                 provider_part().any(|finding| finding.error_type.is_none()),

@@ -71,16 +71,8 @@ fn a_missing_header_is_added() {
     let text = fixed(&profile("local", BOTH, MAPPED), "provider/wrong-kind");
     assert!(text.contains(&format!("  providerConfig:\n{HEADER}    machineImages")));
     assert!(lint_object(&text).0.is_empty());
-    let kind_only = profile(
-        "local",
-        BOTH,
-        &format!("    kind: CloudProfileConfig\n{MAPPED}"),
-    );
-    assert!(
-        lint_object(&fixed(&kind_only, "provider/wrong-kind"))
-            .0
-            .is_empty()
-    );
+    let kind_only = profile("local", BOTH, &format!("    kind: CloudProfileConfig\n{MAPPED}"));
+    assert!(lint_object(&fixed(&kind_only, "provider/wrong-kind")).0.is_empty());
 }
 
 #[test]
@@ -114,9 +106,7 @@ fn one_mistake_has_no_follow_on_findings() {
         .replace(", disk: [slow]", "")
         .replace(", capabilities: {architecture: [amd64]}", "")
     };
-    let azure = azure
-        .replace("URN", "unr")
-        .replace("        architectures: [amd64]\n", "");
+    let azure = azure.replace("URN", "unr").replace("        architectures: [amd64]\n", "");
     let rules = |text: &str| {
         lint_object(text)
             .0
@@ -139,10 +129,8 @@ fn one_mistake_has_no_follow_on_findings() {
 fn an_empty_provider_config_is_highlighted() {
     let text = profile("local", BOTH, "").replace("  type: local", "  type: aws");
     let (_, findings) = lint_object(&text);
-    let finding = findings
-        .iter()
-        .find(|finding| finding.rule == "provider/missing-config")
-        .unwrap();
+    let finding =
+        findings.iter().find(|finding| finding.rule == "provider/missing-config").unwrap();
     assert_eq!(&text[finding.place.span.range()], "providerConfig");
     assert!(finding.message.contains("is empty"), "{}", finding.message);
 }
@@ -169,10 +157,7 @@ fn another_kind_is_one_finding() {
     for (with_type, header) in [
         ("aws", HEADER.to_owned()),
         ("aws", aws.replace("CloudProfile", "Worker")),
-        (
-            "local",
-            HEADER.replace("CloudProfileConfig", "cloudProfileConfig"),
-        ),
+        ("local", HEADER.replace("CloudProfileConfig", "cloudProfileConfig")),
     ] {
         let (rules, findings) =
             lint_object(&profile(with_type, BOTH, &format!("{header}{MAPPED}")));
@@ -186,16 +171,9 @@ fn draft_flavor_fields_are_renamed() {
     let draft = profile(
         "local",
         BOTH,
-        &format!(
-            "{HEADER}{}",
-            MAPPED.replace("capabilityFlavors", "capabilitySets")
-        ),
+        &format!("{HEADER}{}", MAPPED.replace("capabilityFlavors", "capabilitySets")),
     );
-    assert!(
-        lint_object(&fixed(&draft, "schema/renamed-field"))
-            .0
-            .is_empty()
-    );
+    assert!(lint_object(&fixed(&draft, "schema/renamed-field")).0.is_empty());
     let direct = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, image: f, capabilities: {architecture: [amd64]}}]}]\n";
     let (rules, _) = lint_object(&profile("local", BOTH, &format!("{HEADER}{direct}")));
@@ -229,21 +207,12 @@ fn findings_name_the_effective_entry() {
     let images = "    machineImages: \
         [{name: gl, versions: [{version: 1.0.0, regions: [{name: eu, ami: a}]}]}, \
         {name: gl, versions: [{version: 2.0.0, regions: [{name: eu, ami: b}]}]}]\n";
-    let (_, findings) = lint_object(&profile(
-        "aws",
-        BOTH,
-        &format!("{}{images}", HEADER.replace("local", "aws")),
-    ));
-    let unmapped = findings
-        .iter()
-        .find(|finding| finding.rule == "provider/unmapped-version")
-        .unwrap();
+    let (_, findings) =
+        lint_object(&profile("aws", BOTH, &format!("{}{images}", HEADER.replace("local", "aws"))));
+    let unmapped =
+        findings.iter().find(|finding| finding.rule == "provider/unmapped-version").unwrap();
     assert!(
-        unmapped
-            .help
-            .as_ref()
-            .unwrap()
-            .contains("only the last entry of an image")
+        unmapped.help.as_ref().unwrap().contains("only the last entry of an image")
             && unmapped.related.len() == 2,
         "{unmapped:#?}"
     );
@@ -251,11 +220,8 @@ fn findings_name_the_effective_entry() {
 
 #[test]
 fn a_covering_flavor_is_not_equal() {
-    let (rules, findings) = lint_object(&profile(
-        "local",
-        "{architecture: [amd64]}",
-        &format!("{HEADER}{MAPPED}"),
-    ));
+    let (rules, findings) =
+        lint_object(&profile("local", "{architecture: [amd64]}", &format!("{HEADER}{MAPPED}")));
     assert_eq!(rules, ["provider/unmapped-flavor"]);
     assert_eq!(
         findings[0].related[0].text,
@@ -268,13 +234,7 @@ fn unknown_types_are_left_alone() {
     let (rules, findings) =
         lint_object(&profile("opnstack", BOTH, "    anything: {goes: [here]}\n"));
     assert_eq!(rules, ["provider/unknown-type"]);
-    assert!(
-        findings[0]
-            .help
-            .as_ref()
-            .unwrap()
-            .starts_with("did you mean `openstack`? ")
-    );
+    assert!(findings[0].help.as_ref().unwrap().starts_with("did you mean `openstack`? "));
     let nothing = profile("opnstack", BOTH, "").replace("  providerConfig:\n", "");
     assert!(lint_object(&nothing).0.is_empty());
 }

@@ -59,11 +59,7 @@ fn written(with_type: &str, [amd64, arm64]: [&str; 2]) -> Vec<String> {
         "openstack" | "stackit" => vec![regional("id"), by_region("id")],
         "alicloud" => vec![regional("id")],
         "gcp" | "ironcore-metal" => vec![plain("image"), by_version("image")],
-        "azure" => vec![
-            plain("urn"),
-            by_version("communityGalleryImageID"),
-            plain("id"),
-        ],
+        "azure" => vec![plain("urn"), by_version("communityGalleryImageID"), plain("id")],
         "local" => vec![plain("image")],
         other => panic!("{other}"),
     }

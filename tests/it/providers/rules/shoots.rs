@@ -55,24 +55,15 @@ fn part(kind: &str, fields: &str) -> String {
 }
 
 fn infrastructure(fields: &str) -> String {
-    format!(
-        "    infrastructureConfig: {}\n",
-        part("InfrastructureConfig", fields)
-    )
+    format!("    infrastructureConfig: {}\n", part("InfrastructureConfig", fields))
 }
 
 fn control_plane(fields: &str) -> String {
-    format!(
-        "    controlPlaneConfig: {}\n",
-        part("ControlPlaneConfig", fields)
-    )
+    format!("    controlPlaneConfig: {}\n", part("ControlPlaneConfig", fields))
 }
 
 fn worker(fields: &str, zones: &str) -> String {
-    format!(
-        ", zones: [{zones}], providerConfig: {}",
-        part("WorkerConfig", fields)
-    )
+    format!(", zones: [{zones}], providerConfig: {}", part("WorkerConfig", fields))
 }
 
 /// The findings of the two rules, each as rule, type and field.
@@ -111,11 +102,7 @@ fn lint_with_settings(
 }
 
 fn lint_shoot(shoot: &str, profile: &str, old: Option<&str>) -> Vec<String> {
-    let operation = if old.is_some() {
-        Operation::Update
-    } else {
-        Operation::Create
-    };
+    let operation = if old.is_some() { Operation::Update } else { Operation::Create };
     lint_with_settings(&settings(operation), shoot, &[profile], old)
 }
 
@@ -135,11 +122,7 @@ fn the_floating_pool_must_be_available_in_the_region() {
         ("{name: fp, domain: d}", "fp", true),
         ("{name: fp, region: us, domain: d}", "fp", false),
         ("{name: fp, region: us, nonConstraining: true}", "fp", false),
-        (
-            "{name: fp, region: us, nonConstraining: false}",
-            "fp",
-            false,
-        ),
+        ("{name: fp, region: us, nonConstraining: false}", "fp", false),
         // Only a leading or trailing asterisk is a wildcard.
         ("{name: 'f*'}", "fp", true),
         ("{name: 'f*'}", "other", false),
@@ -149,29 +132,13 @@ fn the_floating_pool_must_be_available_in_the_region() {
         ("{name: '~^f.*$'}", "fp", false),
         // A constraining entry for the region hides the general ones.
         ("{name: fp}, {name: x, region: eu}", "fp", false),
-        (
-            "{name: fp}, {name: x, region: eu, nonConstraining: true}",
-            "fp",
-            true,
-        ),
-        (
-            "{name: fp, nonConstraining: true}, {name: x, region: eu}",
-            "fp",
-            true,
-        ),
+        ("{name: fp}, {name: x, region: eu, nonConstraining: true}", "fp", true),
+        ("{name: fp, nonConstraining: true}, {name: x, region: eu}", "fp", true),
         // The credentials may belong to a domain that the profile does not list.
         ("{name: fp}, {name: x, domain: d}", "fp", true),
         // In domain `d`, the region and the domain share no name, so the general entry counts.
-        (
-            "{name: fp}, {name: x, region: eu}, {name: z, domain: d}",
-            "fp",
-            true,
-        ),
-        (
-            "{name: fp}, {name: x, region: eu}, {name: x, domain: d}",
-            "fp",
-            false,
-        ),
+        ("{name: fp}, {name: x, region: eu}, {name: z, domain: d}", "fp", true),
+        ("{name: fp}, {name: x, region: eu}, {name: x, domain: d}", "fp", false),
         ("{name: x, region: eu}, {name: fp, domain: d}", "fp", false),
         ("{name: 'f*', region: us}", "fp", false),
         ("{name: fp}", "'*'", false),
@@ -181,12 +148,8 @@ fn the_floating_pool_must_be_available_in_the_region() {
         ("{name: fp}", "[other]", true),
         ("", "fp", true),
     ] {
-        let shoot = shoot(
-            "openstack",
-            "eu",
-            &infrastructure(&format!("floatingPoolName: {name}")),
-            "",
-        );
+        let shoot =
+            shoot("openstack", "eu", &infrastructure(&format!("floatingPoolName: {name}")), "");
         let expected: &[&str] = if fine { &[] } else { &[POOL] };
         assert_eq!(
             lint_shoot(&shoot, &openstack(pools, "{name: lb}"), None),
@@ -208,12 +171,8 @@ fn the_load_balancer_provider_must_be_available_in_the_region() {
         ("{name: lb}, {name: regional, region: eu}", "lb", false),
         ("", "lb", true),
     ] {
-        let shoot = shoot(
-            "openstack",
-            "eu",
-            &control_plane(&format!("loadBalancerProvider: {name}")),
-            "",
-        );
+        let shoot =
+            shoot("openstack", "eu", &control_plane(&format!("loadBalancerProvider: {name}")), "");
         let expected: &[&str] = if fine {
             &[]
         } else {
@@ -269,11 +228,7 @@ fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
     let at = "workers[0].providerConfig.serverGroup.policy";
     for (fields, zones, expected) in [
         ("serverGroup: {policy: affinity}", "a", String::new()),
-        (
-            "serverGroup: {policy: soft-affinity}",
-            "a, b",
-            String::new(),
-        ),
+        ("serverGroup: {policy: soft-affinity}", "a, b", String::new()),
         (
             "serverGroup: {policy: affinity}",
             "a, b",
@@ -284,16 +239,8 @@ fn server_groups_need_an_allowed_policy_and_affinity_needs_one_zone() {
             "a, b",
             format!("disallowed-in-shoot FieldValueInvalid {at}"),
         ),
-        (
-            "serverGroup: {policy: ''}",
-            "a",
-            format!("disallowed-in-shoot FieldValueInvalid {at}"),
-        ),
-        (
-            "serverGroup: {}",
-            "a",
-            format!("disallowed-in-shoot FieldValueInvalid {at}"),
-        ),
+        ("serverGroup: {policy: ''}", "a", format!("disallowed-in-shoot FieldValueInvalid {at}")),
+        ("serverGroup: {}", "a", format!("disallowed-in-shoot FieldValueInvalid {at}")),
         ("serverGroup: null", "a", String::new()),
         // The extension reports a decoding error instead.
         ("serverGroup: text", "a", String::new()),
@@ -316,10 +263,7 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
             "openstack",
             "eu",
             &parts,
-            &format!(
-                "{}{label}",
-                worker(&format!("serverGroup: {{policy: {policy}}}"), "a")
-            ),
+            &format!("{}{label}", worker(&format!("serverGroup: {{policy: {policy}}}"), "a")),
         )
     };
     let old = item("gone", "gone", "gone", "");
@@ -331,10 +275,7 @@ fn openstack_updates_compare_only_changes_and_server_groups() {
     );
     assert_eq!(update(item("other", "gone", "affinity", "")), [POOL]);
     assert_eq!(update(item("gone", "other", "other", "")).len(), 2);
-    assert_eq!(
-        lint_shoot(&old, &profile, Some(&item("fp", "lb", "affinity", ""))).len(),
-        3
-    );
+    assert_eq!(lint_shoot(&old, &profile, Some(&item("fp", "lb", "affinity", ""))).len(), 3);
 }
 
 #[test]
@@ -362,11 +303,7 @@ fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
         metal.replace("[{version: 1.0.0}, {version: 2.0.0}]", "[{version: 2.0.0}]");
     let rejected = ["disallowed-in-shoot FieldValueRequired workers[0].machine.image"];
     assert_eq!(
-        lint_shoot(
-            &old.replace("maximum: 2", "maximum: 3"),
-            &without_version,
-            Some(&old)
-        ),
+        lint_shoot(&old.replace("maximum: 2", "maximum: 3"), &without_version, Some(&old)),
         rejected
     );
     assert_eq!(lint_shoot(&old, &metal, Some(&old)), [""; 0]);
@@ -377,18 +314,10 @@ fn metal_requires_even_unchanged_images_to_be_in_the_profile() {
 #[test]
 fn webhook_checks_are_skipped_when_not_applicable() {
     let wrong = infrastructure("floatingPoolName: other");
-    let bad = shoot(
-        "openstack",
-        "eu",
-        &wrong,
-        ", volume: {type: ssd, size: 10Gi}",
-    );
+    let bad = shoot("openstack", "eu", &wrong, ", volume: {type: ssd, size: 10Gi}");
     let known = openstack("{name: fp}", "{name: lb}");
     assert_eq!(lint_shoot(&bad, &known, None), [POOL]);
-    let off = Settings {
-        provider_rules: ProviderRules::Off,
-        ..settings(Operation::Create)
-    };
+    let off = Settings { provider_rules: ProviderRules::Off, ..settings(Operation::Create) };
     assert_eq!(lint_with_settings(&off, &bad, &[&known], None), [""; 0]);
     for (label, shoot, profile) in [
         (
@@ -399,36 +328,16 @@ fn webhook_checks_are_skipped_when_not_applicable() {
             ),
             known.clone(),
         ),
-        (
-            "another type",
-            bad.replace("type: openstack", "type: aws"),
-            known.clone(),
-        ),
+        ("another type", bad.replace("type: openstack", "type: aws"), known.clone()),
         (
             "another type of both",
             bad.replace("type: openstack", "type: stackit"),
             known.replace("openstack", "stackit"),
         ),
-        (
-            "an unknown region",
-            bad.replace("region: eu", "region: xx"),
-            known.clone(),
-        ),
-        (
-            "no workers",
-            bad.split("    workers:").next().unwrap().to_owned(),
-            known.clone(),
-        ),
-        (
-            "another kind",
-            bad.replace("InfrastructureConfig", "ControlPlaneConfig"),
-            known.clone(),
-        ),
-        (
-            "another version",
-            bad.replace("v1alpha1, kind", "v1, kind"),
-            known.clone(),
-        ),
+        ("an unknown region", bad.replace("region: eu", "region: xx"), known.clone()),
+        ("no workers", bad.split("    workers:").next().unwrap().to_owned(), known.clone()),
+        ("another kind", bad.replace("InfrastructureConfig", "ControlPlaneConfig"), known.clone()),
+        ("another version", bad.replace("v1alpha1, kind", "v1, kind"), known.clone()),
         (
             "a part that is not there",
             bad.clone(),
@@ -444,11 +353,7 @@ fn webhook_checks_are_skipped_when_not_applicable() {
             bad.clone(),
             known.replace("keystoneURL: k", "keystonURL: k"),
         ),
-        (
-            "a template",
-            bad.clone(),
-            known.replace("name: fp", "name: '{{ .Values.pool }}'"),
-        ),
+        ("a template", bad.clone(), known.replace("name: fp", "name: '{{ .Values.pool }}'")),
         (
             "a region that is a template",
             bad.replace("region: eu", "region: '{{ .Values.region }}'"),
@@ -457,11 +362,7 @@ fn webhook_checks_are_skipped_when_not_applicable() {
     ] {
         let mut settings = settings(Operation::Update);
         settings.provider_rules = ProviderRules::default();
-        assert_eq!(
-            lint_with_settings(&settings, &shoot, &[&profile], None),
-            [""; 0],
-            "{label}"
-        );
+        assert_eq!(lint_with_settings(&settings, &shoot, &[&profile], None), [""; 0], "{label}");
     }
 }
 
@@ -476,12 +377,8 @@ fn constraints_come_from_the_parent() {
         openstack.provider.extensions.gardener.cloud/v1alpha1\n    kind: CloudProfileConfig\n    \
         machineImages: [{name: own, versions: [{version: 1.0.0, regions: [{name: eu, id: i}]}]}]\n";
     let item = |pool: &str| {
-        let shoot = shoot(
-            "openstack",
-            "eu",
-            &infrastructure(&format!("floatingPoolName: {pool}")),
-            "",
-        );
+        let shoot =
+            shoot("openstack", "eu", &infrastructure(&format!("floatingPoolName: {pool}")), "");
         let shoot = shoot.replace(
             "cloudProfile: {name: p}",
             "cloudProfile: {kind: NamespacedCloudProfile, name: child}",

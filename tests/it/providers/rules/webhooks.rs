@@ -24,10 +24,7 @@ fn the_webhook_sees_legacy_architectures_that_the_server_fills_in() {
     let both = item("{architecture: [amd64]}, {architecture: [arm64]}");
     assert_eq!(errors(&both, None, None), missing, "on create");
     assert_eq!(errors(&both, None, Some(&both)), missing, "on update");
-    assert_eq!(
-        errors(&item("{architecture: [amd64]}"), None, None),
-        [""; 0]
-    );
+    assert_eq!(errors(&item("{architecture: [amd64]}"), None, None), [""; 0]);
 }
 
 #[test]
@@ -42,15 +39,10 @@ fn in_deletion_webhooks_change_nothing() {
     let text = profile("aws", "{architecture: [amd64]}", &part);
     let copied = errors(&text, None, None);
     assert!(
-        copied
-            .iter()
-            .any(|error| error.starts_with("capability/unregistered-value")),
+        copied.iter().any(|error| error.starts_with("capability/unregistered-value")),
         "{copied:?}"
     );
-    let deleted = text.replace(
-        "{name: p}",
-        "{name: p, deletionTimestamp: '2026-01-01T00:00:00Z'}",
-    );
+    let deleted = text.replace("{name: p}", "{name: p, deletionTimestamp: '2026-01-01T00:00:00Z'}");
     let for_part = errors(&deleted, None, None);
     assert!(
         for_part.iter().all(|error| error.starts_with("provider/")) && for_part.len() > 1,
@@ -67,11 +59,7 @@ fn in_deletion_a_child_is_accepted() {
         ["provider/wrong-kind - spec.providerConfig.kind"]
     );
     assert_eq!(
-        errors(
-            &item(", deletionTimestamp: '2026-01-01T00:00:00Z'"),
-            Some(&parent),
-            None
-        ),
+        errors(&item(", deletionTimestamp: '2026-01-01T00:00:00Z'"), Some(&parent), None),
         [""; 0]
     );
 }
@@ -117,14 +105,9 @@ fn missing_regions_of_a_flavor_are_one_finding() {
     let flavor = |disk: &str, regions: &str| {
         format!("{{capabilities: {{architecture: [amd64], disk: [{disk}]}}, regions: [{regions}]}}")
     };
-    let many: Vec<String> = (10..40)
-        .map(|n| format!("{{name: r{n}, ami: a}}"))
-        .collect();
-    let flavors = format!(
-        "{}, {}",
-        flavor("fast", &many.join(", ")),
-        flavor("slow", "{name: r10, ami: b}")
-    );
+    let many: Vec<String> = (10..40).map(|n| format!("{{name: r{n}, ami: a}}")).collect();
+    let flavors =
+        format!("{}, {}", flavor("fast", &many.join(", ")), flavor("slow", "{name: r10, ami: b}"));
     let part = format!(
         "    machineImages: [{{name: own, versions: [{{version: 1.0.0, capabilityFlavors: \
          [{flavors}]}}]}}]\n"
@@ -142,13 +125,8 @@ fn missing_regions_of_a_flavor_are_one_finding() {
         fault: None,
     };
     let inputs = [input("object", &text), input("parent", &parent)];
-    let outcome = lint_with_context(
-        &sources,
-        &inputs[..1],
-        &inputs[1..],
-        &[],
-        &settings(Operation::Create),
-    );
+    let outcome =
+        lint_with_context(&sources, &inputs[..1], &inputs[1..], &[], &settings(Operation::Create));
     let missing: Vec<_> = outcome
         .findings
         .iter()
@@ -156,9 +134,7 @@ fn missing_regions_of_a_flavor_are_one_finding() {
         .collect();
     assert_eq!(missing.len(), 1, "{missing:#?}");
     assert!(
-        missing[0]
-            .message
-            .contains("in regions `r11`, `r12`, `r13`, `r14`, `r15` and 24 more."),
+        missing[0].message.contains("in regions `r11`, `r12`, `r13`, `r14`, `r15` and 24 more."),
         "{}",
         missing[0].message
     );

@@ -25,15 +25,13 @@ fn the_extension_rejects_an_undecodable_provider_config() {
     );
     let nothing = versions("vsphere", BOTH, "").replace("    kind: CloudProfileConfig\n", "");
     let found = lint_object(&nothing).1;
-    let kind: Vec<_> = found
-        .iter()
-        .filter(|finding| finding.rule == "provider/wrong-kind")
-        .collect();
+    let kind: Vec<_> =
+        found.iter().filter(|finding| finding.rule == "provider/wrong-kind").collect();
     assert!(
         !kind.is_empty()
-            && kind.iter().all(|finding| finding
-                .message
-                .contains("; the API server still admits the ")),
+            && kind
+                .iter()
+                .all(|finding| finding.message.contains("; the API server still admits the ")),
         "{found:#?}"
     );
 }
@@ -51,16 +49,15 @@ fn a_version_without_images_does_not_mention_other_regions() {
     let found = messages(&legacy, "provider/no-artifact");
     assert!(
         !found.is_empty()
-            && found.iter().all(|message| message
-                .contains("lists no provider image for the version")
-                && !message.contains("other regions")),
+            && found
+                .iter()
+                .all(|message| message.contains("lists no provider image for the version")
+                    && !message.contains("other regions")),
         "{found:?}"
     );
     // An error that the extension reports is not repeated.
-    let found = messages(
-        &versions("aws", BOTH, "{version: 1.0.0, regions: []}"),
-        "provider/no-artifact",
-    );
+    let found =
+        messages(&versions("aws", BOTH, "{version: 1.0.0, regions: []}"), "provider/no-artifact");
     assert!(found.is_empty(), "{found:?}");
 }
 
@@ -77,10 +74,8 @@ fn ambiguous_images_are_one_finding_per_version() {
              {other}, {other}]}}"
         ),
     );
-    let direct = text.replace(
-        "name: gl, versions: [{version: 1.0.0",
-        "name: gl, versions: [{version: 3.0.0",
-    );
+    let direct = text
+        .replace("name: gl, versions: [{version: 1.0.0", "name: gl, versions: [{version: 3.0.0");
     let found: Vec<_> = lint_object(&direct)
         .1
         .into_iter()
@@ -104,29 +99,18 @@ fn ambiguous_images_are_one_finding_per_version() {
 fn duplicate_entry_messages_name_the_entry_that_is_used() {
     let twice = "{version: 1.0.0, image: i}, {version: 1.0.0, image: j}";
     let found = messages(&versions("gcp", BOTH, twice), "provider/repeated-entry");
-    assert!(
-        found[0].contains("the webhook validates all entries, and"),
-        "{found:?}"
-    );
+    assert!(found[0].contains("the webhook validates all entries, and"), "{found:?}");
     let twice = "{version: 1.0.0, regions: [{name: eu, ami: a}]}";
-    let found = messages(
-        &versions("aws", BOTH, &format!("{twice}, {twice}")),
-        "provider/repeated-entry",
-    );
-    assert!(
-        found[0].contains("the webhook validates the last entry, and"),
-        "{found:?}"
-    );
+    let found =
+        messages(&versions("aws", BOTH, &format!("{twice}, {twice}")), "provider/repeated-entry");
+    assert!(found[0].contains("the webhook validates the last entry, and"), "{found:?}");
     let images = format!(
         "{}    machineImages: [{{name: gl, versions: [{twice}]}}, {{name: gl, versions: \
          [{twice}]}}]\n",
         HEADER.replace("local", "aws")
     );
     let found = messages(&profile("aws", BOTH, &images), "provider/repeated-entry");
-    assert!(
-        found[0].contains("the first with matching flavors"),
-        "{found:?}"
-    );
+    assert!(found[0].contains("the first with matching flavors"), "{found:?}");
 }
 
 #[test]
@@ -147,11 +131,7 @@ fn both_formats_message_names_the_fields_present() {
     );
     let flavors = "capabilityFlavors: [{urn: 'a:b:c:d', capabilities: {architecture: [amd64]}}]";
     let found = messages(
-        &versions(
-            "azure",
-            BOTH,
-            &format!("{{version: 1.0.0, id: '', {flavors}}}"),
-        ),
+        &versions("azure", BOTH, &format!("{{version: 1.0.0, id: '', {flavors}}}")),
         "provider/both-formats",
     );
     assert!(found[0].contains("has both `id` and"), "{found:?}");
@@ -161,15 +141,9 @@ fn both_formats_message_names_the_fields_present() {
 fn flavors_removed_by_the_webhook_are_reported_as_removed() {
     let text = versions("openstack", BOTH, "{version: 1.0.0, image: i}");
     let found = messages(&text, "provider/overwritten-flavors");
-    assert!(
-        found[0].contains("the OpenStack webhook removes the flavors"),
-        "{found:?}"
-    );
+    assert!(found[0].contains("the OpenStack webhook removes the flavors"), "{found:?}");
     let found = messages(&text, "capability/missing-flavors");
-    assert!(
-        found[0].contains("The OpenStack webhook removed the profile's flavors"),
-        "{found:?}"
-    );
+    assert!(found[0].contains("The OpenStack webhook removed the profile's flavors"), "{found:?}");
 }
 
 #[test]
@@ -188,18 +162,10 @@ fn flavors_of_a_child_are_explained_too() {
         fault: None,
     };
     let inputs = [input("object", &text), input("parent", &parent)];
-    let outcome = lint_with_context(
-        &sources,
-        &inputs[..1],
-        &inputs[1..],
-        &[],
-        &settings(Operation::Create),
-    );
-    let value: Vec<_> = outcome
-        .findings
-        .iter()
-        .filter(|finding| finding.message.contains("fats"))
-        .collect();
+    let outcome =
+        lint_with_context(&sources, &inputs[..1], &inputs[1..], &[], &settings(Operation::Create));
+    let value: Vec<_> =
+        outcome.findings.iter().filter(|finding| finding.message.contains("fats")).collect();
     assert!(
         value.iter().any(|finding| finding
             .message
@@ -217,10 +183,7 @@ fn messages_are_provider_specific() {
         "{found:?}"
     );
     let flavors = "{version: 1.0.0, capabilityFlavors: [{regions: [{name: eu, ami: a, architecture: ignore}], capabilities: {architecture: [amd64]}}]}";
-    let found = messages(
-        &versions("aws", BOTH, flavors),
-        "provider/ignored-architecture",
-    );
+    let found = messages(&versions("aws", BOTH, flavors), "provider/ignored-architecture");
     assert!(found[0].ends_with("| leave the field out"), "{found:?}");
 }
 
@@ -242,11 +205,7 @@ fn legacy(with_type: &str, architecture: &str, config: &str) -> String {
 fn an_ironcore_entry_without_an_architecture_matches_no_pool() {
     let (rules, findings) = lint_object(&legacy("ironcore", "amd64", "{version: 1.0.0, image: i}"));
     assert_eq!(rules, ["provider/no-artifact"], "{findings:#?}");
-    assert!(
-        findings[0].message.contains("has no architecture"),
-        "{}",
-        findings[0].message
-    );
+    assert!(findings[0].message.contains("has no architecture"), "{}", findings[0].message);
     assert!(
         lint_object(&legacy(
             "ironcore",
@@ -263,15 +222,8 @@ fn legacy_alicloud_images_are_amd64_only() {
     let config = "{version: 1.0.0, regions: [{name: eu, id: i}]}";
     let (rules, findings) = lint_object(&legacy("alicloud", "arm64", config));
     assert_eq!(rules, ["provider/ignored-architecture"], "{findings:#?}");
-    assert_eq!(
-        findings[0].field,
-        "spec.machineImages[0].versions[0].architectures[0]"
-    );
-    assert!(
-        lint_object(&legacy("alicloud", "amd64", config))
-            .0
-            .is_empty()
-    );
+    assert_eq!(findings[0].field, "spec.machineImages[0].versions[0].architectures[0]");
+    assert!(lint_object(&legacy("alicloud", "amd64", config)).0.is_empty());
 }
 
 /// AWS rejects such a Shoot, so it never gets stuck creating machines.
@@ -283,21 +235,14 @@ fn machine_creation_fails_only_for_providers_without_a_shoot_webhook() {
         .replace("aws.provider", "openstack.provider")
         .replace("ami:", "id:");
     let [aws, openstack] = [aws, &openstack].map(|text| messages(text, "provider/no-artifact"));
-    assert_eq!(
-        (aws.len(), openstack.len()),
-        (1, 1),
-        "{aws:?} {openstack:?}"
-    );
+    assert_eq!((aws.len(), openstack.len()), (1, 1), "{aws:?} {openstack:?}");
     assert!(
         aws[0].contains(
             "only in other regions. As a result, the extension's webhook rejects Shoots that use this combination |"
         ),
         "{aws:?}"
     );
-    assert!(
-        !aws[0].contains("admitted") && !aws[0].contains("hang"),
-        "{aws:?}"
-    );
+    assert!(!aws[0].contains("admitted") && !aws[0].contains("hang"), "{aws:?}");
     assert!(
         openstack[0]
             .contains("machine creation fails there, and deleting an affected Shoot may hang"),

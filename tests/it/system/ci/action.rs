@@ -30,11 +30,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
         &BTreeMap::from([("binary".to_owned(), "cpcap".to_owned())]),
     );
     let report = dir.path().join("runner/cpcap.md").display().to_string();
-    env.extend(
-        inputs
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.clone())),
-    );
+    env.extend(inputs.iter().map(|(name, value)| (name.as_str(), value.clone())));
     env.extend(
         [
             ("GITHUB_BASE_REF", "main"),
@@ -47,10 +43,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     let script = main["run"].as_str().unwrap();
     let ran = run(&dir, script, &env);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
-    assert_eq!(
-        read("runner/output"),
-        format!("report-file={report}\nexit-code=1\n")
-    );
+    assert_eq!(read("runner/output"), format!("report-file={report}\nexit-code=1\n"));
     for comment in [read(&report), read("summary.md")] {
         assert!(
             comment.starts_with("### ❌ cpcap check\n") && comment.contains("suported"),
@@ -60,11 +53,7 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     let workflow = yaml(&example_files(&file("docs/guide/ci.md"))[".github/workflows/change.yaml"]);
     let steps = &workflow["jobs"]["cpcap"]["steps"];
     assert_eq!(steps[0]["with"]["fetch-depth"], 0);
-    assert!(
-        run(&dir, steps[3]["run"].as_str().unwrap(), &env)
-            .status
-            .success()
-    );
+    assert!(run(&dir, steps[3]["run"].as_str().unwrap(), &env).status.success());
     assert_eq!(
         read("posted.txt"),
         format!(
@@ -111,12 +100,7 @@ fn the_documented_workflow_checks_rendered_output() {
 
 /// Finds a step of the action by name.
 fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
-    action["runs"]["steps"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|step| step["name"] == name)
-        .unwrap()
+    action["runs"]["steps"].as_array().unwrap().iter().find(|step| step["name"] == name).unwrap()
 }
 
 /// Returns the step's `env` with inputs substituted, and the variables that the runner sets.
@@ -127,10 +111,7 @@ fn step_environment(
     with: &BTreeMap<String, String>,
 ) -> Vec<(String, String)> {
     let inputs = action["inputs"].as_object().unwrap();
-    assert!(
-        with.keys().all(|name| inputs.contains_key(name)),
-        "{with:?}"
-    );
+    assert!(with.keys().all(|name| inputs.contains_key(name)), "{with:?}");
     let value = |expression: &str| {
         match expression {
             "${{ github.action_repository }}" => return "example/cpcap".to_owned(),
@@ -154,11 +135,8 @@ fn step_environment(
         .flatten()
         .map(|(name, text)| (name.clone(), value(text.as_str().unwrap())))
         .collect();
-    let files = [
-        ("GITHUB_OUTPUT", "output"),
-        ("GITHUB_PATH", "path"),
-        ("GITHUB_STEP_SUMMARY", "summary"),
-    ];
+    let files =
+        [("GITHUB_OUTPUT", "output"), ("GITHUB_PATH", "path"), ("GITHUB_STEP_SUMMARY", "summary")];
     for (name, file) in files {
         std::fs::write(temp.join(file), "").unwrap();
         env.push((name.to_owned(), temp.join(file).display().to_string()));
@@ -195,10 +173,7 @@ fn run_step(
         .arg(dir.path().join("runner/script.sh"))
         .current_dir(dir.path());
     if let Some(path) = path {
-        command.env(
-            "PATH",
-            format!("{path}:{}", std::env::var("PATH").unwrap_or_default()),
-        );
+        command.env("PATH", format!("{path}:{}", std::env::var("PATH").unwrap_or_default()));
     }
     command.envs(env).output().unwrap()
 }
@@ -206,10 +181,7 @@ fn run_step(
 /// Runs the main step, and also returns what it wrote to `GITHUB_OUTPUT`.
 fn act(dir: &Dir, action: &Value, with: &BTreeMap<String, String>) -> (Output, String) {
     let ran = run_step(dir, action, "Run cpcap", with, None);
-    (
-        ran,
-        std::fs::read_to_string(dir.path().join("runner/output")).unwrap(),
-    )
+    (ran, std::fs::read_to_string(dir.path().join("runner/output")).unwrap())
 }
 
 #[test]
@@ -217,10 +189,7 @@ fn the_action_is_well_formed() {
     let action = yaml(&file("action.yml"));
     assert_eq!(action["runs"]["using"], "composite");
     for input in action["inputs"].as_object().unwrap().values() {
-        assert!(
-            input["description"].is_string() && input["default"].is_string(),
-            "{input}"
-        );
+        assert!(input["description"].is_string() && input["default"].is_string(), "{input}");
     }
     for step in action["runs"]["steps"].as_array().unwrap() {
         assert!(
@@ -239,32 +208,18 @@ fn the_action_is_well_formed() {
     // Every input reaches a step, and every output comes from one.
     let steps = serde_json::to_string(&action["runs"]).unwrap();
     for name in action["inputs"].as_object().unwrap().keys() {
-        assert!(
-            steps.contains(&format!("inputs.{name} ")),
-            "no step reads {name}"
-        );
+        assert!(steps.contains(&format!("inputs.{name} ")), "no step reads {name}");
     }
     for (name, output) in action["outputs"].as_object().unwrap() {
-        assert_eq!(
-            output["value"],
-            format!("${{{{ steps.lint.outputs.{name} }}}}")
-        );
+        assert_eq!(output["value"], format!("${{{{ steps.lint.outputs.{name} }}}}"));
         assert!(
-            step(&action, "Run cpcap")["run"]
-                .as_str()
-                .unwrap()
-                .contains(&format!("{name}=")),
+            step(&action, "Run cpcap")["run"].as_str().unwrap().contains(&format!("{name}=")),
             "no step sets {name}"
         );
     }
     // Findings are uploaded whether or not they fail the run.
     let upload = step(&action, "Upload SARIF");
-    assert!(
-        upload["uses"]
-            .as_str()
-            .unwrap()
-            .starts_with("github/codeql-action/upload-sarif@")
-    );
+    assert!(upload["uses"].as_str().unwrap().starts_with("github/codeql-action/upload-sarif@"));
     let condition = upload["if"].as_str().unwrap();
     assert!(
         condition.contains("always()") && condition.contains("steps.lint.outputs.sarif-file != ''"),
@@ -278,20 +233,11 @@ fn the_action_runs() {
     let dir = directory(&file("docs/guide/ci.md"));
     let binary = env!("CARGO_BIN_EXE_cpcap").to_owned();
     let with = |pairs: &[(&str, &str)]| {
-        let pairs = pairs
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-        pairs
-            .chain([("binary".to_owned(), binary.clone())])
-            .collect::<BTreeMap<_, _>>()
+        let pairs = pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        pairs.chain([("binary".to_owned(), binary.clone())]).collect::<BTreeMap<_, _>>()
     };
     let (ran, outputs) = act(&dir, &action, &with(&[]));
-    assert_eq!(
-        (ran.status.code(), outputs.as_str()),
-        (Some(1), "exit-code=1\n"),
-        "{}",
-        text(&ran)
-    );
+    assert_eq!((ran.status.code(), outputs.as_str()), (Some(1), "exit-code=1\n"), "{}", text(&ran));
     let log = String::from_utf8_lossy(&ran.stdout).into_owned();
     assert!(
         log.starts_with("error[")
@@ -299,17 +245,9 @@ fn the_action_runs() {
             && log.ends_with("::endgroup::\n"),
         "excerpts, then annotations: {log}"
     );
-    let (ran, outputs) = act(
-        &dir,
-        &action,
-        &with(&[("fail-level", "never"), ("format", "compact")]),
-    );
-    assert_eq!(
-        (ran.status.code(), outputs.as_str()),
-        (Some(0), "exit-code=1\n"),
-        "{}",
-        text(&ran)
-    );
+    let (ran, outputs) =
+        act(&dir, &action, &with(&[("fail-level", "never"), ("format", "compact")]));
+    assert_eq!((ran.status.code(), outputs.as_str()), (Some(0), "exit-code=1\n"), "{}", text(&ran));
     let (ran, _) = act(&dir, &action, &with(&[("format", "json")]));
     assert!(
         serde_json::from_slice::<Value>(&ran.stdout).is_ok(),
@@ -319,10 +257,7 @@ fn the_action_runs() {
     let (ran, _) = act(
         &dir,
         &action,
-        &with(&[
-            ("args", "--ignore\nall"),
-            ("paths", "landscape/\nlandscape/*.yaml"),
-        ]),
+        &with(&[("args", "--ignore\nall"), ("paths", "landscape/\nlandscape/*.yaml")]),
     );
     assert_eq!(ran.status.code(), Some(0), "{}", text(&ran));
     // A failed run still replaces a stale SARIF file.
@@ -342,38 +277,19 @@ fn the_action_runs() {
         "{outputs}"
     );
     // A failure of cpcap fails the run whatever the level, and leaves nothing to upload.
-    let (ran, _) = act(
-        &dir,
-        &action,
-        &with(&[("paths", "no such/file.yaml"), ("fail-level", "never")]),
-    );
+    let (ran, _) =
+        act(&dir, &action, &with(&[("paths", "no such/file.yaml"), ("fail-level", "never")]));
     assert_eq!(ran.status.code(), Some(2), "{}", text(&ran));
     assert!(text(&ran).contains("no such/file.yaml"), "{}", text(&ran));
-    let (ran, outputs) = act(
-        &dir,
-        &action,
-        &with(&[("fail-level", "sometimes"), ("sarif-file", "out.sarif")]),
-    );
-    assert_eq!(
-        (ran.status.code(), outputs.as_str()),
-        (Some(2), "exit-code=2\n"),
-        "{}",
-        text(&ran)
-    );
+    let (ran, outputs) =
+        act(&dir, &action, &with(&[("fail-level", "sometimes"), ("sarif-file", "out.sarif")]));
+    assert_eq!((ran.status.code(), outputs.as_str()), (Some(2), "exit-code=2\n"), "{}", text(&ran));
     // Inputs are never evaluated by the shell.
     let odd = "a b/$(touch pwned)'\"; touch pwned #.yaml";
     dir.write(odd, misspelled_profile());
-    let (ran, _) = act(
-        &dir,
-        &action,
-        &with(&[("paths", odd), ("format", "compact")]),
-    );
+    let (ran, _) = act(&dir, &action, &with(&[("paths", odd), ("format", "compact")]));
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
-    assert!(
-        text(&ran).contains(&format!("{odd}:10:23: error")),
-        "{}",
-        text(&ran)
-    );
+    assert!(text(&ran).contains(&format!("{odd}:10:23: error")), "{}", text(&ran));
     assert!(!dir.path().join("pwned").exists());
 }
 
@@ -383,15 +299,9 @@ fn the_documented_lint_workflow_runs() {
     let page = file("docs/guide/ci.md");
     let workflow = yaml(&example_files(&page)[".github/workflows/landscape.yaml"]);
     let steps = workflow["jobs"]["cpcap"]["steps"].as_array().unwrap();
-    let used = steps
-        .iter()
-        .find(|step| step["uses"].as_str().unwrap().contains("/cpcap@"))
-        .unwrap();
-    let text_of = |value: &Value| {
-        value
-            .as_str()
-            .map_or_else(|| value.to_string(), str::to_owned)
-    };
+    let used =
+        steps.iter().find(|step| step["uses"].as_str().unwrap().contains("/cpcap@")).unwrap();
+    let text_of = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let mut with: BTreeMap<String, String> = used["with"]
         .as_object()
         .unwrap()
@@ -402,10 +312,7 @@ fn the_documented_lint_workflow_runs() {
     let dir = directory(&page);
     let (ran, outputs) = act(&dir, &yaml(&file("action.yml")), &with);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
-    assert!(
-        outputs.contains("sarif-file=") && outputs.contains("exit-code=1"),
-        "{outputs}"
-    );
+    assert!(outputs.contains("sarif-file=") && outputs.contains("exit-code=1"), "{outputs}");
 }
 
 /// Regenerates the table of the action's inputs.
@@ -414,17 +321,9 @@ fn with_inputs(page: &str) -> String {
     let mut table = String::from("| input | meaning | default |\n| --- | --- | --- |\n");
     for (name, input) in action["inputs"].as_object().unwrap() {
         let default = input["default"].as_str().unwrap();
-        let default = if default.is_empty() {
-            String::new()
-        } else {
-            format!("`{default}`")
-        };
-        writeln!(
-            table,
-            "| `{name}` | {} | {default} |",
-            input["description"].as_str().unwrap()
-        )
-        .unwrap();
+        let default = if default.is_empty() { String::new() } else { format!("`{default}`") };
+        writeln!(table, "| `{name}` | {} | {default} |", input["description"].as_str().unwrap())
+            .unwrap();
     }
     let (before, rest) = page.split_once("| input |").unwrap();
     let (_, after) = rest.split_once("\n\n").unwrap();
@@ -436,10 +335,7 @@ fn with_inputs(page: &str) -> String {
 fn action_scripts_pass_shellcheck() {
     let action = yaml(&file("action.yml"));
     let steps = action["runs"]["steps"].as_array().unwrap();
-    let scripts: Vec<_> = steps
-        .iter()
-        .filter_map(|step| step["run"].as_str())
-        .collect();
+    let scripts: Vec<_> = steps.iter().filter_map(|step| step["run"].as_str()).collect();
     assert!(!scripts.is_empty());
     for script in scripts {
         let dir = Dir::with(&[("script.sh", script)]);
@@ -469,11 +365,7 @@ fn the_action_installs_a_release_only_if_its_checksum_matches() {
     let (output, outputs) = install(&dir, "Download cpcap", "0.1.0");
     assert!(output.status.success(), "{}", text(&output));
     assert_eq!(outputs, "", "without a cache key, nothing is built");
-    let installed = bash(
-        dir.path(),
-        "\"$(cat runner/path)/cpcap\"; cat downloaded",
-        &[],
-    );
+    let installed = bash(dir.path(), "\"$(cat runner/path)/cpcap\"; cat downloaded", &[]);
     let release = "https://git.example/example/cpcap/releases/download/v0.1.0";
     assert_eq!(
         text(&installed),
@@ -536,11 +428,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
     let main = step(&action, "Run cpcap");
     let with = BTreeMap::from([("binary".to_owned(), "cpcap".to_owned())]);
     let inputs = step_environment(&dir, &action, main, &with);
-    env.extend(
-        inputs
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.clone())),
-    );
+    env.extend(inputs.iter().map(|(name, value)| (name.as_str(), value.clone())));
     let setup = r#"git switch -qc topic
         echo "{\"merge_group\": {\"base_sha\": \"$(git rev-parse origin/main)\", \"head_sha\": \"$(git rev-parse HEAD)\"}}" > .git/event.json"#;
     assert!(run(&dir, setup, &env).status.success());
@@ -558,10 +446,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
     };
     let (checked, linted) = ((1, true, false), (1, false, true));
     assert_eq!(outcome("EXTRA_ARGS=--expand"), checked);
-    assert_eq!(
-        outcome("GITHUB_EVENT_NAME=merge_group GITHUB_BASE_REF="),
-        checked
-    );
+    assert_eq!(outcome("GITHUB_EVENT_NAME=merge_group GITHUB_BASE_REF="), checked);
     assert_eq!(outcome("GITHUB_EVENT_NAME=pull_request_target"), checked);
     assert_eq!(outcome("EXTRA_ARGS=--operation=create"), linted);
     assert_eq!(outcome("LINT_PATHS=landscape"), linted);

@@ -53,11 +53,7 @@ fn the_job_checks_a_merge_request_and_posts_the_report() {
         "-fsS -H PRIVATE-TOKEN:x --data-urlencode body@note.md \
          https://git.example/api/projects/3/merge_requests/7/notes\n"
     );
-    let report = read(
-        job()["artifacts"]["reports"]["codequality"]
-            .as_str()
-            .unwrap(),
-    );
+    let report = read(job()["artifacts"]["reports"]["codequality"].as_str().unwrap());
     let report: Value = serde_json::from_str(&report).unwrap();
     assert_eq!(report[0]["check_name"], "lifecycle/unknown-classification");
 }
@@ -87,19 +83,11 @@ fn the_job_installs_a_release_only_if_its_checksum_matches() {
     mock_installers(&dir);
     publish_release(&dir, std::env::consts::ARCH);
     let output = run_sections(&dir, &env, &["before_script", "script"]);
-    assert!(
-        text(&output).ends_with(": OK\nreleased\n"),
-        "{}",
-        text(&output)
-    );
+    assert!(text(&output).ends_with(": OK\nreleased\n"), "{}", text(&output));
 
     let tamper = "rm -r .cpcap-cache; echo >> release/*.tar.gz";
     assert!(run(&dir, tamper, &env).status.success());
-    assert!(
-        !run_sections(&dir, &env, &["before_script"])
-            .status
-            .success()
-    );
+    assert!(!run_sections(&dir, &env, &["before_script"]).status.success());
     assert!(!dir.path().join(".cpcap-cache/bin/cpcap").exists());
     assert!(!dir.path().join("built").exists());
 }

@@ -15,17 +15,10 @@ use serde_json::Value;
 /// Parses a YAML document.
 pub(crate) fn yaml(text: &str) -> Value {
     let mut sources = Sources::default();
-    let inputs = [InputFile {
-        file: sources.add(Source::new("file.yaml", text)),
-        fault: None,
-    }];
+    let inputs = [InputFile { file: sources.add(Source::new("file.yaml", text)), fault: None }];
     let files = parse_files(&sources, &inputs);
     let document = &files[0].documents[0];
-    assert!(
-        document.readable() && document.problems.is_empty(),
-        "{:?}\n{text}",
-        document.problems
-    );
+    assert!(document.readable() && document.problems.is_empty(), "{:?}\n{text}", document.problems);
     document.tree.to_json(document.tree.root().unwrap())
 }
 
@@ -80,11 +73,7 @@ fn directory(page: &str) -> Dir {
 
 fn bash(dir: &Path, line: &str, env: &[(&str, &str)]) -> Output {
     let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
-    let path = format!(
-        "{}:{}",
-        binary.display(),
-        std::env::var("PATH").unwrap_or_default()
-    );
+    let path = format!("{}:{}", binary.display(), std::env::var("PATH").unwrap_or_default());
     let mut command = Command::new("bash");
     command
         .args(["-eo", "pipefail", "-c", line])
@@ -106,11 +95,7 @@ fn text(output: &Output) -> String {
 fn inline_examples_run() {
     let page = file("docs/guide/ci.md");
     let dir = directory(&page);
-    assert!(
-        example_files(&page).len() >= 5,
-        "{:?}",
-        example_files(&page).keys()
-    );
+    assert!(example_files(&page).len() >= 5, "{:?}", example_files(&page).keys());
     // Commands in inline code.
     let inline = page
         .split('`')
@@ -162,11 +147,7 @@ fn the_git_hook_prevents_a_commit() {
     assert!(committed.status.success(), "{}", text(&committed));
     let committed = git("git add landscape && git commit -qm profile");
     assert!(!committed.status.success());
-    assert!(
-        text(&committed).contains("suported"),
-        "{}",
-        text(&committed)
-    );
+    assert!(text(&committed).contains("suported"), "{}", text(&committed));
 }
 
 /// Creates a branch that adds a typo, and mock programs that record their arguments.
@@ -180,19 +161,13 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
         std::env::var("PATH").unwrap_or_default()
     );
     let mut env = vec![("PATH", path), ("HOME", dir.path().display().to_string())];
-    for subject in [
-        "GIT_AUTHOR_NAME",
-        "GIT_COMMITTER_NAME",
-        "GIT_AUTHOR_EMAIL",
-        "GIT_COMMITTER_EMAIL",
-    ] {
+    for subject in
+        ["GIT_AUTHOR_NAME", "GIT_COMMITTER_NAME", "GIT_AUTHOR_EMAIL", "GIT_COMMITTER_EMAIL"]
+    {
         env.push((subject, "a@example.org".to_owned()));
     }
     let profile = misspelled_profile();
-    dir.write(
-        "landscape/profile.yaml",
-        profile.replace("suported", "supported"),
-    );
+    dir.write("landscape/profile.yaml", profile.replace("suported", "supported"));
     for program in ["gh", "curl"] {
         // The first comment cannot be edited: there is none.
         dir.write(
@@ -242,10 +217,7 @@ fn publish_release(dir: &Dir, architecture: &str) {
 }
 
 fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
-    let env: Vec<(&str, &str)> = env
-        .iter()
-        .map(|(name, value)| (*name, value.as_str()))
-        .collect();
+    let env: Vec<(&str, &str)> = env.iter().map(|(name, value)| (*name, value.as_str())).collect();
     bash(dir.path(), line, &env)
 }
 
@@ -260,16 +232,9 @@ fn documented_shell_commands_fail_on_a_bad_branch() {
     let ran = run(&dir, shell.split("```").next().unwrap(), &env);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
     let readme = file("README.md");
-    let line = readme
-        .split('`')
-        .find(|text| text.starts_with("cpcap diff --git "))
-        .unwrap();
+    let line = readme.split('`').find(|text| text.starts_with("cpcap diff --git ")).unwrap();
     let ran = run(&dir, line, &env);
-    assert!(
-        ran.status.code() == Some(1) && text(&ran).starts_with("### ❌"),
-        "{}",
-        text(&ran)
-    );
+    assert!(ran.status.code() == Some(1) && text(&ran).starts_with("### ❌"), "{}", text(&ran));
 }
 
 #[test]
@@ -281,12 +246,7 @@ fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
     let script = block.split_once("```").unwrap().0;
     let violation = "garden-prod/web: pool blue may only roll in its maintenance window\n";
     for (namespace, is_confined, new_values, expected) in [
-        (
-            "garden-prod",
-            false,
-            "size: 80Gi}\n      minimum: 2",
-            violation,
-        ),
+        ("garden-prod", false, "size: 80Gi}\n      minimum: 2", violation),
         ("garden-prod", true, "size: 80Gi}\n      minimum: 2", ""),
         ("garden-prod", false, "size: 50Gi}\n      minimum: 3", ""),
         ("garden-dev", false, "size: 80Gi}\n      minimum: 2", ""),
@@ -314,25 +274,14 @@ fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
 fn hooks_have_what_pre_commit_needs() {
     let hooks = yaml(&file(".pre-commit-hooks.yaml"));
     let hooks = hooks.as_array().unwrap();
-    let ids: Vec<&str> = hooks
-        .iter()
-        .map(|hook| hook["id"].as_str().unwrap())
-        .collect();
+    let ids: Vec<&str> = hooks.iter().map(|hook| hook["id"].as_str().unwrap()).collect();
     assert_eq!(ids, ["cpcap-lint", "cpcap-fix"]);
     for hook in hooks {
         for key in ["name", "description", "entry", "language"] {
-            assert!(
-                hook[key].as_str().is_some_and(|text| !text.is_empty()),
-                "{hook}"
-            );
+            assert!(hook[key].as_str().is_some_and(|text| !text.is_empty()), "{hook}");
         }
         assert_eq!(hook["language"], "rust");
-        assert!(
-            hook["types_or"]
-                .as_array()
-                .unwrap()
-                .contains(&Value::from("yaml"))
-        );
+        assert!(hook["types_or"].as_array().unwrap().contains(&Value::from("yaml")));
         assert!(hook["require_serial"].as_bool().unwrap());
     }
     // As pre-commit calls it: the entry, the arguments, the files.
@@ -340,10 +289,8 @@ fn hooks_have_what_pre_commit_needs() {
     let dir = directory(&page);
     let config = yaml(&example_files(&page)[".pre-commit-config.yaml"]);
     for used in config["repos"][0]["hooks"].as_array().unwrap() {
-        let hook = hooks
-            .iter()
-            .find(|hook| hook["id"] == used["id"])
-            .expect("a hook of this repository");
+        let hook =
+            hooks.iter().find(|hook| hook["id"] == used["id"]).expect("a hook of this repository");
         let args: Vec<&str> = used["args"]
             .as_array()
             .into_iter()
@@ -366,11 +313,8 @@ fn hooks_have_what_pre_commit_needs() {
     dir.write(".cpcap.yaml", "exclude: [landscape/]\n");
     for hook in hooks {
         for file in [".vscode/settings.json", "landscape/profile.yaml"] {
-            let output = bash(
-                dir.path(),
-                &format!("{} {file}", hook["entry"].as_str().unwrap()),
-                &[],
-            );
+            let output =
+                bash(dir.path(), &format!("{} {file}", hook["entry"].as_str().unwrap()), &[]);
             assert!(output.status.success(), "{}", text(&output));
         }
     }
@@ -391,11 +335,7 @@ fn documented_command_lines_parse() {
         let mut block = None;
         for line in page.lines() {
             if let Some(language) = line.strip_prefix("```") {
-                block = if block.is_none() {
-                    Some(language.to_owned())
-                } else {
-                    None
-                };
+                block = if block.is_none() { Some(language.to_owned()) } else { None };
                 continue;
             }
             let lines: Vec<&str> = match block.as_deref() {
@@ -443,9 +383,7 @@ fn documented_command_lines_parse() {
                         | ErrorKind::DisplayVersion
                         | ErrorKind::MissingRequiredArgument => true,
                         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
-                            words
-                                .iter()
-                                .any(|word| word.chars().any(char::is_uppercase))
+                            words.iter().any(|word| word.chars().any(char::is_uppercase))
                                 || words.last().is_some_and(|word| word.starts_with("--"))
                         }
                         _ => false,

@@ -67,10 +67,7 @@ fn read_only_commands_have_no_side_effects() {
     for (dir, line) in &lines {
         let usual = capture_output(&mut cpcap(dir, line));
         let (code, is_reported) = watched(dir, line, &library);
-        assert!(
-            code == usual.code && !is_reported,
-            "{line}: {code:?} {usual:?}"
-        );
+        assert!(code == usual.code && !is_reported, "{line}: {code:?} {usual:?}");
     }
     println!("{} command lines", lines.len());
     // Check that the library detects side effects.
@@ -79,16 +76,10 @@ fn read_only_commands_have_no_side_effects() {
         let findings = watched(dir.path(), writer.args, &library);
         assert_eq!(findings, (Some(99), true), "{}", writer.args);
     }
-    assert_eq!(
-        watched(&root(), "diff --git HEAD", &library),
-        (Some(99), true)
-    );
+    assert_eq!(watched(&root(), "diff --git HEAD", &library), (Some(99), true));
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
-    let mut bash = shell(
-        &root(),
-        &format!("exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}'"),
-    );
+    let mut bash = shell(&root(), &format!("exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}'"));
     let ran = capture_output(bash.env("LD_PRELOAD", &library));
     assert!(ran.stderr.contains("watched: "), "{ran:?}");
 }
@@ -133,10 +124,7 @@ fn the_language_server_has_no_side_effects() {
         [output.stdout, output.stderr].map(|item| String::from_utf8(item).unwrap());
     assert_eq!(output.status.code(), Some(0), "{stderr}");
     assert!(!stderr.contains("watched: "), "{stderr}");
-    assert!(
-        stdout.contains("unknown-update-strategy") && stdout.contains("\"id\":4"),
-        "{stdout}"
-    );
+    assert!(stdout.contains("unknown-update-strategy") && stdout.contains("\"id\":4"), "{stdout}");
 }
 
 /// The source uses no network API, and starts only git, the renderers and, for `--live`, kubectl.
@@ -151,22 +139,14 @@ fn sources_start_git_and_open_no_connection() {
         }
         let text = std::fs::read_to_string(&path).unwrap();
         let path = path.strip_prefix(root()).unwrap().display();
-        for line in text.lines().filter(|line| {
-            ["net", "Socket", "Tcp"]
-                .iter()
-                .any(|word| line.contains(word))
-        }) {
-            assert!(
-                !network.is_match(&addresses.replace(line, "")),
-                "{path}: {line}"
-            );
+        for line in text
+            .lines()
+            .filter(|line| ["net", "Socket", "Tcp"].iter().any(|word| line.contains(word)))
+        {
+            assert!(!network.is_match(&addresses.replace(line, "")), "{path}: {line}");
         }
         // clap has a `Command` too.
-        for call in text
-            .split("Command::new(")
-            .skip(1)
-            .filter(|_| text.contains("process::"))
-        {
+        for call in text.split("Command::new(").skip(1).filter(|_| text.contains("process::")) {
             starts.push(format!("{path}: {}", call.split(')').next().unwrap()));
         }
     }

@@ -11,22 +11,14 @@ use crate::common::{Dir, recorded};
 /// Every file is read under a memory limit. Links provide many names without using disk space.
 #[test]
 fn very_many_files() {
-    let count = if recorded::all_cases() {
-        200_000
-    } else {
-        4_000
-    };
+    let count = if recorded::all_cases() { 200_000 } else { 4_000 };
     let dir = Dir::new();
     for n in 0..count {
         let folder = dir.path().join(format!("{}", n / 10_000));
         let first = folder.join("0.yaml");
         if n % 10_000 == 0 {
             fs::create_dir(&folder).unwrap();
-            fs::write(
-                &first,
-                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n",
-            )
-            .unwrap();
+            fs::write(&first, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n").unwrap();
         } else {
             let name = folder.join(format!("{}.yaml", n % 10_000));
             fs::hard_link(&first, name).unwrap();
@@ -48,31 +40,16 @@ fn symlink_loops_terminate() {
     link("two.yaml", "in/one.yaml");
     link("own.yaml", "own.yaml");
     link("a.yaml", "in/again.yaml");
-    for args in [
-        "lint in",
-        "lint in/**/*.yaml",
-        "table in",
-        "lint --with in in/a.yaml",
-    ] {
+    for args in ["lint in", "lint in/**/*.yaml", "table in", "lint --with in in/a.yaml"] {
         let ran = capture_output(&mut cpcap(dir.path(), args));
         assert!(ran.stdout.contains(' '), "{args}: {ran:?}");
         // Only the unresolvable links are reported.
-        for line in ran
-            .stderr
-            .lines()
-            .filter(|line| line.contains("cannot read"))
-        {
-            assert!(
-                line.contains("in/one.yaml") || line.contains("in/two.yaml"),
-                "{args}: {line}"
-            );
+        for line in ran.stderr.lines().filter(|line| line.contains("cannot read")) {
+            assert!(line.contains("in/one.yaml") || line.contains("in/two.yaml"), "{args}: {line}");
         }
     }
     let ran = capture_output(&mut cpcap(dir.path(), "lint own.yaml"));
-    assert!(
-        ran.code == Some(2) && ran.stderr.contains("cannot read own.yaml: "),
-        "{ran:?}"
-    );
+    assert!(ran.code == Some(2) && ran.stderr.contains("cannot read own.yaml: "), "{ran:?}");
     let ran = capture_output(&mut cpcap(dir.path(), "lint --fix in/a.yaml in/again.yaml"));
     assert_eq!(ran.code, Some(0), "{ran:?}");
     assert!(ran.stdout.contains("in 1 file"), "{ran:?}");
@@ -91,9 +68,7 @@ fn non_utf8_file_names() {
     let lines: Vec<&str> = ran.stdout.lines().collect();
     assert_eq!(lines.len(), 4, "{ran:?}");
     for (line, name) in
-        lines
-            .iter()
-            .zip(["a\\xFE.yaml:", "a\\xFF.yaml:", "b\\nc.yaml:", "plain.yaml:"])
+        lines.iter().zip(["a\\xFE.yaml:", "a\\xFF.yaml:", "b\\nc.yaml:", "plain.yaml:"])
     {
         assert!(line.starts_with(name), "{line}");
     }
@@ -142,15 +117,9 @@ fn files_with_maximum_length_names_can_be_fixed() {
     dir.write(&name, faulty());
     let ran = capture_output(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(0), "{ran:?}");
-    assert_eq!(
-        fs::read_to_string(dir.path().join(name)).unwrap(),
-        healthy()
-    );
+    assert_eq!(fs::read_to_string(dir.path().join(name)).unwrap(), healthy());
     let ran = capture_output(&mut cpcap(dir.path(), &format!("lint {}", "n".repeat(300))));
-    assert!(
-        ran.code == Some(2) && ran.stderr.contains("cannot read nnn"),
-        "{ran:?}"
-    );
+    assert!(ran.code == Some(2) && ran.stderr.contains("cannot read nnn"), "{ran:?}");
 }
 
 #[test]
@@ -159,16 +128,10 @@ fn a_deleted_working_directory() {
     let script = "mkdir gone && cd gone && rmdir ../gone && \"$CPCAP\"";
     for args in ["lint .", "lint a.yaml", "init", "rules", "config"] {
         let ran = capture_output(&mut shell(dir.path(), &format!("{script} {args}")));
-        assert!(
-            ran.code == Some(2) || ["rules", "config"].contains(&args),
-            "{args}: {ran:?}"
-        );
+        assert!(ran.code == Some(2) || ["rules", "config"].contains(&args), "{args}: {ran:?}");
         drop(fs::remove_dir(dir.path().join("gone")));
     }
     let whole = dir.path().join("a.yaml");
-    let ran = capture_output(&mut shell(
-        dir.path(),
-        &format!("{script} lint {}", whole.display()),
-    ));
+    let ran = capture_output(&mut shell(dir.path(), &format!("{script} lint {}", whole.display())));
     assert_eq!(ran.code, Some(0), "{ran:?}");
 }

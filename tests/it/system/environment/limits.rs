@@ -14,11 +14,7 @@ const SMALL: u32 = 512 << 10;
 #[ignore = "slow sweep"]
 fn every_command_stays_within_its_memory_limit() {
     let cli = cpcap::cli::Cli::command();
-    for line in COMMANDS
-        .iter()
-        .map(|(_, line)| *line)
-        .chain(MORE.iter().copied())
-    {
+    for line in COMMANDS.iter().map(|(_, line)| *line).chain(MORE.iter().copied()) {
         // Nothing for the shell to expand, and the same time for both runs.
         let mut line = line.replace('*', "'*'");
         let command = cli.find_subcommand(line.split(' ').next().unwrap());
@@ -29,29 +25,15 @@ fn every_command_stays_within_its_memory_limit() {
         if !line.contains("--now") && command.unwrap().get_arguments().any(takes_now) {
             line += " --now 2026-11-27T00:00:00Z";
         }
-        let usual = shell(&root(), &format!("exec \"$CPCAP\" {line}"))
-            .output()
-            .unwrap();
-        let bound = shell(
-            &root(),
-            &format!("ulimit -v {SMALL}; exec \"$CPCAP\" {line}"),
-        )
-        .output()
-        .unwrap();
-        assert!(
-            usual == bound,
-            "{line}: {}",
-            String::from_utf8_lossy(&bound.stderr)
-        );
+        let usual = shell(&root(), &format!("exec \"$CPCAP\" {line}")).output().unwrap();
+        let bound =
+            shell(&root(), &format!("ulimit -v {SMALL}; exec \"$CPCAP\" {line}")).output().unwrap();
+        assert!(usual == bound, "{line}: {}", String::from_utf8_lossy(&bound.stderr));
     }
     for writer in WRITERS {
         let dir = writer.dir();
         let script = format!("ulimit -v {SMALL}; exec \"$CPCAP\" {}", writer.args);
-        assert_ne!(
-            capture_output(&mut shell(dir.path(), &script)).code,
-            Some(2),
-            "{script}"
-        );
+        assert_ne!(capture_output(&mut shell(dir.path(), &script)).code, Some(2), "{script}");
     }
 }
 
@@ -79,9 +61,8 @@ const READERS: [&str; 16] = [
 fn landscape(dir: &Dir, profiles: usize) -> usize {
     let mut size = 0;
     for n in 0..profiles {
-        let profile = FAULTY
-            .replace("Major", "major")
-            .replace("name: a\n", &format!("name: a{n}\n"));
+        let profile =
+            FAULTY.replace("Major", "major").replace("name: a\n", &format!("name: a{n}\n"));
         let text = format!(
             "{profile}---
 apiVersion: core.gardener.cloud/v1beta1
@@ -161,10 +142,7 @@ fn too_little_memory_is_an_error() {
         );
     }
     // The same input succeeds with a higher limit.
-    let ran = capture_output(&mut shell(
-        dir.path(),
-        "ulimit -v 1000000; exec \"$CPCAP\" lint in",
-    ));
+    let ran = capture_output(&mut shell(dir.path(), "ulimit -v 1000000; exec \"$CPCAP\" lint in"));
     assert_eq!(ran.code, Some(0), "{ran:?}");
 }
 
@@ -187,10 +165,7 @@ fn file_size_is_limited() {
         "yes 'a: b' | (ulimit -v 600000; exec \"$CPCAP\" lint --max-file-size 8MiB -)",
     ));
     assert!(
-        ran.code == Some(2)
-            && ran
-                .stderr
-                .contains("cannot read standard input: larger than 8 MiB"),
+        ran.code == Some(2) && ran.stderr.contains("cannot read standard input: larger than 8 MiB"),
         "{ran:?}"
     );
 }
@@ -226,20 +201,11 @@ fn a_small_stack_is_enough() {
         ("lint deep.yaml", "1 document"),
         ("lint deep.yaml --format json", "\"documents\": 1"),
         ("render child.yaml --with deep.yaml", "a: b\n"),
-        (
-            "render child.yaml --with deep.yaml --format json",
-            "\"a\": {",
-        ),
+        ("render child.yaml --with deep.yaml --format json", "\"a\": {"),
         ("diff deep.yaml other.yaml", "1 changed"),
         ("table deep.yaml", "gardenlinux"),
-        (
-            "add kubernetes 1.34.0 --like 1.33.1 -p deep.yaml --diff",
-            "+    - version: 1.34.0",
-        ),
-        (
-            "retire kubernetes 1.32.5 -p deep.yaml --diff",
-            "expirationDate",
-        ),
+        ("add kubernetes 1.34.0 --like 1.33.1 -p deep.yaml --diff", "+    - version: 1.34.0"),
+        ("retire kubernetes 1.32.5 -p deep.yaml --diff", "expirationDate"),
     ] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" {args}");
         let ran = capture_output(&mut shell(dir.path(), &script));
@@ -256,30 +222,18 @@ fn a_small_stack_is_enough() {
 fn without_threads_the_answer_is_the_same() {
     let dir = Dir::new();
     for n in 0..300 {
-        dir.write(
-            &format!("{n}.yaml"),
-            faulty().replace("name: a", &format!("name: a{n}")),
-        );
+        dir.write(&format!("{n}.yaml"), faulty().replace("name: a", &format!("name: a{n}")));
     }
-    let usual = capture_output(&mut user(
-        dir.path(),
-        "exec \"$CPCAP\" lint . --format json",
-    ));
+    let usual = capture_output(&mut user(dir.path(), "exec \"$CPCAP\" lint . --format json"));
     let alone = capture_output(&mut user(
         dir.path(),
         "exec prlimit --nproc=1 \"$CPCAP\" lint . --format json",
     ));
     assert_eq!(usual.code, Some(1), "{}", usual.stderr);
     assert_eq!((usual.code, usual.stdout), (alone.code, alone.stdout));
-    let ran = capture_output(&mut user(
-        dir.path(),
-        "exec prlimit --nproc=1 \"$CPCAP\" lsp",
-    ));
+    let ran = capture_output(&mut user(dir.path(), "exec prlimit --nproc=1 \"$CPCAP\" lsp"));
     assert!(
-        ran.code == Some(2)
-            && ran
-                .stderr
-                .contains("cannot start a thread to read messages: "),
+        ran.code == Some(2) && ran.stderr.contains("cannot start a thread to read messages: "),
         "{ran:?}"
     );
 }
@@ -289,12 +243,7 @@ fn the_memory_estimate_counts_stdin_and_depends_on_the_command() {
     let dir = Dir::new();
     dir.write("a.yaml", "# comment line.\n".repeat(30 << 16));
     for (limit, args, prefix, required) in [
-        (
-            250_000,
-            "lint -q - < a.yaml",
-            "cannot read standard input: ",
-            240,
-        ),
+        (250_000, "lint -q - < a.yaml", "cannot read standard input: ", 240),
         (700_000, "resolve a.yaml", "", 960),
     ] {
         let script = format!("ulimit -v {limit}; exec \"$CPCAP\" {args}");

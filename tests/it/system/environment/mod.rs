@@ -21,10 +21,7 @@ use crate::output::widths::COMMANDS;
 /// Command lines for all read-only commands, in every output format.
 fn readers() -> Vec<String> {
     let lines = COMMANDS.iter().map(|(_, line)| *line);
-    let mut lines: Vec<String> = lines
-        .chain(MORE.iter().copied())
-        .map(str::to_owned)
-        .collect();
+    let mut lines: Vec<String> = lines.chain(MORE.iter().copied()).map(str::to_owned).collect();
     for (command, rest) in [
         ("lint", "testdata/examples"),
         ("table", "testdata/examples/valid.yaml"),
@@ -90,19 +87,11 @@ struct Writer {
 }
 
 const fn changes(args: &'static str) -> Writer {
-    Writer {
-        args,
-        file: "a.yaml",
-        changes: true,
-    }
+    Writer { args, file: "a.yaml", changes: true }
 }
 
 const fn makes(args: &'static str, file: &'static str) -> Writer {
-    Writer {
-        args,
-        file,
-        changes: false,
-    }
+    Writer { args, file, changes: false }
 }
 
 /// Every way in which a command writes files.
@@ -113,10 +102,7 @@ const WRITERS: &[Writer] = &[
     changes("retire kubernetes 1.32.5 --write -p a.yaml"),
     makes("lint a.yaml --write-baseline --baseline b.json", "b.json"),
     makes("lint a.yaml -o findings.txt", "findings.txt"),
-    makes(
-        "lint a.yaml --format sarif=findings.sarif",
-        "findings.sarif",
-    ),
+    makes("lint a.yaml --format sarif=findings.sarif", "findings.sarif"),
     makes("report a.yaml -o site", "site/a.html"),
     makes("check --base main -o verdict.txt", "verdict.txt"),
     makes("init", ".cpcap.yaml"),
@@ -129,11 +115,7 @@ impl Writer {
         let fixes = self.args.starts_with("lint");
         dir.write("a.yaml", if fixes { faulty() } else { healthy() });
         if self.args.starts_with("check") {
-            for args in [
-                "init -q -b main --template=",
-                "add a.yaml",
-                "commit -q -m Initial",
-            ] {
+            for args in ["init -q -b main --template=", "add a.yaml", "commit -q -m Initial"] {
                 git(dir.path(), &words(args));
             }
         }
@@ -157,9 +139,7 @@ fn quiet_world(command: &mut Command) {
     for name in ["COLUMNS", "GITHUB_ACTIONS", "NO_COLOR", "CLICOLOR_FORCE"] {
         command.env_remove(name);
     }
-    command
-        .env("CPCAP", env!("CARGO_BIN_EXE_cpcap"))
-        .stdin(Stdio::null());
+    command.env("CPCAP", env!("CARGO_BIN_EXE_cpcap")).stdin(Stdio::null());
 }
 
 /// A shell script that runs in `dir`, with the binary in `$CPCAP`.
@@ -197,13 +177,7 @@ fn for_everybody() -> &'static Path {
     PLACE.get_or_init(|| {
         let own = Path::new(env!("CARGO_BIN_EXE_cpcap"));
         let reaches = Command::new("setpriv")
-            .args([
-                "--reuid=54321",
-                "--regid=54321",
-                "--clear-groups",
-                "test",
-                "-x",
-            ])
+            .args(["--reuid=54321", "--regid=54321", "--clear-groups", "test", "-x"])
             .arg(own)
             .status();
         if reaches.unwrap().success() {
@@ -274,17 +248,10 @@ fn contents(dir: &Path) -> BTreeMap<String, Vec<u8>> {
                 open.push(path);
                 continue;
             }
-            let name = path
-                .strip_prefix(dir)
-                .unwrap()
-                .to_string_lossy()
-                .into_owned();
+            let name = path.strip_prefix(dir).unwrap().to_string_lossy().into_owned();
             // Reading a FIFO would block.
-            let text = if path.is_file() {
-                std::fs::read(path).unwrap_or_default()
-            } else {
-                Vec::new()
-            };
+            let text =
+                if path.is_file() { std::fs::read(path).unwrap_or_default() } else { Vec::new() };
             all.insert(name, text);
         }
     }
@@ -295,10 +262,7 @@ fn contents(dir: &Path) -> BTreeMap<String, Vec<u8>> {
 #[track_caller]
 fn no_halves(dir: &Path) {
     let halves: Vec<String> = contents(dir).into_keys().collect();
-    assert!(
-        !halves.iter().any(|name| name.ends_with(".tmp")),
-        "{halves:?}"
-    );
+    assert!(!halves.iter().any(|name| name.ends_with(".tmp")), "{halves:?}");
 }
 
 /// Every flag that writes files needs an entry in `WRITERS`.
@@ -308,10 +272,8 @@ fn every_writing_command_is_covered() {
     for command in cpcap::cli::Cli::command().get_subcommands() {
         let name = command.get_name();
         for arg in command.get_arguments() {
-            let writes = matches!(
-                arg.get_id().as_str(),
-                "write" | "fix" | "write_baseline" | "output"
-            );
+            let writes =
+                matches!(arg.get_id().as_str(), "write" | "fix" | "write_baseline" | "output");
             // `resolve --write` writes to standard output.
             if !writes || name == "resolve" {
                 continue;
@@ -321,9 +283,7 @@ fn every_writing_command_is_covered() {
             let is_here = WRITERS.iter().any(|writer| {
                 let words = words(writer.args);
                 words[0] == name
-                    && words
-                        .iter()
-                        .any(|word| *word == flag || Some(*word) == short.as_deref())
+                    && words.iter().any(|word| *word == flag || Some(*word) == short.as_deref())
             });
             assert!(is_here, "{name} {flag}");
         }
@@ -337,12 +297,7 @@ fn every_writer_writes() {
         let before = contents(dir.path());
         let ran = capture_output(&mut cpcap(dir.path(), writer.args));
         let after = contents(dir.path());
-        assert_ne!(
-            before.get(writer.file),
-            after.get(writer.file),
-            "{}: {ran:?}",
-            writer.args
-        );
+        assert_ne!(before.get(writer.file), after.get(writer.file), "{}: {ran:?}", writer.args);
         no_halves(dir.path());
     }
 }

@@ -35,11 +35,7 @@ const NO_SPACE: i32 = 28;
 /// Runs a command whose stdout fails after `left` bytes. Returns the exit code, the bytes written
 /// and stderr.
 fn run(args: &[&str], left: usize, error: i32) -> (u8, usize, String) {
-    let mut stdout = Limited {
-        left,
-        taken: 0,
-        error,
-    };
+    let mut stdout = Limited { left, taken: 0, error };
     let now = cpcap::base::model::time::Time::parse("2026-11-27T00:00:00Z").unwrap();
     let (exit, stderr) = run_to(&root(), args, &mut stdout, now);
     (exit.code(), stdout.taken, stderr)
@@ -63,10 +59,7 @@ fn places(length: usize) -> Vec<usize> {
         (false, _) => 3,
     };
     let step = (length / count.max(1)).max(1);
-    (0..length)
-        .step_by(step)
-        .chain(length.checked_sub(1))
-        .collect()
+    (0..length).step_by(step).chain(length.checked_sub(1)).collect()
 }
 
 #[test]
@@ -182,8 +175,5 @@ fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
     let (status, output) = terminal.rsplit_once("\r\x1b[K").expect(&terminal);
     assert!(status.starts_with("\r\x1b[Ktable: working ("), "{status:?}");
     let expected = dir.run(&["table", "-f", "csv", "a.yaml"]).stdout;
-    assert_eq!(
-        output.replace('\r', ""),
-        expected.replace('\r', "").replace("a.yaml", "slow")
-    );
+    assert_eq!(output.replace('\r', ""), expected.replace('\r', "").replace("a.yaml", "slow"));
 }

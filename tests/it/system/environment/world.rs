@@ -11,10 +11,7 @@ use crate::common::{Dir, root, run_in, run_to};
 use crate::output::widths::COMMANDS;
 
 fn lines() -> impl Iterator<Item = &'static str> {
-    COMMANDS
-        .iter()
-        .map(|(_, line)| *line)
-        .chain(MORE.iter().copied())
+    COMMANDS.iter().map(|(_, line)| *line).chain(MORE.iter().copied())
 }
 
 /// Runs every command with `--now` at the earliest and latest representable time, and with a system
@@ -33,21 +30,12 @@ fn extreme_times() {
         if command.get_arguments().any(|arg| arg.get_id() == "now") {
             for now in ["0001-01-01T00:00:00Z", "9999-12-31T23:59:59Z"] {
                 let ran = run_in(&root(), &[&args[..], &["--now", now]].concat(), "", &[]);
-                assert!(
-                    !ran.stderr.contains("Usage"),
-                    "{line} --now {now}: {}",
-                    ran.stderr
-                );
+                assert!(!ran.stderr.contains("Usage"), "{line} --now {now}: {}", ran.stderr);
                 reads_well_all(&ran);
             }
             requested += 1;
         }
-        for now in [
-            Time::MIN,
-            Time::from_unix(i64::MIN),
-            Time::MAX,
-            Time::from_unix(i64::MAX),
-        ] {
+        for now in [Time::MIN, Time::from_unix(i64::MIN), Time::MAX, Time::from_unix(i64::MAX)] {
             let (_, stderr) = run_to(&root(), &args, &mut Vec::new(), now);
             reads_well(&stderr);
         }
@@ -99,9 +87,7 @@ fn a_terminal_without_a_size_has_80_columns() {
             if columns == 0 { 0 } else { 24 }
         );
         let mut command = Command::new("script");
-        command
-            .current_dir(dir.path())
-            .args(["-qec", &script, "/dev/null"]);
+        command.current_dir(dir.path()).args(["-qec", &script, "/dev/null"]);
         quiet_world(&mut command);
         command.env("TERM", "dumb");
         String::from_utf8_lossy(&command.output().unwrap().stdout).into_owned()

@@ -89,10 +89,7 @@ fn advisories_can_be_checked_offline() {
     let (passes, printed) = check("no-dependency-of-cpcap");
     assert!(passes, "{printed}");
     let (passes, printed) = check("memchr");
-    assert!(
-        !passes && printed.contains("error[vulnerability]: Made up"),
-        "{printed}"
-    );
+    assert!(!passes && printed.contains("error[vulnerability]: Made up"), "{printed}");
     // A stale database is rejected.
     let fetched = dir.path().join(database).join(".git/FETCH_HEAD");
     let fetched = std::fs::File::create(fetched).unwrap();

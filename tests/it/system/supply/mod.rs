@@ -28,11 +28,7 @@ fn json(text: &str) -> Value {
 #[track_caller]
 fn tool(name: &str) -> Command {
     let installed = root().join("target/tools/bin").join(name);
-    let program = if installed.exists() {
-        installed
-    } else {
-        PathBuf::from(name)
-    };
+    let program = if installed.exists() { installed } else { PathBuf::from(name) };
     let mut command = Command::new(program);
     command.current_dir(root());
     command
@@ -50,11 +46,7 @@ fn combined_output(output: &Output) -> String {
 #[track_caller]
 fn passed(command: &mut Command) -> Vec<u8> {
     let output = ran(command);
-    assert!(
-        output.status.success(),
-        "{command:?}\n{}",
-        combined_output(&output)
-    );
+    assert!(output.status.success(), "{command:?}\n{}", combined_output(&output));
     output.stdout
 }
 
@@ -62,10 +54,7 @@ fn passed(command: &mut Command) -> Vec<u8> {
 #[track_caller]
 fn package(args: &[&str]) -> String {
     let mut command = Command::new(root().join("tools/package"));
-    command
-        .args(args)
-        .env("CARGO_NET_OFFLINE", "true")
-        .env("SOURCE_DATE_EPOCH", "1800000000");
+    command.args(args).env("CARGO_NET_OFFLINE", "true").env("SOURCE_DATE_EPOCH", "1800000000");
     String::from_utf8(passed(&mut command)).unwrap()
 }
 
@@ -168,9 +157,7 @@ fn workflows_and_the_dockerfile_pass_their_linters() {
     let program = zizmor.get_program().to_owned();
     passed(zizmor.arg("."));
     let mut again = Command::new(program);
-    let output = ran(again
-        .args(["--offline", "--no-progress", "--color=never"])
-        .arg(dir.path()));
+    let output = ran(again.args(["--offline", "--no-progress", "--color=never"]).arg(dir.path()));
     assert!(
         combined_output(&output).contains("error[template-injection]"),
         "{}",
@@ -180,20 +167,14 @@ fn workflows_and_the_dockerfile_pass_their_linters() {
     passed(hadolint.arg("packages/Dockerfile"));
     dir.write("Dockerfile", "FROM rust\nRUN cd /tmp && sudo true\n");
     let output = ran(hadolint.arg(dir.path().join("Dockerfile")));
-    assert!(
-        combined_output(&output).contains("DL3004"),
-        "{}",
-        combined_output(&output)
-    );
+    assert!(combined_output(&output).contains("DL3004"), "{}", combined_output(&output));
 }
 
 /// The targets that the release workflow builds.
 fn built(workflow: &Value) -> Vec<&str> {
     let matrix = &workflow["jobs"]["build"]["strategy"]["matrix"]["include"];
     let entries = matrix.as_array().unwrap().iter();
-    entries
-        .map(|entry| entry["target"].as_str().unwrap())
-        .collect()
+    entries.map(|entry| entry["target"].as_str().unwrap()).collect()
 }
 
 /// The release targets are listed in three places.
@@ -210,10 +191,7 @@ fn dependencies_are_checked_for_every_release_target() {
     let krew = script.split_once("KREW = {").unwrap().1;
     let krew = krew.split_once('}').unwrap().0;
     let names = Regex::new(r#"(?m)^    "([^"]+)":"#).unwrap();
-    let krew: Vec<_> = names
-        .captures_iter(krew)
-        .map(|name| name[1].to_owned())
-        .collect();
+    let krew: Vec<_> = names.captures_iter(krew).map(|name| name[1].to_owned()).collect();
     assert_eq!(krew.len(), 5);
     assert!(krew.iter().all(|target| built.contains(&target.as_str())));
 }
@@ -237,19 +215,10 @@ fn running_and_testing_share_one_build() {
     let crates = |edges: &str| -> BTreeSet<String> {
         let mut cargo = Command::new(env!("CARGO"));
         cargo
-            .args([
-                "tree",
-                "--locked",
-                "--offline",
-                "--prefix=none",
-                "--format={p} {f}",
-                edges,
-            ])
+            .args(["tree", "--locked", "--offline", "--prefix=none", "--format={p} {f}", edges])
             .current_dir(root());
         let tree = String::from_utf8(passed(&mut cargo)).unwrap();
-        tree.lines()
-            .map(|line| line.trim_end_matches(" (*)").to_owned())
-            .collect()
+        tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
     };
     let (running, testing) = (crates("--edges=no-dev"), crates("--edges=normal,build,dev"));
     let rebuilt: Vec<_> = running.difference(&testing).collect();

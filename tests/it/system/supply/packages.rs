@@ -18,9 +18,7 @@ fn texts(value: &Value) -> Vec<&str> {
 
 /// Loads the CycloneDX schema or one of the two schemas that it references.
 fn schema(name: &str) -> Value {
-    let path = root().join(format!(
-        "testdata/cyclonedx/{name}.SNAPSHOT.schema.json.zst"
-    ));
+    let path = root().join(format!("testdata/cyclonedx/{name}.SNAPSHOT.schema.json.zst"));
     let file = std::fs::File::open(path).unwrap();
     serde_json::from_reader(ruzstd::decoding::StreamingDecoder::new(file).unwrap()).unwrap()
 }
@@ -33,10 +31,7 @@ fn linked() -> BTreeSet<(String, String)> {
     )
     .unwrap();
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    place
-        .captures_iter(&binary)
-        .map(|found| (text(&found[1]), text(&found[2])))
-        .collect()
+    place.captures_iter(&binary).map(|found| (text(&found[1]), text(&found[2]))).collect()
 }
 
 #[test]
@@ -54,29 +49,21 @@ fn the_bill_of_materials_lists_what_is_in_the_binary() {
         })
         .prepare()
         .unwrap();
-    let validator = jsonschema::options()
-        .with_registry(&registry)
-        .build(&schema("bom-1.5"))
-        .unwrap();
+    let validator =
+        jsonschema::options().with_registry(&registry).build(&schema("bom-1.5")).unwrap();
     if let Err(error) = validator.validate(&bom) {
         panic!("{}: {error}", error.instance_path());
     }
     let mut broken = bom.clone();
     broken["components"][0]["type"] = json!("crate");
-    assert!(
-        !validator.is_valid(&broken),
-        "the schema accepts an invalid document"
-    );
+    assert!(!validator.is_valid(&broken), "the schema accepts an invalid document");
 
     let components = names(&bom["components"]);
     let linked = linked();
     let missing: Vec<_> = linked.difference(&components).collect();
     assert!(missing.is_empty(), "in the binary alone: {missing:?}");
     assert!(linked.len() > 10, "{linked:?}");
-    assert!(
-        !text.contains(root().to_str().unwrap()),
-        "contains the checkout path"
-    );
+    assert!(!text.contains(root().to_str().unwrap()), "contains the checkout path");
     // Direct dependencies are listed. Those of tests are not, unless the binary uses them too.
     let metadata = metadata();
     let packages = metadata["packages"].as_array().unwrap();
@@ -140,25 +127,12 @@ fn every_linked_crate_has_its_licence_included() {
 }
 
 fn listed(archive: &Path) -> Vec<String> {
-    let module = if archive.extension().unwrap() == "gz" {
-        "tarfile"
-    } else {
-        "zipfile"
-    };
-    let output = passed(
-        Command::new("python3")
-            .args(["-m", module, "-l"])
-            .arg(archive),
-    );
+    let module = if archive.extension().unwrap() == "gz" { "tarfile" } else { "zipfile" };
+    let output = passed(Command::new("python3").args(["-m", module, "-l"]).arg(archive));
     String::from_utf8(output)
         .unwrap()
         .lines()
-        .map(|line| {
-            line.split_whitespace()
-                .next()
-                .unwrap_or_default()
-                .to_owned()
-        })
+        .map(|line| line.split_whitespace().next().unwrap_or_default().to_owned())
         .collect()
 }
 
@@ -184,11 +158,7 @@ fn archives_checksums_and_the_krew_manifest_agree() {
             assert_eq!(std::fs::read(&path).unwrap(), bytes, "two runs differ");
         }
         let listed = listed(&path);
-        let exe = if target.contains("windows") {
-            "cpcap.exe"
-        } else {
-            "cpcap"
-        };
+        let exe = if target.contains("windows") { "cpcap.exe" } else { "cpcap" };
         for file in [
             exe,
             "LICENSE",
@@ -202,19 +172,12 @@ fn archives_checksums_and_the_krew_manifest_agree() {
             let file = format!("cpcap-{target}/{file}");
             assert!(listed.contains(&file), "{file}: {listed:#?}");
         }
-        archives.insert(
-            path.file_name().unwrap().to_str().unwrap().to_owned(),
-            listed,
-        );
+        archives.insert(path.file_name().unwrap().to_str().unwrap().to_owned(), listed);
     }
 
     // The unpacked program runs.
     let archive = format!("cpcap-{TARGET}.tar.gz");
-    passed(
-        Command::new("tar")
-            .args(["-xzf", &archive])
-            .current_dir(&out),
-    );
+    passed(Command::new("tar").args(["-xzf", &archive]).current_dir(&out));
     let unpacked = out.join(format!("cpcap-{TARGET}"));
     let printed = passed(Command::new(unpacked.join("cpcap")).arg("hello"));
     assert_eq!(printed, b"hello\n");
@@ -265,14 +228,7 @@ fn the_wheel_installs_and_lints() {
     let binary = env!("CARGO_BIN_EXE_cpcap");
     passed(
         super::tool("maturin")
-            .args([
-                "build",
-                "--profile",
-                "dev",
-                "--compression-level",
-                "1",
-                "--out",
-            ])
+            .args(["build", "--profile", "dev", "--compression-level", "1", "--out"])
             .arg(dir.path()),
     );
     let venv = dir.path().join("venv");
@@ -297,16 +253,10 @@ fn the_wheel_installs_and_lints() {
     let installed = lint(&bin.join("cpcap"));
     assert_eq!(installed.0, Some(1), "{}", installed.1);
     assert_eq!(installed, lint(Path::new(binary)));
-    let show = passed(
-        Command::new(bin.join("pip"))
-            .args(["show", "--files", "cpcap"])
-            .env("PATH", &bin),
-    );
+    let show =
+        passed(Command::new(bin.join("pip")).args(["show", "--files", "cpcap"]).env("PATH", &bin));
     let show = String::from_utf8(show).unwrap();
-    for line in [
-        concat!("Version: ", env!("CARGO_PKG_VERSION")),
-        "licenses/LICENSE",
-    ] {
+    for line in [concat!("Version: ", env!("CARGO_PKG_VERSION")), "licenses/LICENSE"] {
         assert!(show.contains(line), "{line}\n{show}");
     }
 }
@@ -333,12 +283,7 @@ fn packaging_accepts_any_timestamp_and_reports_errors_in_one_line() {
         (["krew", "missing", "cpcap", "v1"], "1", "No such file"),
     ] {
         let output = run(&args, epoch);
-        assert_eq!(
-            output.status.code(),
-            Some(2),
-            "{args:?}: {}",
-            combined_output(&output)
-        );
+        assert_eq!(output.status.code(), Some(2), "{args:?}: {}", combined_output(&output));
         let text = String::from_utf8_lossy(&output.stderr);
         // Cargo may first report that it is waiting for a lock.
         let last = text.lines().last().unwrap_or_default();
@@ -367,20 +312,9 @@ fn release_wheels_are_reproducible_and_complete() {
     let script = "cargo generate-lockfile --offline && git init -q && git add . && \
                   git -c user.name=test -c user.email=test@example.com commit -qm release && \
                   tools/reproducible --keep out >&2 && ls out/cpcap-0.2.0rc1-*.whl";
-    let wheel = passed(
-        Command::new("bash")
-            .args(["-c", script])
-            .current_dir(dir.path()),
-    );
+    let wheel = passed(Command::new("bash").args(["-c", script]).current_dir(dir.path()));
     let contents = listed(&dir.path().join(String::from_utf8(wheel).unwrap().trim()));
-    for name in [
-        "scripts/cpcap",
-        "licenses/LICENSE-THIRD-PARTY.txt",
-        "sboms/cpcap.cdx.json",
-    ] {
-        assert!(
-            contents.iter().any(|path| path.ends_with(name)),
-            "{name}: {contents:?}"
-        );
+    for name in ["scripts/cpcap", "licenses/LICENSE-THIRD-PARTY.txt", "sboms/cpcap.cdx.json"] {
+        assert!(contents.iter().any(|path| path.ends_with(name)), "{name}: {contents:?}");
     }
 }

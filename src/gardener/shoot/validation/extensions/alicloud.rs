@@ -33,27 +33,20 @@ pub(super) static EXTENSION: Extension = Extension {
 
 /// The range that Alibaba Cloud uses for its own services.
 const RESERVED_RANGE: &str = "100.64.0.0/10";
-const VOLUME_NAME: StringFormat = StringFormat(
-    "at least 2 letters, digits and `_.:-`, starting with a letter",
-    |text| {
+const VOLUME_NAME: StringFormat =
+    StringFormat("at least 2 letters, digits and `_.:-`, starting with a letter", |text| {
         text.len() >= 2
             && text.starts_with(|c: char| c.is_ascii_alphabetic())
             && is_alphanumeric_or(text, "_.:-")
-    },
-);
+    });
 
-const POOL: &[CheckRow] = &[
-    row(&["dataVolumes[].type"], NotEmpty),
-    row(&["dataVolumes[].name"], Format(VOLUME_NAME)),
-];
+const POOL: &[CheckRow] =
+    &[row(&["dataVolumes[].type"], NotEmpty), row(&["dataVolumes[].name"], Format(VOLUME_NAME))];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
     let collector = context.collector;
     let crashes = shared::uses_calico(context) && shared::crashes_on_overlay(context);
-    let Some(configs) = extension
-        .decode_provider_configs(context)
-        .filter(|_| !crashes)
-    else {
+    let Some(configs) = extension.decode_provider_configs(context).filter(|_| !crashes) else {
         return true;
     };
     let run_stage = |checks: &[shared::ProviderCheck]| {
@@ -70,11 +63,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     run_stage(&[shared::validate_pool_updates]);
     run_stage(&[validate_range_update]);
     run_infrastructure_stage(&[validate_vpc, validate_zones, validate_existing_vswitches]);
-    run_stage(&[
-        shared::require_pool_zones,
-        validate_volumes,
-        shared::validate_pool_subnets,
-    ]);
+    run_stage(&[shared::require_pool_zones, validate_volumes, shared::validate_pool_subnets]);
     run_stage(&[shared::validate_cloud_controller]);
     if context.request.is_create {
         run_stage(&[shared::require_node_range, validate_reserved_range]);
@@ -156,9 +145,7 @@ fn validate_nat_gateway(zone: ShootField<'_>) {
         if let Some(gateway) = zone.find("natGateway")
             && gateway.get("eipAllocationID").is_empty()
         {
-            gateway
-                .required("must set `eipAllocationID`")
-                .error_type(Invalid);
+            gateway.required("must set `eipAllocationID`").error_type(Invalid);
         }
     });
 }
@@ -173,11 +160,7 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
 fn validate_reserved_range(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     let reserved = Cidr::parse(RESERVED_RANGE);
     for range in [&context.nodes, &context.pods, &context.services] {
-        if range
-            .cidr
-            .zip(reserved)
-            .is_some_and(|(cidr, reserved)| cidr.overlaps(reserved))
-        {
+        if range.cidr.zip(reserved).is_some_and(|(cidr, reserved)| cidr.overlaps(reserved)) {
             let predicate = format!("overlaps {RESERVED_RANGE}, which Alibaba Cloud reserves");
             range.field.invalid(Network, predicate);
         }
@@ -218,10 +201,7 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
     }
     for (zone, previous) in zones.items().zip(old_zones.items()) {
         // Whether the ID itself may change depends on the cloud account.
-        if reject_switch(
-            zone.get("workersVSwitchID"),
-            previous.get("workersVSwitchID"),
-        ) {
+        if reject_switch(zone.get("workersVSwitchID"), previous.get("workersVSwitchID")) {
             continue;
         }
         // The range may move from the legacy `worker` to `workers`.
@@ -231,11 +211,7 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
         let pairs: &[_] = if is_moved {
             &[("name", "name"), ("workers", "worker")]
         } else {
-            &[
-                ("name", "name"),
-                ("workers", "workers"),
-                ("worker", "worker"),
-            ]
+            &[("name", "name"), ("workers", "workers"), ("worker", "worker")]
         };
         for (name, old_name) in pairs {
             let (field, old_field) = (zone.get(name), previous.get(old_name));
@@ -249,9 +225,6 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
 
 fn validate_range_update(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     let Some(old) = &context.old else { return };
-    context
-        .new
-        .networking
-        .require_unchanged_once_set(old.networking, &["nodes"]);
+    context.new.networking.require_unchanged_once_set(old.networking, &["nodes"]);
     context.require_unchanged_ranges(old);
 }

@@ -23,10 +23,10 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-const IPAM_RANGE: StringFormat = StringFormat(
-    "`usePodCidr`, or a CIDR in canonical form such as `192.0.2.0/24`",
-    |text| text.eq_ignore_ascii_case("usePodCidr") || CANONICAL_CIDR.accepts(text),
-);
+const IPAM_RANGE: StringFormat =
+    StringFormat("`usePodCidr`, or a CIDR in canonical form such as `192.0.2.0/24`", |text| {
+        text.eq_ignore_ascii_case("usePodCidr") || CANONICAL_CIDR.accepts(text)
+    });
 const DETECTION_METHOD: StringFormat = StringFormat(
     "`first-found`, `kubernetes-internal-ip`, `cidr=CIDR`, `can-reach=HOST`, `interface=REGEX` or \
      `skip-interface=REGEX`",
@@ -49,40 +49,21 @@ const NETWORK_CONFIG: &[CheckRow] = &[
     row(&["ipam.type"], EmptyOrOneOf(&["host-local", "calico-ipam"])).error_type(Invalid),
     row(&["ipam.cidr"], Format(IPAM_RANGE)),
     row(&["ipv4.pool", "ipv6.pool"], OneOf(&["ipip", "vxlan"])).error_type(Invalid),
-    row(
-        &["ipv4.mode", "ipv6.mode", "ipip"],
-        OneOf(&["Always", "Never", "CrossSubnet", "Off"]),
-    )
-    .error_type(Invalid),
+    row(&["ipv4.mode", "ipv6.mode", "ipip"], OneOf(&["Always", "Never", "CrossSubnet", "Off"]))
+        .error_type(Invalid),
     row(&["ipv4", "ipv6"], Custom(validate_vxlan_mode)),
-    row(
-        &["ipv4.autoDetectionMethod", "ipv6.autoDetectionMethod"],
-        EmptyOr(DETECTION_METHOD),
-    ),
+    row(&["ipv4.autoDetectionMethod", "ipv6.autoDetectionMethod"], EmptyOr(DETECTION_METHOD)),
     row(&["ipAutodetectionMethod"], Format(DETECTION_METHOD)).reported_as("ipAutoDetectionMethod"),
     row(&["vethMTU"], Format(MTU)),
-    row(
-        &["autoScaling.mode"],
-        OneOf(&["cluster-proportional", "vpa", "static"]),
-    )
-    .even_if_unset()
-    .error_type(Invalid),
+    row(&["autoScaling.mode"], OneOf(&["cluster-proportional", "vpa", "static"]))
+        .even_if_unset()
+        .error_type(Invalid),
     row(
         &["autoScaling.resources.node", "autoScaling.resources.typha"],
         Custom(validate_resource_names),
     ),
-    row(
-        &[
-            "autoScaling.resources.node.*",
-            "autoScaling.resources.typha.*",
-        ],
-        Amount(Above("0")),
-    ),
-    row(
-        &["serviceLoopPrevention"],
-        OneOf(&["Disabled", "Drop", "Reject"]),
-    )
-    .error_type(Invalid),
+    row(&["autoScaling.resources.node.*", "autoScaling.resources.typha.*"], Amount(Above("0"))),
+    row(&["serviceLoopPrevention"], OneOf(&["Disabled", "Drop", "Reject"])).error_type(Invalid),
 ];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
@@ -99,14 +80,9 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     context.collector.stop_on_error();
     let proxy = context.new.kubernetes.get("kubeProxy.enabled");
     if proxy.is_false() && !config.get("ebpfDataplane.enabled").is_true() {
-        proxy
-            .forbidden(
-                Conflict,
-                "must not be false unless Calico uses its eBPF data plane",
-            )
-            .help(
-                "set `networking.providerConfig.ebpfDataplane.enabled: true`, or enable kube-proxy",
-            );
+        proxy.forbidden(Conflict, "must not be false unless Calico uses its eBPF data plane").help(
+            "set `networking.providerConfig.ebpfDataplane.enabled: true`, or enable kube-proxy",
+        );
     }
     false
 }

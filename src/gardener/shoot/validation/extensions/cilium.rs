@@ -20,13 +20,11 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-const DEVICE: StringFormat = StringFormat(
-    "a device name of 1 to 15 bytes without slashes or whitespace",
-    |text| {
+const DEVICE: StringFormat =
+    StringFormat("a device name of 1 to 15 bytes without slashes or whitespace", |text| {
         (1..=15).contains(&text.len())
             && !text.contains(|c: char| c == '/' || c.is_ascii_whitespace())
-    },
-);
+    });
 
 const NETWORK_CONFIG: &[CheckRow] = &[
     row(&["tunnel"], OneOf(&["vxlan", "geneve", "disabled"])).error_type(Invalid),

@@ -88,10 +88,9 @@ impl Reaction {
             Self::FailLater => warn(report, RECONCILIATION_FAILS),
             Self::MutatorDenies => collector.report_in(ValidationPhase::ProviderMutation, report),
             Self::Deny => collector.isolate(report),
-            Self::Fail(error_type) => collector
-                .isolate(report)
-                .error_type(error_type)
-                .reported_as(config),
+            Self::Fail(error_type) => {
+                collector.isolate(report).error_type(error_type).reported_as(config)
+            }
         };
         violation.is_reported() && self.is_rejection()
     }
@@ -183,18 +182,12 @@ impl Extension {
         &'static self,
         context: &ValidationContext<'a, '_>,
     ) -> ProviderConfigs<'a> {
-        let stored = context
-            .old
-            .as_ref()
-            .or(context.request.is_stored.then_some(&context.new));
+        let stored = context.old.as_ref().or(context.request.is_stored.then_some(&context.new));
         let [old_infrastructure, old_control_plane] = PROVIDER_SECTIONS.map(|section| {
             context.collector.isolate(|| {
                 stored?.provider.find(section.field()).filter(|old| {
                     context.old.is_none()
-                        || self
-                            .find_problems(section, *old)
-                            .iter()
-                            .all(is_unknown_field)
+                        || self.find_problems(section, *old).iter().all(is_unknown_field)
                 })
             })
         });
@@ -224,9 +217,7 @@ impl Extension {
     ) -> Option<ShootField<'a>> {
         let config = context.new.networking.get("providerConfig");
         let replaced = Self::for_provider(context).and_then(|provider| {
-            context
-                .collector
-                .isolate(|| (provider.replaced_network_field)(config))
+            context.collector.isolate(|| (provider.replaced_network_field)(config))
         });
         self.decoder(ConfigSection::Network)
             .is_none_or(|decoder| self.decode_with(decoder, config, replaced))
@@ -235,8 +226,7 @@ impl Extension {
 
     /// Reports the mistakes in a configuration, and returns whether the extension accepts it.
     pub(super) fn decode(&self, section: ConfigSection, config: ShootField<'_>) -> bool {
-        self.decoder(section)
-            .is_none_or(|decoder| self.decode_with(decoder, config, None))
+        self.decoder(section).is_none_or(|decoder| self.decode_with(decoder, config, None))
     }
 
     /// Whether a strict decoder that infers the kind accepts a configuration. Reports nothing.
@@ -350,12 +340,8 @@ impl Extension {
         config: ShootField<'_>,
         problem: &ShapeProblem,
     ) -> Option<UnknownField> {
-        let problem = ShapeProblem {
-            field: config.path().join(&problem.field),
-            ..problem.clone()
-        };
-        self.decoded_section(section, config.path())?
-            .to_unknown_field(&problem)
+        let problem = ShapeProblem { field: config.path().join(&problem.field), ..problem.clone() };
+        self.decoded_section(section, config.path())?.to_unknown_field(&problem)
     }
 
     /// The required value of `kind` or `apiVersion`.
@@ -384,9 +370,7 @@ impl Extension {
 /// The names of the header fields that a configuration omits.
 pub(super) fn find_missing_header(config: ShootField<'_>) -> impl Iterator<Item = &'static str> {
     let can_have_header = matches!(config.read().value(), NodeValue::Mapping | NodeValue::Null);
-    HEADER
-        .into_iter()
-        .filter(move |name| can_have_header && config.get(name).is_empty())
+    HEADER.into_iter().filter(move |name| can_have_header && config.get(name).is_empty())
 }
 
 fn can_infer(config: ShootField<'_>, header_field: &str) -> bool {
@@ -413,9 +397,7 @@ fn report_problem<'a>(
             suggestion = unknown
                 .filter(|_| !crowd && moved.is_none())
                 .and_then(|field| near(name, field.known_siblings()));
-            let advice = suggestion
-                .map(|name| format!("did you mean `{name}`?"))
-                .or(moved);
+            let advice = suggestion.map(|name| format!("did you mean `{name}`?")).or(moved);
             let workaround =
                 unknown.and_then(|field| config.collector.fields.describe_workaround(field));
             if workaround.is_some() {
@@ -437,11 +419,8 @@ fn report_problem<'a>(
         ShapeKind::Duration(_) => "must be a duration such as `10m` or `168h`; days are not a unit",
         ShapeKind::Quantity(_) => describe_type(ExpectedType::Quantity),
     };
-    let subject = if problem.field.is_root() {
-        "it".to_owned()
-    } else {
-        format!("`{}`", problem.field)
-    };
+    let subject =
+        if problem.field.is_root() { "it".to_owned() } else { format!("`{}`", problem.field) };
     let predicate = format!("cannot be decoded: {subject} {reason}{release}");
     config
         .flag(UndecodableConfig, predicate)
@@ -457,14 +436,8 @@ fn report_problem<'a>(
 fn describe_move(field: &UnknownField) -> Option<String> {
     let extension = field.section.extension.and_then(Extension::find_provider)?;
     let path = FieldPath::of(field.path.below(&field.section.path)?);
-    let moved = extension
-        .moved_fields
-        .iter()
-        .find(|moved| path == moved.old)?;
-    Some(format!(
-        "move it to `{}`, where it is since {}",
-        moved.new, moved.since
-    ))
+    let moved = extension.moved_fields.iter().find(|moved| path == moved.old)?;
+    Some(format!("move it to `{}`, where it is since {}", moved.new, moved.since))
 }
 
 fn describe_type(expected: ExpectedType) -> &'static str {

@@ -50,6 +50,5 @@ pub(super) fn reject_switch(new: ShootField<'_>, old: ShootField<'_>) -> bool {
 
 /// Requires that the fields at `paths` keep their values.
 pub(super) fn require_unchanged(new: ShootField<'_>, old: ShootField<'_>, paths: &[&'static str]) {
-    new.collector
-        .report_untyped(|| new.require_unchanged(old, paths));
+    new.collector.report_untyped(|| new.require_unchanged(old, paths));
 }

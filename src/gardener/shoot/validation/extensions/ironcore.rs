@@ -12,9 +12,7 @@ use crate::gardener::shoot::validation::violation::ValidationPhase;
 use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
 
 const fn build_decoder(section: ConfigSection) -> ConfigDecoder {
-    ConfigDecoder::strict(section, Deny)
-        .if_unset(Warn)
-        .without_header(Warn)
+    ConfigDecoder::strict(section, Deny).if_unset(Warn).without_header(Warn)
 }
 
 pub(super) static EXTENSION: Extension = Extension {
@@ -87,9 +85,7 @@ fn require_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>)
 fn validate_network_update(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     if let Some(old) = configs.old_infrastructure {
         context.collector.report_in(ValidationPhase::Warning, || {
-            configs
-                .infrastructure
-                .require_unchanged(old, &["networkRef"]);
+            configs.infrastructure.require_unchanged(old, &["networkRef"]);
         });
     }
 }

@@ -41,10 +41,7 @@ const IP_ADDRESS: StringFormat =
 /// What the mutator needs to decode the section and find its partition.
 const MUTATOR: &[CheckRow] = &[
     row(&["partitionID"], NotEmpty),
-    row(
-        &["firewall.rateLimits[].rateLimit"],
-        Number(Between("0", "4294967295")),
-    ),
+    row(&["firewall.rateLimits[].rateLimit"], Number(Between("0", "4294967295"))),
 ];
 const INFRASTRUCTURE: &[CheckRow] = &[row(&["projectID", "firewall.networks[]"], NotEmpty)];
 
@@ -63,10 +60,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
 /// Returns whether the mutator decodes `infrastructureConfig` and finds its partition.
 fn run_mutator(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
     let (collector, config) = (context.collector, configs.infrastructure);
-    if !configs
-        .extension
-        .decode(ConfigSection::Infrastructure, config)
-    {
+    if !configs.extension.decode(ConfigSection::Infrastructure, config) {
         return false;
     }
     let errors = collector.count();
@@ -106,10 +100,7 @@ fn validate_configs(context: &ValidationContext<'_, '_>, configs: &ProviderConfi
     if context.old.is_some() {
         check_against_profile();
     }
-    if configs
-        .extension
-        .decode(ConfigSection::ControlPlane, configs.control_plane)
-    {
+    if configs.extension.decode(ConfigSection::ControlPlane, configs.control_plane) {
         run_checks(context, configs, &[validate_network_access]);
     }
     collector.stop_on_error();
@@ -125,11 +116,7 @@ fn find_partition<'a>(
 
 fn require_header(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let config = configs.infrastructure;
-    let reported = if context.old.is_some() {
-        context.new.provider
-    } else {
-        config
-    };
+    let reported = if context.old.is_some() { context.new.provider } else { config };
     for name in find_missing_header(config) {
         configs
             .extension
@@ -215,15 +202,10 @@ fn validate_firewall_rules(_: &ValidationContext<'_, '_>, configs: &ProviderConf
             }
             let addresses = rule.get("ips");
             if list == "egressRules" && addresses.is_empty() {
-                addresses
-                    .required("must list at least one address")
-                    .reported_as(reported());
+                addresses.required("must list at least one address").reported_as(reported());
             }
             for address in addresses.items() {
-                IP_ADDRESS
-                    .check(address)
-                    .error_type(Required)
-                    .reported_as(reported());
+                IP_ADDRESS.check(address).error_type(Required).reported_as(reported());
             }
         }
     }
@@ -247,14 +229,8 @@ fn validate_network_access(context: &ValidationContext<'_, '_>, configs: &Provid
     let isolation = configs
         .control_plane
         .path()
-        .field(&format!(
-            "metalControlPlanes[{}]",
-            partition.control_plane_name
-        ))
+        .field(&format!("metalControlPlanes[{}]", partition.control_plane_name))
         .field(&format!("partitions[{}]", partition.name))
         .field("networkIsolation");
-    access
-        .invalid(Conflict, predicate)
-        .error_type(Required)
-        .reported_as(isolation);
+    access.invalid(Conflict, predicate).error_type(Required).reported_as(isolation);
 }

@@ -110,29 +110,21 @@ impl Extension {
         section: ConfigSection,
         path: FieldPath,
     ) -> Option<DecodedSection> {
-        Some(DecodedSection {
-            path,
-            schema: self.schema(section)?,
-            extension: Some(self.name),
-        })
+        Some(DecodedSection { path, schema: self.schema(section)?, extension: Some(self.name) })
     }
 
     /// Whether an unknown field in a configuration is an error rather than a warning.
     pub(crate) fn rejects_unknown_fields(&self, section: ConfigSection) -> bool {
-        self.decoder(section)
-            .is_some_and(|decoder| decoder.unknown_field.is_rejection())
+        self.decoder(section).is_some_and(|decoder| decoder.unknown_field.is_rejection())
     }
 
     /// Whether a configuration has no header, and may have any field, in any case.
     pub(crate) fn reads_plain_json(&self, section: ConfigSection) -> bool {
-        self.decoder(section)
-            .is_some_and(|decoder| decoder.is_plain_json)
+        self.decoder(section).is_some_and(|decoder| decoder.is_plain_json)
     }
 
     fn decoder(&self, section: ConfigSection) -> Option<&'static ConfigDecoder> {
-        self.decoders
-            .iter()
-            .find(|decoder| decoder.section == section)
+        self.decoders.iter().find(|decoder| decoder.section == section)
     }
 
     fn run(&'static self, context: &ValidationContext<'_, '_>) -> bool {
@@ -180,8 +172,5 @@ pub fn shoot_config_types(provider: &str) -> Option<[ShootConfigType; 2]> {
             schema: extension.schema(section)?,
         })
     };
-    Some([
-        describe(ConfigSection::Infrastructure)?,
-        describe(ConfigSection::ControlPlane)?,
-    ])
+    Some([describe(ConfigSection::Infrastructure)?, describe(ConfigSection::ControlPlane)?])
 }

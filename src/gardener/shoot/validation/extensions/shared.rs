@@ -21,18 +21,11 @@ use crate::gardener::shoot::validation::violation::ViolationKind::{
 };
 
 /// The row for the `nodeTemplate` of a `WorkerConfig`.
-pub(super) const NODE_TEMPLATE: CheckRow = row(
-    &["nodeTemplate"],
-    Custom(|template| check_rows(template, CAPACITIES)),
-);
+pub(super) const NODE_TEMPLATE: CheckRow =
+    row(&["nodeTemplate"], Custom(|template| check_rows(template, CAPACITIES)));
 const CAPACITIES: &[CheckRow] = &[
     row(
-        &[
-            "capacity.cpu",
-            "capacity.gpu",
-            "capacity.memory",
-            "virtualCapacity.*",
-        ],
+        &["capacity.cpu", "capacity.gpu", "capacity.memory", "virtualCapacity.*"],
         Amount(AtLeast("0")),
     ),
     row(&["virtualCapacity.*"], Custom(require_whole_amount)),
@@ -68,9 +61,8 @@ pub(super) fn validate_worker_configs(
 
 fn require_whole_amount(amount: ShootField<'_>) {
     let is_fractional = |quantity: Quantity| {
-        let rounded = quantity
-            .whole_units()
-            .and_then(|units| Quantity::parse(&units.to_string()).ok());
+        let rounded =
+            quantity.whole_units().and_then(|units| Quantity::parse(&units.to_string()).ok());
         rounded.is_some_and(|rounded| rounded.cmp(&quantity).is_ne())
     };
     if amount.read().quantity().value.is_some_and(is_fractional) {
@@ -88,9 +80,7 @@ pub(super) fn index_by_name(list: ShootField<'_>) -> HashMap<&str, ShootField<'_
 }
 
 pub(super) fn uses_calico(context: &ValidationContext<'_, '_>) -> bool {
-    context
-        .collector
-        .isolate(|| context.new.networking.get("type").text() == "calico")
+    context.collector.isolate(|| context.new.networking.get("type").text() == "calico")
 }
 
 /// Reports an `overlay` without a boolean `enabled`, on which several webhooks crash.
@@ -99,18 +89,14 @@ pub(super) fn validate_overlay_switch(context: &ValidationContext<'_, '_>) -> bo
     let enabled = overlay.get("enabled");
     overlay.read().value() == NodeValue::Mapping
         && enabled.read().boolean().is_none()
-        && enabled
-            .flag(UndecodableConfig, "must be set to true or false")
-            .is_reported()
+        && enabled.flag(UndecodableConfig, "must be set to true or false").is_reported()
 }
 
 /// Like [`validate_overlay_switch`], for an extension whose mutator reads the overlay.
 pub(super) fn crashes_on_overlay(context: &ValidationContext<'_, '_>) -> bool {
     context
         .collector
-        .report_in(ValidationPhase::ProviderMutation, || {
-            validate_overlay_switch(context)
-        })
+        .report_in(ValidationPhase::ProviderMutation, || validate_overlay_switch(context))
 }
 
 /// Decodes the configurations of an extension whose mutator always reads the overlay.
@@ -119,9 +105,7 @@ pub(super) fn decode_with_overlay<'a>(
     extension: &'static Extension,
 ) -> Option<ProviderConfigs<'a>> {
     let crashes = crashes_on_overlay(context);
-    extension
-        .decode_provider_configs(context)
-        .filter(|_| !crashes)
+    extension.decode_provider_configs(context).filter(|_| !crashes)
 }
 
 /// For a mutator that overwrites `snatToUpstreamDNS` unless the overlay is enabled.
@@ -164,10 +148,7 @@ pub(super) fn validate_ipv6_overlay(context: &ValidationContext<'_, '_>, _: &Pro
     let networking = context.new.networking;
     let help = "set `networking.providerConfig.overlay.enabled: false`";
     // The mutator disables the overlay on create, and copies the stored setting on update.
-    match networking
-        .find(OVERLAY)
-        .or_else(|| context.old.as_ref()?.networking.find(OVERLAY))
-    {
+    match networking.find(OVERLAY).or_else(|| context.old.as_ref()?.networking.find(OVERLAY)) {
         Some(overlay) if overlay.get("enabled").is_true() => {
             networking
                 .get(OVERLAY)
@@ -194,11 +175,7 @@ pub(super) fn require_pool_zones(context: &ValidationContext<'_, '_>, _: &Provid
 }
 
 pub(super) fn require_root_volume(volume: ShootField<'_>) {
-    let required = if volume.is_set() {
-        volume.get("type")
-    } else {
-        volume
-    };
+    let required = if volume.is_set() { volume.get("type") } else { volume };
     if !required.is_set() {
         required.required("is required by the provider");
     }
@@ -207,10 +184,7 @@ pub(super) fn require_root_volume(volume: ShootField<'_>) {
 pub(super) fn validate_data_volumes(volumes: ShootField<'_>, limit: usize) {
     if volumes.items().len() > limit {
         volumes
-            .invalid(
-                TooManyVolumes,
-                format!("must not have more than {limit} entries"),
-            )
+            .invalid(TooManyVolumes, format!("must not have more than {limit} entries"))
             .error_type(TooLong);
     }
     for volume in volumes.items().filter(|volume| !volume.has("type")) {
@@ -226,12 +200,9 @@ pub(super) fn require_subnets(
 ) {
     for zone in context.new.pool_fields("zones").flat_map(ShootField::items) {
         if !zone.is_unknown() && !configured.contains(zone.text()) {
-            zone.invalid(
-                ZoneWithoutSubnet,
-                format!("is `{}`, which has no subnet", zone.text()),
-            )
-            .related(subnets, "the configured zones")
-            .help("append the zone to `infrastructureConfig.networks.zones`");
+            zone.invalid(ZoneWithoutSubnet, format!("is `{}`, which has no subnet", zone.text()))
+                .related(subnets, "the configured zones")
+                .help("append the zone to `infrastructureConfig.networks.zones`");
         }
     }
 }
@@ -252,29 +223,19 @@ pub(super) fn require_profile_zone<'a>(
     field: ShootField<'a>,
     name: &str,
 ) -> ViolationHandle<'a> {
-    let region = context
-        .profile
-        .and_then(|profile| profile.region(*context.new.defaulted.region));
+    let region = context.profile.and_then(|profile| profile.region(*context.new.defaulted.region));
     let Some(region) = region.filter(|region| region.zones.iter().all(|zone| *zone.name != name))
     else {
         return ViolationHandle::default();
     };
-    let available: Vec<_> = region
-        .zones
-        .iter()
-        .map(|zone| *zone.name)
-        .take(20)
-        .collect();
+    let available: Vec<_> = region.zones.iter().map(|zone| *zone.name).take(20).collect();
     let help = if available.is_empty() {
         "the profile lists no zones for this region".to_owned()
     } else {
         format!("available zones: {}", available.join(", "))
     };
     field
-        .invalid(
-            UnknownZone,
-            format!("is `{name}`, which is not in region `{}`", *region.name),
-        )
+        .invalid(UnknownZone, format!("is `{name}`, which is not in region `{}`", *region.name))
         .error_type(NotSupported)
         .help(help)
 }
@@ -284,18 +245,9 @@ pub(super) fn validate_cluster_ranges(
     context: &ValidationContext<'_, '_>,
     network: &CidrField<'_>,
 ) {
-    context
-        .nodes
-        .require_within(network)
-        .reported_as("networking.nodes");
-    context
-        .pods
-        .require_disjoint(network)
-        .reported_as("networking.pods");
-    context
-        .services
-        .require_disjoint(network)
-        .reported_as("networking.services");
+    context.nodes.require_within(network).reported_as("networking.nodes");
+    context.pods.require_disjoint(network).reported_as("networking.pods");
+    context.services.require_disjoint(network).reported_as("networking.services");
 }
 
 pub(super) fn validate_subnet(context: &ValidationContext<'_, '_>, subnet: &CidrField<'_>) {
@@ -307,11 +259,7 @@ pub(super) fn validate_subnet(context: &ValidationContext<'_, '_>, subnet: &Cidr
 /// `networks.workers`, or the legacy `networks.worker` if only that is set.
 pub(super) fn worker_range(networks: ShootField<'_>) -> CidrField<'_> {
     let (current, legacy) = (networks.get("workers"), networks.get("worker"));
-    CidrField::new(if current.is_empty() && !legacy.is_empty() {
-        legacy
-    } else {
-        current
-    })
+    CidrField::new(if current.is_empty() && !legacy.is_empty() { legacy } else { current })
 }
 
 pub(super) fn validate_worker_range(
@@ -335,16 +283,9 @@ pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &Pro
             continue;
         };
         let (zones, old_zones) = (pool.get("zones"), previous.get("zones"));
-        if !zones
-            .texts()
-            .take(old_zones.items().len())
-            .eq(old_zones.texts())
-        {
+        if !zones.texts().take(old_zones.items().len()).eq(old_zones.texts()) {
             zones
-                .invalid(
-                    Immutable,
-                    "can only be appended to; zones cannot be removed or reordered",
-                )
+                .invalid(Immutable, "can only be appended to; zones cannot be removed or reordered")
                 .related(old_zones, "previous value")
                 .help(
                     "to leave a zone, add a new pool first, and remove this one in a later change",
@@ -360,9 +301,7 @@ pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &Pro
         // The webhooks compare the JSON, so even a zero value differs from an omitted one.
         let [config, old_config] = [pool, *previous].map(|pool| pool.get("providerConfig"));
         if config.to_json() != old_config.to_json() {
-            config
-                .invalid(Immutable, IN_PLACE)
-                .related(old_config, "previous value");
+            config.invalid(Immutable, IN_PLACE).related(old_config, "previous value");
         }
     }
 }

@@ -40,11 +40,8 @@ const CONTROL_PLANE: &[CheckRow] = &[
         EmptyOrOneOf(&["stackit", "openstack"]),
     )
     .error_type(Invalid),
-    row(
-        &["storage.csi.compatibilityMode"],
-        EmptyOrOneOf(&["default", "compat", "compatblock"]),
-    )
-    .error_type(Invalid),
+    row(&["storage.csi.compatibilityMode"], EmptyOrOneOf(&["default", "compat", "compatblock"]))
+        .error_type(Invalid),
     row(&["storage.csi"], Custom(validate_compatibility_mode)),
     row(&["applicationLoadBalancer"], Custom(validate_load_balancer)),
 ];
@@ -80,9 +77,7 @@ fn decode_old_configs(context: &ValidationContext<'_, '_>, configs: &ProviderCon
         let stored = old.provider.get(section.field());
         let problems = configs.extension.find_problems(section, stored);
         let is_rejected = |problem: &&ShapeProblem| {
-            let field = configs
-                .extension
-                .locate_unknown_field(section, stored, problem);
+            let field = configs.extension.locate_unknown_field(section, stored, problem);
             field.is_some_and(|field| match context.collector.fields.classify(&field) {
                 FieldStanding::Confirmed | FieldStanding::MaybeNewer => false,
                 // An update that removes the field suggests that it was a mistake.
@@ -128,10 +123,7 @@ fn validate_networks(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_
     if let Some(subnet) = configs.infrastructure.find("floatingPoolSubnetName")
         && !networks.get("router.id").is_empty()
     {
-        subnet.invalid(
-            Conflict,
-            "must not be set together with `networks.router.id`",
-        );
+        subnet.invalid(Conflict, "must not be set together with `networks.router.id`");
     }
 }
 
@@ -147,9 +139,7 @@ fn validate_compatibility_mode(driver: ShootField<'_>) {
 fn validate_load_balancer(balancer: ShootField<'_>) {
     let enabled = balancer.get("enabled");
     if enabled.is_true() && !balancer.get("ingress.enabled").is_true() {
-        enabled
-            .invalid(Conflict, "requires `ingress.enabled: true`")
-            .reported_as("spec");
+        enabled.invalid(Conflict, "requires `ingress.enabled: true`").reported_as("spec");
     }
 }
 

@@ -12,10 +12,7 @@ use crate::gardener::shoot::validation::violation::ViolationKind::{OutOfRange, U
 const POD_SECURITY_LEVELS: [&str; 3] = ["privileged", "baseline", "restricted"];
 const POD_SECURITY_DEFAULTS: &[CheckRow] = &[
     row(&["enforce", "audit", "warn"], Custom(flag_level)),
-    row(
-        &["enforce-version", "audit-version", "warn-version"],
-        Custom(flag_version),
-    ),
+    row(&["enforce-version", "audit-version", "warn-version"], Custom(flag_version)),
 ];
 
 pub(super) fn check_minimums(context: &ValidationContext<'_, '_>) {
@@ -24,10 +21,7 @@ pub(super) fn check_minimums(context: &ValidationContext<'_, '_>) {
     if kubernetes.read().has_others(&["version"])
         && !context.has_behavior(Behavior::WholeResourceAmounts)
     {
-        check_rows(
-            kubernetes,
-            &[row(MINIMUM_RESOURCES, Custom(flag_fractions))],
-        );
+        check_rows(kubernetes, &[row(MINIMUM_RESOURCES, Custom(flag_fractions))]);
     }
 }
 
@@ -58,27 +52,16 @@ pub(super) fn check_pod_security(context: &ValidationContext<'_, '_>) {
 
 fn flag_level(field: ShootField<'_>) {
     if !POD_SECURITY_LEVELS.contains(&field.text()) {
-        flag_default(
-            field,
-            "level",
-            "use `privileged`, `baseline` or `restricted`",
-        );
+        flag_default(field, "level", "use `privileged`, `baseline` or `restricted`");
     }
 }
 
 fn flag_version(field: ShootField<'_>) {
-    let is_minor = |minor: &str| {
-        minor
-            .parse::<u32>()
-            .is_ok_and(|number| number.to_string() == minor)
-    };
+    let is_minor =
+        |minor: &str| minor.parse::<u32>().is_ok_and(|number| number.to_string() == minor);
     let text = field.text();
     if text != "latest" && !text.strip_prefix("v1.").is_some_and(is_minor) {
-        flag_default(
-            field,
-            "version",
-            "use `latest`, or a minor version such as `v1.33`",
-        );
+        flag_default(field, "version", "use `latest`, or a minor version such as `v1.33`");
     }
 }
 

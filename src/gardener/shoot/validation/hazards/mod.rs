@@ -20,12 +20,8 @@ pub(crate) enum HazardKind {
 
 impl HazardKind {
     /// Most harmful first.
-    pub(crate) const ALL: [Self; 4] = [
-        FailingNodes,
-        FailingReconciliation,
-        UnusableRange,
-        SkippedRotation,
-    ];
+    pub(crate) const ALL: [Self; 4] =
+        [FailingNodes, FailingReconciliation, UnusableRange, SkippedRotation];
 }
 
 /// A harmful setting. It never affects admission.

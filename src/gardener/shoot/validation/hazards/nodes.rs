@@ -28,16 +28,10 @@ pub(super) fn check_reservations(context: &ValidationContext<'_, '_>) {
         return;
     };
     let resources: [(_, _, CapacityOf); 2] = [
-        (
-            "kubelet.kubeReserved.cpu",
-            &kubelet.reserved_cpu,
-            |machine| machine.cpu.value.as_ref(),
-        ),
-        (
-            "kubelet.kubeReserved.memory",
-            &kubelet.reserved_memory,
-            |machine| machine.memory.value.as_ref(),
-        ),
+        ("kubelet.kubeReserved.cpu", &kubelet.reserved_cpu, |machine| machine.cpu.value.as_ref()),
+        ("kubelet.kubeReserved.memory", &kubelet.reserved_memory, |machine| {
+            machine.memory.value.as_ref()
+        }),
     ];
     for (path, reserved, capacity_of) in resources {
         let Some(reserved) = &reserved.value else {
@@ -121,12 +115,7 @@ pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
 pub(super) fn check_sysctls(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
     let mut checks_shared = shoot.defaulted.provider.workers_settings.is_some()
-        && shoot
-            .provider
-            .read()
-            .field("workersSettings")
-            .field("sysctls")
-            .is_set();
+        && shoot.provider.read().field("workersSettings").field("sysctls").is_set();
     let mut workers = shoot.defaulted.workers.iter();
     if !checks_shared && workers.all(|worker| worker.sysctls.is_empty()) {
         return;
@@ -220,9 +209,7 @@ pub(super) fn check_volume_throughput(context: &ValidationContext<'_, '_>) {
                     volume.get("name").text() == settings.get("name").text()
                 };
                 let find_volume = || pool.get("dataVolumes").items().find(is_named);
-                context
-                    .collector
-                    .isolate(|| flag_throughput(settings, find_volume));
+                context.collector.isolate(|| flag_throughput(settings, find_volume));
             }
         });
     }

@@ -31,11 +31,9 @@ pub(super) fn describe_cause(cause: &NodeCause, pool: PlannedPool<'_>) -> String
             "without its `kubernetes.kubelet` section, the pool gets the cluster's \
              `{kubelet_setting}`, which differs"
         ),
-        CauseKind::Resolved {
-            written,
-            before,
-            after,
-        } => format!("{field} is only {written}, which resolves to {after} instead of {before}"),
+        CauseKind::Resolved { written, before, after } => {
+            format!("{field} is only {written}, which resolves to {after} instead of {before}")
+        }
         CauseKind::UnresolvedVersion => {
             format!("{field} is omitted or partial in one revision, and could not be resolved")
         }

@@ -13,9 +13,7 @@ use crate::output::views::diff::EntryMarker;
 /// The clauses for the headline, such as `replaces 3–9 nodes`, most important first.
 pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
     let hazards = HazardKind::ALL.into_iter();
-    let mut clauses: Vec<_> = hazards
-        .filter_map(|kind| describe_hazard(totals, kind))
-        .collect();
+    let mut clauses: Vec<_> = hazards.filter_map(|kind| describe_hazard(totals, kind)).collect();
     clauses.extend(describe_hibernations(totals));
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     if !totals.tainted.is_empty() {
@@ -66,19 +64,9 @@ fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
     if let [first, others @ ..] = totals.scheduled.as_slice() {
         let scheduled = || totals.scheduled.iter();
         let names: Vec<_> = scheduled().map(|item| item.shoot.clone()).collect();
-        let is_uniform = others
-            .iter()
-            .all(|item| item.recurrence == first.recurrence);
-        let recurrence = if is_uniform {
-            first.recurrence
-        } else {
-            Recurrence::Other
-        };
-        let wake = if scheduled().any(|item| item.wakes) {
-            ""
-        } else {
-            " with no wake-up"
-        };
+        let is_uniform = others.iter().all(|item| item.recurrence == first.recurrence);
+        let recurrence = if is_uniform { first.recurrence } else { Recurrence::Other };
+        let wake = if scheduled().any(|item| item.wakes) { "" } else { " with no wake-up" };
         let (shoots, recurrence) = (name_shoots(&names), describe_recurrence(recurrence));
         clauses.push(format!("hibernates {shoots} {recurrence}{wake}"));
     }
@@ -107,11 +95,7 @@ pub(super) fn name_shoots(names: &[String]) -> String {
 pub(super) fn describe_removed_pools(pools: &[RemovedPoolName]) -> Vec<String> {
     let forms = [(false, "removes", ""), (true, "scales", " to zero")].into_iter();
     let clauses = forms.filter_map(|(is_scaled, verb, suffix)| {
-        let selected = || {
-            pools
-                .iter()
-                .filter(|pool| pool.is_scaled_to_zero == is_scaled)
-        };
+        let selected = || pools.iter().filter(|pool| pool.is_scaled_to_zero == is_scaled);
         let first = selected().next()?;
         let names = if selected().all(|pool| pool.pool == first.pool) {
             format!("pool {}", first.pool)
@@ -120,25 +104,16 @@ pub(super) fn describe_removed_pools(pools: &[RemovedPoolName]) -> Vec<String> {
         };
         let mut shoots: Vec<_> = selected().map(|pool| pool.shoot.clone()).collect();
         shoots.dedup();
-        Some(format!(
-            "{verb} {names} of {}{suffix}",
-            name_shoots(&shoots)
-        ))
+        Some(format!("{verb} {names} of {}{suffix}", name_shoots(&shoots)))
     });
     clauses.collect()
 }
 
 /// Says which zones of the replaced `pools` have no surge node, and how to give them one.
 pub(super) fn describe_shortfall(pools: &[PlannedPool<'_>]) -> Option<String> {
-    let shortfalls = || {
-        pools
-            .iter()
-            .filter_map(|pool| pool.change.surge_shortfall.as_ref())
-    };
+    let shortfalls = || pools.iter().filter_map(|pool| pool.change.surge_shortfall.as_ref());
     let first = shortfalls().next()?;
-    let surge = shortfalls()
-        .map(|shortfall| shortfall.sufficient_surge)
-        .max()?;
+    let surge = shortfalls().map(|shortfall| shortfall.sufficient_surge).max()?;
     let zones = if shortfalls().all(|shortfall| shortfall.zones == first.zones) {
         join_with_and(&first.zones)
     } else {
@@ -209,10 +184,7 @@ pub(super) fn describe_action(change: &PoolChange, nodes: NodeRange) -> (EntryMa
 }
 
 pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
-    let Revisions {
-        old: before,
-        new: after,
-    } = change.sizes();
+    let Revisions { old: before, new: after } = change.sizes();
     let removed = change.removed_nodes();
     if removed.maximum == 0 {
         let added: u64 = change
@@ -238,10 +210,7 @@ pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
     }
     let amount = match removed.minimum {
         _ if after.maximum == 0 => {
-            return (
-                EntryMarker::Removed,
-                format!("removes {}", before.describe()),
-            );
+            return (EntryMarker::Removed, format!("removes {}", before.describe()));
         }
         0 => format!("may remove {}", removed.describe()),
         least => format!("removes at least {}", NodeRange::exactly(least).describe()),

@@ -38,11 +38,9 @@ pub(super) fn describe_hibernation<'a>(
     };
     let mut entry = match group.len() {
         1 => ReportEntry::new(Category::Nodes, object_name(shoot.item), text),
-        count => ReportEntry::new(
-            Category::Nodes,
-            "",
-            format!("{}: {text}", pluralize(count, "Shoot")),
-        ),
+        count => {
+            ReportEntry::new(Category::Nodes, "", format!("{}: {text}", pluralize(count, "Shoot")))
+        }
     };
     entry.location = context.location(Some(change.place));
     if change.adds_downtime() {
@@ -61,12 +59,7 @@ pub(super) fn describe_hibernation<'a>(
         HibernationKind::Now => "hibernation",
         _ => "hibernation schedules",
     };
-    NodeEntry {
-        entry,
-        object: shoot.item,
-        place: change.place,
-        anchor: anchor.to_owned(),
-    }
+    NodeEntry { entry, object: shoot.item, place: change.place, anchor: anchor.to_owned() }
 }
 
 fn describe_wake_up(change: &Hibernation) -> Option<String> {
@@ -74,11 +67,9 @@ fn describe_wake_up(change: &Hibernation) -> Option<String> {
         (HibernationKind::Scheduled { .. }, WakeUp::Never) => {
             "never, because no schedule has an `end`".to_owned()
         }
-        (HibernationKind::Now | HibernationKind::Scheduled { .. }, WakeUp::Scheduled(time)) => time
-            .map_or_else(
-                || "by schedule".to_owned(),
-                |time| format!("at {time}, by schedule"),
-            ),
+        (HibernationKind::Now | HibernationKind::Scheduled { .. }, WakeUp::Scheduled(time)) => {
+            time.map_or_else(|| "by schedule".to_owned(), |time| format!("at {time}, by schedule"))
+        }
         (HibernationKind::Unscheduled, WakeUp::Never) => {
             "only by hand, if it is hibernated when the change is applied".to_owned()
         }

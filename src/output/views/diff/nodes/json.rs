@@ -65,10 +65,7 @@ struct JsonSurgeShortfall {
 
 impl From<&SurgeShortfall> for JsonSurgeShortfall {
     fn from(shortfall: &SurgeShortfall) -> Self {
-        Self {
-            zones: shortfall.zones.clone(),
-            sufficient_max_surge: shortfall.sufficient_surge,
-        }
+        Self { zones: shortfall.zones.clone(), sufficient_max_surge: shortfall.sufficient_surge }
     }
 }
 
@@ -107,20 +104,17 @@ pub(crate) fn pool_plans(plan: &NodePlan<'_>, sources: &Sources) -> Vec<JsonPool
 
 fn pool_plan(pool: PlannedPool<'_>, sources: &Sources) -> JsonPoolPlan {
     let change = pool.change;
-    let causes = change
-        .action_causes()
-        .chain(change.size_causes())
-        .map(|cause| {
-            let source = sources.get(cause.place.file);
-            let position = source.position(cause.place.span.start);
-            JsonNodeCause {
-                field: cause.field.clone(),
-                message: describe_cause(cause, pool),
-                file: source.name().to_owned(),
-                line: position.line,
-                column: position.column,
-            }
-        });
+    let causes = change.action_causes().chain(change.size_causes()).map(|cause| {
+        let source = sources.get(cause.place.file);
+        let position = source.position(cause.place.span.start);
+        JsonNodeCause {
+            field: cause.field.clone(),
+            message: describe_cause(cause, pool),
+            file: source.name().to_owned(),
+            line: position.line,
+            column: position.column,
+        }
+    });
     let zones = change.zones.iter().map(|zone| JsonZoneSize {
         name: zone.name.clone(),
         before: zone.before,

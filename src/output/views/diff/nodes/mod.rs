@@ -76,9 +76,7 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
             let action = describe_action(pool.change, pool.change.nodes);
             let mut described = describe_pool(context, pool, action, pool.change.action_causes());
             described.entry.add_detail("note", explain_action(pool));
-            described
-                .entry
-                .add_detail("surge", describe_shortfall(&[pool]));
+            described.entry.add_detail("surge", describe_shortfall(&[pool]));
             described
         }
         NodeStep::Resize(pool) => {
@@ -174,9 +172,8 @@ fn list_causes<'a>(
     causes: impl Iterator<Item = (&'a NodeCause, PlannedPool<'a>)>,
 ) -> Vec<EntryDetail> {
     let mut seen = HashSet::new();
-    let causes: Vec<_> = causes
-        .filter(|(cause, _)| seen.insert((&cause.field, &cause.kind)))
-        .collect();
+    let causes: Vec<_> =
+        causes.filter(|(cause, _)| seen.insert((&cause.field, &cause.kind))).collect();
     let shown = match causes.len() {
         count if context.expand || count <= MAX_CAUSES + 1 => count,
         _ => MAX_CAUSES,

@@ -24,10 +24,7 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
     let (entry, kind) = (&mut described.entry, assessed.risk.kind());
     (entry.section, entry.marker) = (category, EntryMarker::Warning);
     entry.add_detail("risk", Some(kind.code().to_owned()));
-    entry.add_detail(
-        "accepted",
-        describe_acceptance(context, kind, &assessed.decision),
-    );
+    entry.add_detail("accepted", describe_acceptance(context, kind, &assessed.decision));
     described
 }
 
@@ -65,10 +62,7 @@ fn describe_effect<'a>(
         entry.object.clear();
         // The text names a single Shoot or pool, except for these risks.
         if assessed.pools.len() > 1
-            || matches!(
-                assessed.risk,
-                NodeRisk::Replacement(_) | NodeRisk::ImageRollback(..)
-            )
+            || matches!(assessed.risk, NodeRisk::Replacement(_) | NodeRisk::ImageRollback(..))
         {
             entry.add_affected(&assessed.pools, context.sources, context.expand);
         }
@@ -89,18 +83,12 @@ fn describe_effect<'a>(
                 totals.add_hibernation(*planned);
             }
             let text = needs_approval(join_with_and(&describe_totals(&totals)));
-            let anchor = if totals.hibernated.is_empty() {
-                "schedules"
-            } else {
-                ""
-            };
+            let anchor = if totals.hibernated.is_empty() { "schedules" } else { "" };
             summarize(group[0].shoot, group[0].change.place, anchor, text)
         }
         NodeRisk::Replacement(pools) => {
-            let totals = NodeTotals {
-                removed: NodeRange::default(),
-                ..pools.iter().copied().collect()
-            };
+            let totals =
+                NodeTotals { removed: NodeRange::default(), ..pools.iter().copied().collect() };
             let text = needs_approval(join_with_and(&describe_totals(&totals)));
             summarize(pools[0].shoot, pools[0].change.causes[0].place, "", text)
         }
@@ -109,19 +97,15 @@ fn describe_effect<'a>(
             summarize(shoots[0], shoots[0].place, "", text)
         }
         NodeRisk::RemovedPools(pools) => {
-            let names = pools
-                .iter()
-                .map(|pool| RemovedPoolName::new(pool.shoot, pool.removal));
+            let names = pools.iter().map(|pool| RemovedPoolName::new(pool.shoot, pool.removal));
             let effects = describe_removed_pools(&names.collect::<Vec<_>>());
             let (text, first) = (needs_approval(join_with_and(&effects)), pools[0]);
             summarize(first.shoot, first.removal.place, &first.removal.name, text)
         }
         NodeRisk::RejectedDeletion(obstacle, shoots) => {
             let (reason, help) = explain_obstacle(*obstacle);
-            let text = format!(
-                "the API server rejects the deletion of {}: {reason}",
-                name_all(shoots)
-            );
+            let text =
+                format!("the API server rejects the deletion of {}: {reason}", name_all(shoots));
             let mut described = summarize(shoots[0], shoots[0].place, "", text);
             described.entry.add_detail("help", Some(help.to_owned()));
             described

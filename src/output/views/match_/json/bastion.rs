@@ -112,9 +112,7 @@ pub(super) fn convert_bastion<'v>(
 ) -> JsonBastion<'v> {
     let matcher = view.matcher;
     let resolved = resolve_bastion(view, bastion);
-    let machine = bastion
-        .machine
-        .map(|chosen| &matcher.machines()[chosen.index]);
+    let machine = bastion.machine.map(|chosen| &matcher.machines()[chosen.index]);
     let machine_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.machines()[index].machine_type.name,
         by,
@@ -133,19 +131,14 @@ pub(super) fn convert_bastion<'v>(
         architecture: machine.and_then(|machine| machine.architecture),
         image: bastion.image.map(image_choice),
         version: bastion.version.map(version_choice),
-        fits: resolved
-            .as_ref()
-            .map(|resolved| !is_incompatible(view, resolved)),
+        fits: resolved.as_ref().map(|resolved| !is_incompatible(view, resolved)),
         reason: bastion.fault,
         message: describe::describe_failure(matcher, bastion, view.answers.now),
         canonical_version: resolved.as_ref().map(|resolved| resolved.version.clone()),
-        artifacts: view.artifacts.and(resolved).map(|resolved| {
-            resolved
-                .artifacts
-                .into_iter()
-                .map(convert_artifact)
-                .collect()
-        }),
+        artifacts: view
+            .artifacts
+            .and(resolved)
+            .map(|resolved| resolved.artifacts.into_iter().map(convert_artifact).collect()),
         unavailable_in: unavailable_regions(view, bastion),
         wanted_architectures: bastion.wanted.iter().copied().collect(),
         candidates: options.explain.then(|| convert_candidates(view, bastion)),
@@ -157,14 +150,8 @@ fn convert_candidates<'v>(
     bastion: &BastionSelection<'v>,
 ) -> Candidates<'v> {
     let matcher = view.matcher;
-    let is_named = bastion
-        .machine
-        .is_some_and(|machine| machine.by == BastionChoiceReason::Name);
-    let machines = if is_named {
-        &[][..]
-    } else {
-        matcher.machines()
-    };
+    let is_named = bastion.machine.is_some_and(|machine| machine.by == BastionChoiceReason::Name);
+    let machines = if is_named { &[][..] } else { matcher.machines() };
     let machine_types = machines
         .iter()
         .zip(machine_exclusions(matcher.machines(), &bastion.wanted))
@@ -172,15 +159,12 @@ fn convert_candidates<'v>(
             machine_type: *machine.machine_type.name,
             reason,
         });
-    let versions = candidate_versions(view, bastion)
-        .into_iter()
-        .map(|(image, version, reason)| VersionCandidate {
+    let versions = candidate_versions(view, bastion).into_iter().map(|(image, version, reason)| {
+        VersionCandidate {
             image: view.image_name(image),
             version: *matcher.versions()[version].version.version(),
             reason,
-        });
-    Candidates {
-        machine_types: machine_types.collect(),
-        versions: versions.collect(),
-    }
+        }
+    });
+    Candidates { machine_types: machine_types.collect(), versions: versions.collect() }
 }

@@ -303,10 +303,7 @@ pub fn json<'v>(
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
         fits: profiles.iter().any(MatchView::any_compatible),
-        profiles: profiles
-            .iter()
-            .map(|view| convert_profile(view, options))
-            .collect(),
+        profiles: profiles.iter().map(|view| convert_profile(view, options)).collect(),
     }
 }
 
@@ -343,11 +340,7 @@ fn convert_profile<'v>(
         parent: view.name.parent,
         file: view.file,
         document: view.document,
-        format: if vocabulary.is_empty() {
-            "legacy"
-        } else {
-            "capabilities"
-        },
+        format: if vocabulary.is_empty() { "legacy" } else { "capabilities" },
         machine_capabilities: vocabulary.definitions().iter().map(definition).collect(),
         machine_types: regions::describe_machine_types(view),
         answers,
@@ -419,10 +412,7 @@ fn convert_version<'v>(
         classification: state.as_str(),
         active: state.is_active(),
         changes: changes
-            .map(|(time, to)| Change {
-                time: time.to_string(),
-                classification: to.as_str(),
-            })
+            .map(|(time, to)| Change { time: time.to_string(), classification: to.as_str() })
             .collect(),
         artifacts: view.artifacts.map(|_| {
             let answers = look_up_artifacts(view, machine, index).into_iter();
@@ -500,25 +490,15 @@ fn build_bit_rows<'v>(
 ) -> JsonRows<'v> {
     let layout = view.matcher.layout();
     let row = |row: &CapabilityRow<'_>| {
-        layout
-            .bits()
-            .map(|(index, _)| if row.has(index) { '1' } else { '0' })
-            .collect::<String>()
+        layout.bits().map(|(index, _)| if row.has(index) { '1' } else { '0' }).collect::<String>()
     };
     JsonRows {
         columns: layout
             .bits()
-            .map(|(_, bit)| JsonColumn {
-                capability: bit.capability,
-                value: bit.value,
-            })
+            .map(|(_, bit)| JsonColumn { capability: bit.capability, value: bit.value })
             .collect(),
         machine_type: row(&view.matcher.machines()[machine].row),
-        flavors: view.matcher.versions()[version]
-            .flavors
-            .iter()
-            .map(row)
-            .collect(),
+        flavors: view.matcher.versions()[version].flavors.iter().map(row).collect(),
     }
 }
 
@@ -529,16 +509,8 @@ fn convert_default<'v>(
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> JsonDefault<'v> {
     let mut gets = None;
-    if let Ok(DefaultImageVersion::Chosen {
-        version,
-        only_deprecated,
-        ..
-    }) = default
-    {
-        let state = version
-            .version
-            .expirable
-            .classification_at(view.answers.now);
+    if let Ok(DefaultImageVersion::Chosen { version, only_deprecated, .. }) = default {
+        let state = version.version.expirable.classification_at(view.answers.now);
         gets = Some(Gets {
             image: *version.image.name,
             version: *version.version.version(),

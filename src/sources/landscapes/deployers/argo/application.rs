@@ -58,8 +58,7 @@ impl Application {
             .into_iter()
             .map(|pointer| string_at(&self.object, pointer))
             .find(|name| !name.is_empty());
-        name.filter(|name| !name.contains("{{"))
-            .map(normalize_destination)
+        name.filter(|name| !name.contains("{{")).map(normalize_destination)
     }
 
     pub(crate) fn sources(&self) -> &[Value] {
@@ -138,9 +137,7 @@ fn generate(set: &Value, context: &SourceContext<'_>) -> Vec<Application> {
     for application in &mut applications {
         let name = application.name().to_owned();
         if counts[&name] > 1 {
-            application
-                .unknown
-                .get_or_insert(Unknown::DuplicateName(name));
+            application.unknown.get_or_insert(Unknown::DuplicateName(name));
         }
     }
     applications

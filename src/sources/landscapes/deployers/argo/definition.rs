@@ -40,9 +40,7 @@ pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) 
             for spec in application.sources() {
                 add_source(definition, application, spec, context);
             }
-            definition
-                .source_files
-                .extend_from_slice(&application.parameter_files);
+            definition.source_files.extend_from_slice(&application.parameter_files);
         }
         if applications.iter().any(|app| app.unknown.is_some()) {
             add_generator_paths(definition, &object["spec"], context.tree);
@@ -97,10 +95,9 @@ pub(super) fn add_source(
                     add_named_paths(definition, &values.into(), tree);
                 }
                 SourceType::Helm if source.location().follows_change(context) => {
-                    definition.releases.push(HelmRelease {
-                        values: files.clone(),
-                        ..source.describe_release()
-                    });
+                    definition
+                        .releases
+                        .push(HelmRelease { values: files.clone(), ..source.describe_release() });
                 }
                 SourceType::Directory if source.spec["directory"]["recurse"] != true => {
                     definition.shallow_targets.push(path.clone());

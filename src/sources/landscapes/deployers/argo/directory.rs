@@ -26,10 +26,8 @@ impl DirectoryFiles {
         tree: &FileTree,
         context: &UnitContext<'_>,
     ) -> Self {
-        let (directory, settings) = (
-            source.path.as_deref().unwrap_or_default(),
-            &source.spec["directory"],
-        );
+        let (directory, settings) =
+            (source.path.as_deref().unwrap_or_default(), &source.spec["directory"]);
         let [include, exclude] = ["/include", "/exclude"].map(|key| {
             let pattern = Some(string_at(settings, key)).filter(|text| !text.is_empty());
             pattern.map(PathPattern::with_alternatives)
@@ -62,12 +60,10 @@ impl DirectoryFiles {
                 continue;
             };
             let name = source.application.name();
-            selected
-                .undeployed
-                .extend((context.is_needed)(file).then(|| UndeployedFile {
-                    path: file.to_owned(),
-                    reason: format!("the Argo CD Application `{name}` {reason}"),
-                }));
+            selected.undeployed.extend((context.is_needed)(file).then(|| UndeployedFile {
+                path: file.to_owned(),
+                reason: format!("the Argo CD Application `{name}` {reason}"),
+            }));
         }
         selected
     }

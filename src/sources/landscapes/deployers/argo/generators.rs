@@ -39,12 +39,7 @@ pub(super) struct GeneratorRunner<'r> {
 
 impl<'r> GeneratorRunner<'r> {
     pub(crate) fn new(context: &'r SourceContext<'r>, syntax: TemplateSyntax) -> Self {
-        Self {
-            context,
-            syntax,
-            count: 0,
-            unknown: None,
-        }
+        Self { context, syntax, count: 0, unknown: None }
     }
 
     /// A generator that cannot run yields one empty set, so that the rest of the template still
@@ -96,19 +91,12 @@ impl<'r> GeneratorRunner<'r> {
             sets.push(parameters);
         }
         let sets = sets.into_iter().chain(inline);
-        Ok(sets
-            .map(|parameters| ParameterSet {
-                parameters,
-                files: Vec::new(),
-            })
-            .collect())
+        Ok(sets.map(|parameters| ParameterSet { parameters, files: Vec::new() }).collect())
     }
 
     fn run_git(&mut self, git: &Value) -> Result<Vec<ParameterSet>, Unknown> {
-        let location = GitLocation {
-            url: string_at(git, "/repoURL"),
-            revision: string_at(git, "/revision"),
-        };
+        let location =
+            GitLocation { url: string_at(git, "/repoURL"), revision: string_at(git, "/revision") };
         // The files here are the best guess for those of a mirror or a missing revision.
         let revision = location.open(self.context).unwrap_or_else(|unknown| {
             self.unknown.get_or_insert(unknown);
@@ -122,8 +110,7 @@ impl<'r> GeneratorRunner<'r> {
                 let items = tree.read(file).ok();
                 let items = items.and_then(|_| parse_items(&tree.read_lossy(file)));
                 let mut items = items.unwrap_or_else(|| {
-                    self.unknown
-                        .get_or_insert(Unknown::ParameterFile(file.to_owned()));
+                    self.unknown.get_or_insert(Unknown::ParameterFile(file.to_owned()));
                     vec![Parameters::new()]
                 });
                 if items.is_empty() && !tree.read_lossy(file).contains('[') {
@@ -199,9 +186,7 @@ impl<'r> GeneratorRunner<'r> {
 
     fn run_matrix(&mut self, matrix: &Value) -> Result<Vec<ParameterSet>, Unknown> {
         let [first, second] = list_at(matrix, "/generators") else {
-            return Err(Unknown::Invalid(
-                "has a matrix without exactly two generators",
-            ));
+            return Err(Unknown::Invalid("has a matrix without exactly two generators"));
         };
         let mut sets = Vec::new();
         for outer in self.run(first) {

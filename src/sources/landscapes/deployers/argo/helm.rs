@@ -96,13 +96,7 @@ pub(super) fn build_job(
     if release.release.iter().any(|name| name.contains("{{")) {
         return Err(Unknown::Invalid("has an invalid release name"));
     }
-    let mut builder = HelmJobBuilder {
-        source,
-        tree,
-        context,
-        copied: Vec::new(),
-        missing: None,
-    };
+    let mut builder = HelmJobBuilder { source, tree, context, copied: Vec::new(), missing: None };
     let mut files = builder.list_values_files()?.into_iter().peekable();
     while let Some(file) = files.next_if(|file| file.text.is_none()) {
         release.values.push(file.path);
@@ -155,9 +149,7 @@ impl HelmJobBuilder<'_> {
             .ok_or(Unknown::Invalid("reads values from outside the repository"))?;
         let revision = source.map(|source| locate(source).open(&self.context.source));
         let revision = revision.transpose()?;
-        let tree = revision
-            .as_ref()
-            .map_or(self.tree, |revision| self.context.tree_at(revision));
+        let tree = revision.as_ref().map_or(self.tree, |revision| self.context.tree_at(revision));
         let is_glob = is_pattern(&path) && !tree.contains(&path);
         let mut paths = tree.files_in(if is_glob { "" } else { &path });
         let pattern = PathPattern::recursive(&path);
@@ -212,9 +204,7 @@ impl HelmJobBuilder<'_> {
 /// leaves that in place if no generator has the key.
 fn find_unfilled_parameter(values: &str) -> Option<&str> {
     let mut keys = values.lines().filter_map(|line| {
-        let (_, value) = line
-            .split_once(": ")
-            .filter(|(key, _)| !key.contains('#'))?;
+        let (_, value) = line.split_once(": ").filter(|(key, _)| !key.contains('#'))?;
         let (key, _) = value.trim_start().strip_prefix("{{")?.split_once("}}")?;
         Some(key.trim())
     });

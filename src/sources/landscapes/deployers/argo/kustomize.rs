@@ -39,11 +39,7 @@ fn edit(kustomization: &mut Value, source: &ApplicationSource<'_>) {
         }
     }
     for key in ["patches", "components"] {
-        append(
-            kustomization,
-            key,
-            list_at(&settings[key], "").iter().cloned(),
-        );
+        append(kustomization, key, list_at(&settings[key], "").iter().cloned());
     }
     if let Some(entries) = settings["commonLabels"].as_object() {
         let expand = |(key, value): (&String, &Value)| {

@@ -28,16 +28,10 @@ use crate::sources::landscapes::deployers::unit::DeploymentUnit;
 use application::Application;
 pub(crate) use application::normalize_destination;
 
-const APPLICATION: DeployerKind = DeployerKind {
-    group: Some("argoproj.io"),
-    name: "Application",
-    label: "Argo CD Application",
-};
-const APPLICATION_SET: DeployerKind = DeployerKind {
-    name: "ApplicationSet",
-    label: "Argo CD ApplicationSet",
-    ..APPLICATION
-};
+const APPLICATION: DeployerKind =
+    DeployerKind { group: Some("argoproj.io"), name: "Application", label: "Argo CD Application" };
+const APPLICATION_SET: DeployerKind =
+    DeployerKind { name: "ApplicationSet", label: "Argo CD ApplicationSet", ..APPLICATION };
 
 const RENDER_INPUTS: [&str; 7] = [
     "/helm/fileParameters",
@@ -70,9 +64,7 @@ impl Deployer for ArgoCd {
 
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
         let find = |name| self.kinds().iter().find(|kind| kind.name == name).copied();
-        kinds_in(text)
-            .find_map(find)
-            .filter(|_| text.contains("argoproj.io/"))
+        kinds_in(text).find_map(find).filter(|_| text.contains("argoproj.io/"))
     }
 
     fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {
@@ -80,10 +72,7 @@ impl Deployer for ArgoCd {
     }
 
     fn to_source(&self, path: String) -> Option<ManifestSource> {
-        Some(ManifestSource::ArgoCd {
-            path,
-            destination: None,
-        })
+        Some(ManifestSource::ArgoCd { path, destination: None })
     }
 
     fn is_configured_by(&self, source: &ManifestSource) -> bool {
@@ -123,10 +112,7 @@ impl Deployer for ArgoCd {
                 ("sources", Value::Array(sources)) => sources,
                 _ => continue,
             };
-            for source in sources
-                .iter_mut()
-                .filter(|source| source["chart"].is_null())
-            {
+            for source in sources.iter_mut().filter(|source| source["chart"].is_null()) {
                 for pointer in RENDER_INPUTS {
                     remove_field(source, pointer);
                 }

@@ -38,10 +38,7 @@ impl PathPattern {
         let compile = |pattern: &String| Pattern::new(&pattern.replace("[^", "[!")).ok();
         Self {
             alternatives: patterns.iter().filter_map(compile).collect(),
-            options: MatchOptions {
-                require_literal_separator,
-                ..MatchOptions::new()
-            },
+            options: MatchOptions { require_literal_separator, ..MatchOptions::new() },
         }
     }
 

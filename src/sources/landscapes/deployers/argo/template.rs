@@ -34,9 +34,7 @@ impl TemplateSyntax {
     pub(crate) fn strict(self) -> Self {
         match self {
             Self::Flat => Self::Flat,
-            Self::Go { .. } => Self::Go {
-                rejects_missing_keys: true,
-            },
+            Self::Go { .. } => Self::Go { rejects_missing_keys: true },
         }
     }
 }
@@ -53,12 +51,7 @@ pub(super) struct TemplateFiller<'p> {
 
 impl<'p> TemplateFiller<'p> {
     pub(crate) fn new(syntax: TemplateSyntax, parameters: &'p Parameters) -> Self {
-        Self {
-            syntax,
-            parameters,
-            unknown: None,
-            unevaluated_inputs: Vec::new(),
-        }
+        Self { syntax, parameters, unknown: None, unevaluated_inputs: Vec::new() }
     }
 
     /// Fills each key and each string of `template`.
@@ -66,10 +59,9 @@ impl<'p> TemplateFiller<'p> {
         match template {
             Value::String(text) => self.fill_text(text).into(),
             Value::Array(items) => items.iter().map(|item| self.fill(item)).collect(),
-            Value::Object(entries) => entries
-                .iter()
-                .map(|(key, value)| (self.fill_text(key), self.fill(value)))
-                .collect(),
+            Value::Object(entries) => {
+                entries.iter().map(|(key, value)| (self.fill_text(key), self.fill(value))).collect()
+            }
             scalar => scalar.clone(),
         }
     }
@@ -124,10 +116,7 @@ impl<'p> TemplateFiller<'p> {
 
     /// Returns `None` for an unknown key of a flat template, which is not an error.
     fn evaluate(&self, expression: &str) -> Result<Option<String>, Unknown> {
-        let TemplateSyntax::Go {
-            rejects_missing_keys,
-        } = self.syntax
-        else {
+        let TemplateSyntax::Go { rejects_missing_keys } = self.syntax else {
             return Ok(self.parameters.get(expression).and_then(format_scalar));
         };
         let unsupported = || Unknown::Expression(expression.to_owned());
@@ -155,11 +144,7 @@ impl<'p> TemplateFiller<'p> {
                 (Some(Value::Object(entries)), Value::String(key)) => entries.get(key),
                 (Some(Value::Array(items)), Value::Number(index)) => {
                     let index = index.as_u64().and_then(|index| usize::try_from(index).ok());
-                    Some(
-                        index
-                            .and_then(|index| items.get(index))
-                            .ok_or_else(missing)?,
-                    )
+                    Some(index.and_then(|index| items.get(index)).ok_or_else(missing)?)
                 }
                 _ => return Err(missing()),
             };
@@ -169,17 +154,12 @@ impl<'p> TemplateFiller<'p> {
                     true => !rejects_missing_keys,
                     false => position >= field_count && position + 1 == steps.len(),
                 };
-                return is_accepted
-                    .then(|| Some(NO_VALUE.to_owned()))
-                    .ok_or_else(missing);
+                return is_accepted.then(|| Some(NO_VALUE.to_owned())).ok_or_else(missing);
             }
         }
         match value {
             Some(Value::Null) => Ok(Some(NO_VALUE.to_owned())),
-            value => value
-                .and_then(format_scalar)
-                .map(Some)
-                .ok_or_else(unsupported),
+            value => value.and_then(format_scalar).map(Some).ok_or_else(unsupported),
         }
     }
 }

@@ -102,10 +102,8 @@ impl UnitBuilder<'_> {
         if matches!(revision, SourceRevision::Current) {
             self.unit.definitions.append(&mut source.override_files);
         }
-        let parts = contents.into_iter().map(|content| UnitPart {
-            revision: revision.clone(),
-            content,
-        });
+        let parts =
+            contents.into_iter().map(|content| UnitPart { revision: revision.clone(), content });
         self.unit.parts.extend(parts);
         let object = &self.application.object;
         let object = json!({
@@ -124,10 +122,7 @@ impl UnitBuilder<'_> {
         let is_unmodified = own.overrides.is_null()
             && !own.targets.is_empty()
             && !matches!(why, Unknown::Field(_) | Unknown::MissingRevision(_))
-            && matches!(
-                source.find_type(tree),
-                SourceType::Directory | SourceType::Kustomize
-            );
+            && matches!(source.find_type(tree), SourceType::Directory | SourceType::Kustomize);
         let mut paths = source.list_helm_files();
         for path in &mut paths {
             // All candidates are in the directory before a wildcard or an expression.
@@ -162,8 +157,7 @@ impl UnitBuilder<'_> {
         let destination = application.destination();
         unit.landscape = destination.map(str::to_owned);
         if !unit.parts.is_empty() {
-            unit.definitions
-                .extend_from_slice(&application.parameter_files);
+            unit.definitions.extend_from_slice(&application.parameter_files);
         }
         unit.apply.generator = (self.owner.kind == APPLICATION_SET).then(|| UnitId {
             kind: APPLICATION_SET.name,

@@ -63,10 +63,7 @@ impl fmt::Display for Unknown {
             Self::RemoteChart(name) => write!(f, "installs the remote chart `{name}`"),
             Self::OtherRepository(url) => write!(f, "reads `{url}`, which is not this repository"),
             Self::MissingRevision(name) => {
-                write!(
-                    f,
-                    "reads the revision `{name}`, which this clone does not have"
-                )
+                write!(f, "reads the revision `{name}`, which this clone does not have")
             }
             Self::Plugin => f.write_str("uses a plugin"),
             Self::Jsonnet(path) => write!(f, "evaluates the Jsonnet file {path}"),

@@ -15,14 +15,8 @@ use crate::sources::landscapes::outline::DocumentOutline;
 
 fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
     let identify = |reference: &Value| {
-        let ObjectReference {
-            namespace, name, ..
-        } = ObjectReference::read(reference, object);
-        UnitId {
-            kind,
-            namespace,
-            name,
-        }
+        let ObjectReference { namespace, name, .. } = ObjectReference::read(reference, object);
+        UnitId { kind, namespace, name }
     };
     let is_suspended = object["spec"]["suspend"] == true;
     ApplyUnit {
@@ -30,10 +24,7 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
         generator: None,
         definition: None,
         mode,
-        after: list_at(object, "/spec/dependsOn")
-            .iter()
-            .map(identify)
-            .collect(),
+        after: list_at(object, "/spec/dependsOn").iter().map(identify).collect(),
         is_suspended,
         prunes: true,
         deletes_on_removal: !is_suspended,

@@ -115,10 +115,7 @@ impl<'t> Artifact<'t> {
         let is_default = |part: &str| IGNORED_BY_DEFAULT.contains(&part);
         match has_rules {
             true => omission,
-            false => path
-                .split('/')
-                .any(is_default)
-                .then_some("Flux ignores it by default"),
+            false => path.split('/').any(is_default).then_some("Flux ignores it by default"),
         }
     }
 
@@ -127,9 +124,7 @@ impl<'t> Artifact<'t> {
         let mut problem = None;
         job.inputs.retain(|input| {
             let path = &input.path;
-            let omission = self
-                .find_omission(path)
-                .filter(|_| self.tree.contains(path));
+            let omission = self.find_omission(path).filter(|_| self.tree.contains(path));
             // A chart consists of whichever of its files are there.
             let is_required = job.renderer == Renderer::Kustomize
                 || job.values_files.contains(path)
@@ -144,10 +139,7 @@ impl<'t> Artifact<'t> {
         });
         job.problem = job.problem.take().or(problem);
         let inputs = job.inputs.iter_mut().map(|input| &mut input.path);
-        for path in inputs
-            .chain(&mut job.values_files)
-            .chain([&mut job.entry_file])
-        {
+        for path in inputs.chain(&mut job.values_files).chain([&mut job.entry_file]) {
             *path = self.origin(path).to_owned();
         }
     }

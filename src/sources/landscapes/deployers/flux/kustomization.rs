@@ -78,12 +78,7 @@ pub(super) fn translate(
     unit.gaps = find_unknown_fields(object, &definition.file, FIELDS);
     for rule in list_at(spec, "/ignore") {
         if selects(&rule["target"], &Value::Null).is_none() {
-            unit.gaps.push(unsupported_field(
-                object,
-                &definition.file,
-                "ignore.target",
-                rule,
-            ));
+            unit.gaps.push(unsupported_field(object, &definition.file, "ignore.target", rule));
         }
     }
     let path = string_at(spec, "/path");
@@ -95,8 +90,7 @@ pub(super) fn translate(
     let source = FluxSource::new(&reference, definition, context);
     let artifact = source.open(context);
     let Some(directory) = artifact_path(path) else {
-        unit.defects
-            .push(format!("its path `{path}` is outside the repository"));
+        unit.defects.push(format!("its path `{path}` is outside the repository"));
         return unit;
     };
     let build = Build {
@@ -112,11 +106,9 @@ pub(super) fn translate(
         true => build.transform(),
         false => build.copy(),
     };
-    unit.parts
-        .extend(contents.into_iter().map(|content| UnitPart {
-            revision: source.revision.clone(),
-            content,
-        }));
+    unit.parts.extend(
+        contents.into_iter().map(|content| UnitPart { revision: source.revision.clone(), content }),
+    );
     if !matches!(source.revision, SourceRevision::Unavailable) {
         unit.defects = build.find_defects();
     }
@@ -220,9 +212,7 @@ impl Build<'_> {
     }
 
     fn read_files(&self, files: &[&str]) -> PartContent {
-        let origins = files
-            .iter()
-            .map(|file| self.artifact.origin(file).to_owned());
+        let origins = files.iter().map(|file| self.artifact.origin(file).to_owned());
         PartContent::Files(origins.collect())
     }
 
@@ -230,10 +220,7 @@ impl Build<'_> {
     fn generate(&self, files: &[&str], is_kept: fn(&Value) -> bool) -> BTreeMap<String, String> {
         let (spec, directory, tree) = (self.spec, self.directory, &*self.artifact.tree);
         let (file, kustomization) = match self.resources.kustomizations.get(directory) {
-            Some(file) => (
-                (*file).to_owned(),
-                parse_documents(&tree.read_lossy(file)).pop(),
-            ),
+            Some(file) => ((*file).to_owned(), parse_documents(&tree.read_lossy(file)).pop()),
             None => {
                 let relative =
                     |path: &&str| format!("./{}", path[directory.len()..].trim_start_matches('/'));
@@ -255,11 +242,7 @@ impl Build<'_> {
                 || is_remote_reference(component)
                 || join_path(directory, component).is_some_and(exists)
         });
-        append(
-            &mut kustomization,
-            "components",
-            components.into_iter().map(Value::from),
-        );
+        append(&mut kustomization, "components", components.into_iter().map(Value::from));
         for (from, to) in [
             ("targetNamespace", "namespace"),
             ("namePrefix", "namePrefix"),
@@ -312,9 +295,7 @@ impl Build<'_> {
             json_files.map(|file| (artifact.origin(file), "Flux applies only YAML files"));
         let mut links = tree.files_in(self.directory);
         links.retain(|file| is_manifest_name(file) && artifact.find_omission(file) == Some(LINK));
-        let links = links
-            .into_iter()
-            .flat_map(|file| [file, tree.real_path(file)]);
+        let links = links.into_iter().flat_map(|file| [file, tree.real_path(file)]);
         json_files
             .chain(links.map(|file| (file, LINK)))
             .filter(|(file, _)| contains_gardener_objects(&tree.read_lossy(file)))

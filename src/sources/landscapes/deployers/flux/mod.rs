@@ -57,9 +57,7 @@ impl Deployer for Flux {
     }
 
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
-        kinds_in(text)
-            .any(|kind| kind == HELM_RELEASE.name)
-            .then_some(HELM_RELEASE)
+        kinds_in(text).any(|kind| kind == HELM_RELEASE.name).then_some(HELM_RELEASE)
     }
 
     fn is_source_object(&self, object: &Value) -> bool {
@@ -122,13 +120,7 @@ impl Deployer for Flux {
     }
 
     fn remove_render_inputs(&self, object: &mut Value) {
-        for field in [
-            "postBuild",
-            "components",
-            "values",
-            "valuesFrom",
-            "postRenderers",
-        ] {
+        for field in ["postBuild", "components", "values", "valuesFrom", "postRenderers"] {
             remove_field(object, &format!("/spec/{field}"));
         }
         for field in patches::PATCH_FIELDS {

@@ -13,9 +13,7 @@ use crate::sources::landscapes::variables::SUBSTITUTE_KEY;
 pub(super) const PATCH_FIELDS: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 
 pub(super) fn list_patches(spec: &Value) -> impl Iterator<Item = &Value> {
-    PATCH_FIELDS
-        .iter()
-        .flat_map(|field| list_at(&spec[field], ""))
+    PATCH_FIELDS.iter().flat_map(|field| list_at(&spec[field], ""))
 }
 
 /// Converts an item of one of the [`PATCH_FIELDS`] to one of a kustomization's `patches`.
@@ -94,9 +92,7 @@ pub(super) fn selects(selector: &Value, object: &Value) -> Option<bool> {
 /// Supports the regular expressions that consist of alternatives, `.` and `.*`.
 fn matches_pattern(pattern: &str, text: &str) -> Option<bool> {
     let inner = pattern.trim_start_matches('^').trim_end_matches('$');
-    let group = inner
-        .strip_prefix('(')
-        .and_then(|rest| rest.strip_suffix(')'));
+    let group = inner.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
     let mut is_match = pattern.is_empty();
     for alternative in group.unwrap_or(inner).split('|') {
         let is_supported = |c: char| c.is_alphanumeric() || "-_.".contains(c);
@@ -140,15 +136,9 @@ mod tests {
         });
         for (selector, expected) in [
             (json!(null), Some(true)),
-            (
-                json!({"group": "core.gardener.cloud", "kind": "(Seed|Shoot)"}),
-                Some(true),
-            ),
+            (json!({"group": "core.gardener.cloud", "kind": "(Seed|Shoot)"}), Some(true)),
             (json!({"name": "web"}), Some(false)),
-            (
-                json!({"name": "web-.*", "labelSelector": "tier=live,!canary"}),
-                Some(true),
-            ),
+            (json!({"name": "web-.*", "labelSelector": "tier=live,!canary"}), Some(true)),
             (json!({"labelSelector": "tier!=live"}), Some(false)),
             (json!({"name": "web-[0-9]"}), None),
             (json!({"labelSelector": "tier in (live)"}), None),

@@ -60,15 +60,7 @@ pub(super) fn read(object: &Value, definition: &mut Definition) {
     }
     definition.overrides = select_fields(spec, &["values", "valuesFrom", "postRenderers"]);
     definition.settings = json!([
-        select_fields(
-            spec,
-            &[
-                "chartRef",
-                "releaseName",
-                "targetNamespace",
-                "commonMetadata"
-            ]
-        ),
+        select_fields(spec, &["chartRef", "releaseName", "targetNamespace", "commonMetadata"]),
         select_fields(chart, &["chart", "version", "sourceRef", "valuesFiles"]),
     ]);
 }
@@ -91,10 +83,7 @@ fn read_chart(chart: &Value, owner: &Value, definition: &mut Definition) {
 
 /// Follows `chartRef` to a HelmChart.
 pub(super) fn resolve_chart(definition: &mut Definition, objects: &ObjectStore) {
-    let reference = definition
-        .source
-        .as_ref()
-        .filter(|source| source.kind == "HelmChart");
+    let reference = definition.source.as_ref().filter(|source| source.kind == "HelmChart");
     if let Some(chart) = reference.and_then(|chart| objects.find_near(chart, &definition.file)) {
         definition.remotes.clear();
         read_chart(&chart.object["spec"], &chart.object, definition);
@@ -115,8 +104,7 @@ pub(super) fn translate(
     for key in ["force", "preserveValues"] {
         if spec["upgrade"][key] == true {
             let path = format!("upgrade.{key}");
-            unit.gaps
-                .push(unsupported_field(object, file, &path, &true.into()));
+            unit.gaps.push(unsupported_field(object, file, &path, &true.into()));
         }
     }
     let (mut chart, mut owner) = (&spec["chart"]["spec"], object);
@@ -124,11 +112,9 @@ pub(super) fn translate(
     if let Some(found) = context.source.objects.find(&reference) {
         (chart, owner) = (&found.object["spec"], &found.object);
         let file = found.files.first().unwrap_or(file);
-        unit.gaps
-            .extend(find_unknown_fields(owner, file, CHART_FIELDS));
+        unit.gaps.extend(find_unknown_fields(owner, file, CHART_FIELDS));
         if chart["suspend"] == true {
-            unit.gaps
-                .push(unsupported_field(owner, file, "suspend", &true.into()));
+            unit.gaps.push(unsupported_field(owner, file, "suspend", &true.into()));
         }
         unit.definitions.extend_from_slice(&found.files);
     }
@@ -143,12 +129,9 @@ pub(super) fn translate(
     if chart["reconcileStrategy"] != "Revision"
         && matches!(source.revision, SourceRevision::Current)
     {
-        unit.gaps
-            .extend(find_cached_chart(chart, &job, &artifact, definition));
+        unit.gaps.extend(find_cached_chart(chart, &job, &artifact, definition));
     }
-    let storage = spec["storageNamespace"]
-        .as_str()
-        .unwrap_or(&unit.apply.id.namespace);
+    let storage = spec["storageNamespace"].as_str().unwrap_or(&unit.apply.id.namespace);
     unit.gaps.push(UnitGap {
         file: file.clone(),
         problem: format!(
@@ -180,9 +163,7 @@ fn find_cached_chart(
     artifact: &Artifact<'_>,
     definition: &Definition,
 ) -> Option<UnitGap> {
-    let file = artifact
-        .origin(&join_path(&job.target, CHART_FILE)?)
-        .to_owned();
+    let file = artifact.origin(&join_path(&job.target, CHART_FILE)?).to_owned();
     let metadata = parse_documents(&artifact.tree.read_lossy(&file)).pop()?;
     let inputs = job.inputs.iter().map(|input| input.path.clone());
     Some(UnitGap {
@@ -199,10 +180,7 @@ fn find_cached_chart(
 
 fn name_release(object: &Value) -> String {
     let (spec, name) = (&object["spec"], string_at(object, "/metadata/name"));
-    let name = match (
-        spec["releaseName"].as_str(),
-        spec["targetNamespace"].as_str(),
-    ) {
+    let name = match (spec["releaseName"].as_str(), spec["targetNamespace"].as_str()) {
         (Some(name), _) => name.to_owned(),
         (None, Some(namespace)) => format!("{namespace}-{name}"),
         (None, None) => name.to_owned(),
@@ -221,19 +199,15 @@ fn name_release(object: &Value) -> String {
 fn render_chart(object: &Value, chart: &Value, artifact: &Artifact<'_>) -> RenderJob {
     let spec = &object["spec"];
     let normalize = |path: &str| artifact_path(path).unwrap_or_else(|| path.to_owned());
-    let mut values: Vec<String> = strings_in(&chart["valuesFiles"])
-        .into_iter()
-        .map(normalize)
-        .collect();
+    let mut values: Vec<String> =
+        strings_in(&chart["valuesFiles"]).into_iter().map(normalize).collect();
     values.retain(|path| chart["ignoreMissingValuesFiles"] != true || artifact.contains(path));
     let namespace = spec["targetNamespace"].as_str();
     let release = HelmRelease {
         chart: normalize(string_at(chart, "/chart")),
         values,
         release: Some(name_release(object)),
-        namespace: namespace
-            .or(object["metadata"]["namespace"].as_str())
-            .map(str::to_owned),
+        namespace: namespace.or(object["metadata"]["namespace"].as_str()).map(str::to_owned),
         ..HelmRelease::default()
     };
     let mut job = RenderJob::helm(&artifact.tree, "", &release);

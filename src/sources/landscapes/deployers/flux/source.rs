@@ -45,11 +45,7 @@ enum Identity {
 /// Returns the source objects that a Kustomization or HelmRelease reads, as far as they are known.
 pub(super) fn list_references(object: &Value, objects: &ObjectStore) -> Vec<ObjectReference> {
     let read = |owner: &Value| {
-        let pointers = [
-            "/spec/sourceRef",
-            "/spec/chart/spec/sourceRef",
-            "/spec/chartRef",
-        ];
+        let pointers = ["/spec/sourceRef", "/spec/chart/spec/sourceRef", "/spec/chartRef"];
         let direct = pointers.iter().filter_map(|pointer| owner.pointer(pointer));
         let direct = direct.map(|reference| ObjectReference::read(reference, owner));
         let includes = list_includes(owner).map(|include| include.repository);
@@ -103,9 +99,7 @@ struct SourceFinder<'c> {
 
 impl<'c> SourceFinder<'c> {
     fn find(&self, reference: &ObjectReference) -> Option<&'c ClusterObject> {
-        self.context
-            .objects
-            .find_near(reference, self.definition_file)
+        self.context.objects.find_near(reference, self.definition_file)
     }
 
     fn identify(&self, source: &Value) -> Identity {
@@ -139,10 +133,8 @@ impl<'c> SourceFinder<'c> {
     }
 
     fn is_current(&self, source: &Value) -> bool {
-        matches!(
-            self.identify(source),
-            Identity::Own | Identity::Undetermined
-        ) && self.follows_change(source)
+        matches!(self.identify(source), Identity::Own | Identity::Undetermined)
+            && self.follows_change(source)
     }
 
     fn select_revision(&self, source: &Value) -> SourceRevision {
@@ -172,9 +164,7 @@ impl<'c> SourceFinder<'c> {
 /// Returns the field of `ref` that takes precedence, and its value.
 fn name_revision(source: &Value) -> Option<(&'static str, &str)> {
     let read = |key: &'static str| Some((key, source["spec"]["ref"][key].as_str()?));
-    let (key, name) = ["commit", "name", "semver", "tag", "branch"]
-        .into_iter()
-        .find_map(read)?;
+    let (key, name) = ["commit", "name", "semver", "tag", "branch"].into_iter().find_map(read)?;
     let branch = name.strip_prefix("refs/heads/");
     Some(branch.map_or((key, name), |branch| ("branch", branch)))
 }
@@ -185,21 +175,13 @@ pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) 
         return;
     };
     let file = definition.file.clone();
-    let finder = SourceFinder {
-        context: *context,
-        definition_file: &file,
-    };
+    let finder = SourceFinder { context: *context, definition_file: &file };
     let is_git = reference.kind == GIT_REPOSITORY;
     let Some(ClusterObject { object, files }) = finder.find(&reference) else {
         return definition.separate_remotes(|target| target.is_empty() && !is_git);
     };
     let mut included = Vec::new();
-    for Include {
-        repository,
-        from,
-        to,
-    } in list_includes(object)
-    {
+    for Include { repository, from, to } in list_includes(object) {
         let may_read = |target: &String| {
             is_within(&to, target)
                 || is_within(target, &to)
@@ -241,10 +223,7 @@ impl<'c> FluxSource<'c> {
         definition: &'c Definition,
         context: &UnitContext<'c>,
     ) -> Self {
-        let finder = SourceFinder {
-            context: context.source,
-            definition_file: &definition.file,
-        };
+        let finder = SourceFinder { context: context.source, definition_file: &definition.file };
         let found = finder.find(reference);
         let object = found.map_or(&Value::Null, |source| &source.object);
         let mut source = Self {
@@ -257,11 +236,7 @@ impl<'c> FluxSource<'c> {
         if let Some(found) = found {
             source.add_gaps(found.files.first().unwrap_or(&definition.file), definition);
         } else if reference.name != OWN_SOURCE || source.finder.find(&own_source()).is_some() {
-            let ObjectReference {
-                kind,
-                namespace,
-                name,
-            } = reference;
+            let ObjectReference { kind, namespace, name } = reference;
             source.gaps.push(UnitGap {
                 file: definition.file.clone(),
                 problem: format!(
@@ -279,11 +254,7 @@ impl<'c> FluxSource<'c> {
     fn add_gaps(&mut self, file: &str, definition: &Definition) {
         let (object, spec) = (self.object, &self.object["spec"]);
         let ObjectReference { kind, name, .. } = ObjectReference::to(object);
-        let known = if kind == GIT_REPOSITORY {
-            GIT_FIELDS
-        } else {
-            PUBLISHED_FIELDS
-        };
+        let known = if kind == GIT_REPOSITORY { GIT_FIELDS } else { PUBLISHED_FIELDS };
         self.gaps = find_unknown_fields(object, file, known);
         if spec["suspend"] == true {
             self.gaps.push(UnitGap {
@@ -295,18 +266,10 @@ impl<'c> FluxSource<'c> {
         let url = normalize_url(string_at(spec, "/url"));
         let mut add = |problem: String, help: &str, cause: Value, scope| {
             let (file, help) = (file.to_owned(), help.to_owned());
-            self.gaps.push(UnitGap {
-                file,
-                problem,
-                help,
-                cause,
-                scope,
-            });
+            self.gaps.push(UnitGap { file, problem, help, cause, scope });
         };
-        let (subject, location) = (
-            definition.describe(),
-            json!([url, spec["ref"], spec["prefix"]]),
-        );
+        let (subject, location) =
+            (definition.describe(), json!([url, spec["ref"], spec["prefix"]]));
         let unrendered = GapScope::Unrendered(definition.targets.clone());
         match (&self.revision, self.finder.identify(object)) {
             (SourceRevision::Unavailable, Identity::Similar | Identity::Foreign) => add(
@@ -334,17 +297,10 @@ impl<'c> FluxSource<'c> {
         let mut unread: Vec<Include> = list_includes(object).collect();
         unread.retain(|include| self.find_included(include).is_none());
         for include in unread {
-            let Include {
-                repository,
-                from,
-                to,
-            } = include;
+            let Include { repository, from, to } = include;
             let overlaps = |target: &String| is_within(&to, target) || is_within(target, &to);
             if definition.targets.iter().any(overlaps) {
-                let other = self
-                    .finder
-                    .find(&repository)
-                    .map(|other| &other.object["spec"]);
+                let other = self.finder.find(&repository).map(|other| &other.object["spec"]);
                 self.gaps.push(UnitGap {
                     file: file.to_owned(),
                     problem: format!(

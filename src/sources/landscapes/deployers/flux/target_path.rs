@@ -22,25 +22,13 @@ impl Assignment {
     /// Returns `None` if Helm cannot parse `path=text`. A comma in `text` starts another assignment.
     pub(crate) fn parse(path: &str, text: &str, is_literal: bool) -> Option<Vec<Self>> {
         if is_literal {
-            return Some(vec![Self {
-                path: parse_path(path)?,
-                value: text.into(),
-            }]);
+            return Some(vec![Self { path: parse_path(path)?, value: text.into() }]);
         }
-        let is_quoted = ['"', '\'']
-            .iter()
-            .any(|quote| text.starts_with(*quote) && text.ends_with(*quote));
-        let text = if is_quoted {
-            text.trim_matches(['"', '\''])
-        } else {
-            text
-        };
+        let is_quoted =
+            ['"', '\''].iter().any(|quote| text.starts_with(*quote) && text.ends_with(*quote));
+        let text = if is_quoted { text.trim_matches(['"', '\'']) } else { text };
         let read = |item: &str| {
-            if is_quoted {
-                unescape(item).into()
-            } else {
-                parse_scalar(&unescape(item))
-            }
+            if is_quoted { unescape(item).into() } else { parse_scalar(&unescape(item)) }
         };
         let (mut assignments, mut path, mut text) = (Vec::new(), path, text);
         loop {
@@ -56,10 +44,7 @@ impl Assignment {
                     (read(item), rest)
                 }
             };
-            assignments.push(Self {
-                path: parse_path(path)?,
-                value,
-            });
+            assignments.push(Self { path: parse_path(path)?, value });
             if rest.is_empty() {
                 return Some(assignments);
             }
@@ -72,14 +57,10 @@ impl Assignment {
     /// The controller shares the maps of `inline` that `values` lacks, so a value below one of those
     /// is written to both, and wins.
     pub(crate) fn apply_all(assignments: &[Self], values: &mut Value, inline: &mut Value) {
-        let shared: Vec<&Self> = assignments
-            .iter()
-            .filter(|own| own.is_shared(values, inline))
-            .collect();
+        let shared: Vec<&Self> =
+            assignments.iter().filter(|own| own.is_shared(values, inline)).collect();
         merge(values, inline);
-        assignments
-            .iter()
-            .for_each(|assignment| assignment.set(values));
+        assignments.iter().for_each(|assignment| assignment.set(values));
         shared.iter().for_each(|assignment| assignment.set(inline));
     }
 
@@ -122,9 +103,7 @@ fn parse_path(path: &str) -> Option<Vec<Segment>> {
     let mut segments = Vec::new();
     for part in list_unescaped(path, '.') {
         let mut pieces = list_unescaped(part, '[').into_iter();
-        segments.push(Segment::Key(unescape(
-            pieces.next().filter(|key| !key.is_empty())?,
-        )));
+        segments.push(Segment::Key(unescape(pieces.next().filter(|key| !key.is_empty())?)));
         for piece in pieces {
             let index = piece.strip_suffix(']')?.parse().ok();
             segments.push(Segment::Index(index.filter(|index| *index <= MAX_INDEX)?));
@@ -140,9 +119,7 @@ fn parse_scalar(text: &str) -> Value {
         "false" => false.into(),
         "null" => Value::Null,
         _ if text.starts_with('0') && text != "0" => text.into(),
-        _ => text
-            .parse::<i64>()
-            .map_or_else(|_| text.into(), Value::from),
+        _ => text.parse::<i64>().map_or_else(|_| text.into(), Value::from),
     }
 }
 
@@ -197,38 +174,20 @@ mod tests {
             ("a.b", "3", Some(json!({"a": {"b": 3}}))),
             ("a", "'3'", Some(json!({"a": "3"}))),
             ("a", "1.30", Some(json!({"a": "1.30"}))),
-            (
-                r"a\.b[1].c",
-                "TRUE",
-                Some(json!({"a.b": [null, {"c": true}]})),
-            ),
-            (
-                "a",
-                r"{x,y\,z},b=07",
-                Some(json!({"a": ["x", "y,z"], "b": "07"})),
-            ),
+            (r"a\.b[1].c", "TRUE", Some(json!({"a.b": [null, {"c": true}]}))),
+            ("a", r"{x,y\,z},b=07", Some(json!({"a": ["x", "y,z"], "b": "07"}))),
             ("a", "x,y", None),
             ("a[99999999]", "x", None),
         ] {
-            assert_eq!(
-                assign(path, text, false, json!({})),
-                expected,
-                "{path}={text}"
-            );
+            assert_eq!(assign(path, text, false, json!({})), expected, "{path}={text}");
         }
-        assert_eq!(
-            assign("a", "x,y", true, json!({})),
-            Some(json!({"a": "x,y"}))
-        );
+        assert_eq!(assign("a", "x,y", true, json!({})), Some(json!({"a": "x,y"})));
     }
 
     #[test]
     fn inline_values_win_only_at_the_top_level() {
         let inline = json!({"a": "inline", "b": {"c": "inline"}});
-        assert_eq!(
-            assign("a", "set", false, inline.clone()).as_ref(),
-            Some(&inline)
-        );
+        assert_eq!(assign("a", "set", false, inline.clone()).as_ref(), Some(&inline));
         assert_eq!(
             assign("b.c", "set", false, inline),
             Some(json!({"a": "inline", "b": {"c": "set"}}))

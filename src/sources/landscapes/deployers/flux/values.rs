@@ -25,9 +25,7 @@ pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectRef
 
 fn list_keys(object: &Value) -> impl Iterator<Item = &String> {
     let fields = ["data", "stringData"].into_iter();
-    fields
-        .filter_map(|field| object[field].as_object())
-        .flat_map(|data| data.keys())
+    fields.filter_map(|field| object[field].as_object()).flat_map(|data| data.keys())
 }
 
 /// Reads a key of a ConfigMap or Secret. Returns `None` if it is missing or encrypted.
@@ -108,17 +106,11 @@ pub(super) fn add_variables(
     }
     let post_build = &object["spec"]["postBuild"];
     for (name, value) in post_build["substitute"].as_object().into_iter().flatten() {
-        let text = value
-            .as_str()
-            .map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
+        let text = value.as_str().map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
         variables.values.insert(name.clone(), Some(text));
     }
-    let invalid = variables
-        .values
-        .keys()
-        .filter(|name| !is_variable_name(name));
-    unit.defects
-        .extend(invalid.map(|name| format!("`{name}` is not a valid variable name")));
+    let invalid = variables.values.keys().filter(|name| !is_variable_name(name));
+    unit.defects.extend(invalid.map(|name| format!("`{name}` is not a valid variable name")));
     let is_enabled =
         !variables.values.is_empty() || is_unknown || post_build["substituteStrategy"] == "Always";
     variables.undefined = if context.variables.is_some() && (!is_enabled || is_unknown) {
@@ -147,9 +139,7 @@ pub(super) fn add_values(
     unit: &mut DeploymentUnit,
 ) -> bool {
     let (mut values, mut is_complete) = (json!({}), true);
-    let inline = object["spec"]
-        .get("values")
-        .filter(|inline| !inline.is_null());
+    let inline = object["spec"].get("values").filter(|inline| !inline.is_null());
     let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {
         let found = context.source.objects.find(&reference);
@@ -157,10 +147,7 @@ pub(super) fn add_values(
         unit.definitions.extend_from_slice(files);
         job.has_secret_values |= found.is_some() && reference.kind == "Secret";
         let key = item["valuesKey"].as_str().unwrap_or("values.yaml");
-        let subject = format!(
-            "the key `{key}` of the {} `{}`",
-            reference.kind, reference.name
-        );
+        let subject = format!("the key `{key}` of the {} `{}`", reference.kind, reference.name);
         let has_key = found.map(|found| list_keys(&found.object).any(|own| own == key));
         let text = found.and_then(|found| read_key(&found.object, key));
         match (text, string_at(item, "/targetPath")) {

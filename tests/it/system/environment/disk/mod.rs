@@ -40,12 +40,7 @@ fn a_full_disk_changes_nothing() {
                 continue;
             }
             assert_eq!(ran.code, Some(2), "{}: {ran:?}", writer.args);
-            assert_eq!(
-                before.get(writer.file),
-                after.get(writer.file),
-                "{}",
-                writer.args
-            );
+            assert_eq!(before.get(writer.file), after.get(writer.file), "{}", writer.args);
             let name = writer.file.split('/').next().unwrap();
             assert!(
                 ran.stderr.contains(&format!("cannot write {name}"))
@@ -85,10 +80,8 @@ all
     let here = Dir::new();
     let library = full_disk(&here);
     let mount = "mount -t tmpfs -o size=64k none .";
-    let can_mount = unshared(here.path())
-        .arg(mount)
-        .output()
-        .is_ok_and(|output| output.status.success());
+    let can_mount =
+        unshared(here.path()).arg(mount).output().is_ok_and(|output| output.status.success());
     println!("a disk of its own: {can_mount}");
     let reports = |writer: &Writer, ran: &super::ProcessOutput| {
         let name = writer.file.split('/').next().unwrap();
@@ -102,11 +95,7 @@ all
         }
         let before = contents(dir.path());
         let ran = capture_output(cpcap(dir.path(), writer.args).env("LD_PRELOAD", &library));
-        assert!(
-            ran.code == Some(2) && reports(writer, &ran),
-            "{}: {ran:?}",
-            writer.args
-        );
+        assert!(ran.code == Some(2) && reports(writer, &ran), "{}: {ran:?}", writer.args);
         assert_eq!(before, contents(dir.path()), "{}", writer.args);
     }
     if !can_mount {
@@ -114,11 +103,7 @@ all
     }
     for writer in WRITERS {
         let dir = writer.dir();
-        let before = if writer.may_be_there() {
-            writer.file
-        } else {
-            ""
-        };
+        let before = if writer.may_be_there() { writer.file } else { "" };
         let mut command = unshared(dir.path());
         command
             .arg(SCRIPT)
@@ -190,10 +175,7 @@ fn unusual_outputs_are_complete_or_unchanged() {
             let after = fs::read_to_string(&out).unwrap();
             set(&out, mode);
             assert_eq!(ran.code, Some(2), "{blocks}: {ran:?}");
-            assert!(
-                ran.stderr.contains("cannot write out.json: file too large"),
-                "{ran:?}"
-            );
+            assert!(ran.stderr.contains("cannot write out.json: file too large"), "{ran:?}");
             assert_eq!(after, before, "{blocks}, {mode:o}");
         }
         let ran = capture_output(&mut user(dir.path(), ARGS));
@@ -209,10 +191,7 @@ fn unusual_outputs_are_complete_or_unchanged() {
     symlink("../in/./out", dir.path().join("in/next")).unwrap();
     let before = contents(dir.path());
     for blocks in [0, 1] {
-        let ran = capture_output(&mut shell(
-            dir.path(),
-            &format!("ulimit -f {blocks}; {ARGS}"),
-        ));
+        let ran = capture_output(&mut shell(dir.path(), &format!("ulimit -f {blocks}; {ARGS}")));
         assert_eq!(ran.code, Some(2), "{ran:?}");
         assert_eq!(before, contents(dir.path()));
     }
@@ -225,29 +204,18 @@ fn unusual_outputs_are_complete_or_unchanged() {
     let dir = Dir::with(&[("a.yaml", &faulty())]);
     symlink("out.json", dir.path().join("out.json")).unwrap();
     let ran = capture_output(&mut shell(dir.path(), ARGS));
-    assert!(
-        ran.code == Some(2) && ran.stderr.contains("symbolic links"),
-        "{ran:?}"
-    );
+    assert!(ran.code == Some(2) && ran.stderr.contains("symbolic links"), "{ran:?}");
 }
 
 /// Standard output is redirected to a file.
 #[test]
 fn a_limit_on_standard_output_is_an_error() {
     let dir = Dir::with(&[("a.yaml", &faulty())]);
-    for args in [
-        "lint a.yaml",
-        "table a.yaml",
-        "rules",
-        "explain yaml/too-deep",
-    ] {
+    for args in ["lint a.yaml", "table a.yaml", "rules", "explain yaml/too-deep"] {
         let script = format!("ulimit -f 0; exec \"$CPCAP\" {args} > out.txt");
         let ran = capture_output(&mut shell(dir.path(), &script));
         assert!(
-            ran.code == Some(2)
-                && ran
-                    .stderr
-                    .contains("cannot write the output: file too large"),
+            ran.code == Some(2) && ran.stderr.contains("cannot write the output: file too large"),
             "{args}: {ran:?}"
         );
     }
@@ -264,8 +232,7 @@ fn output_can_be_written_to_devices() {
         let ran = capture_output(&mut cpcap(dir.path(), args));
         assert_eq!(ran.code, Some(2), "{args}");
         assert!(
-            ran.stderr
-                .contains("cannot write /dev/full: no space left on device"),
+            ran.stderr.contains("cannot write /dev/full: no space left on device"),
             "{args}: {ran:?}"
         );
     }
@@ -285,15 +252,11 @@ fn output_can_be_written_to_devices() {
         let ran = capture_output(&mut shell(dir.path(), script));
         assert_eq!(ran.code, Some(2), "{script}: {ran:?}");
         assert!(
-            ran.stderr
-                .contains("cannot write the output: no space left on device"),
+            ran.stderr.contains("cannot write the output: no space left on device"),
             "{script}: {ran:?}"
         );
     }
-    let ran = capture_output(&mut shell(
-        dir.path(),
-        "\"$CPCAP\" lint no-such-file 2> /dev/full",
-    ));
+    let ran = capture_output(&mut shell(dir.path(), "\"$CPCAP\" lint no-such-file 2> /dev/full"));
     assert_eq!(ran.code, Some(2), "{ran:?}");
 }
 
@@ -312,11 +275,7 @@ fn permission_errors() {
         };
         let script = format!("exec \"$CPCAP\" {}", writer.args);
         let dir = run();
-        assert_ne!(
-            capture_output(&mut user(dir.path(), &script)).code,
-            Some(2),
-            "{script}"
-        );
+        assert_ne!(capture_output(&mut user(dir.path(), &script)).code, Some(2), "{script}");
 
         // A read-only directory.
         let dir = run();
@@ -347,21 +306,14 @@ fn permission_errors() {
             } else {
                 "permission denied for the current user"
             };
-            assert!(
-                ran.stderr
-                    .contains(&format!("cannot write a.yaml: {reason}")),
-                "{ran:?}"
-            );
+            assert!(ran.stderr.contains(&format!("cannot write a.yaml: {reason}")), "{ran:?}");
         }
 
         // An unreadable file and an unreadable directory.
         let dir = run();
         mode(&dir.path().join("a.yaml"), 0);
         let ran = capture_output(&mut user(dir.path(), &script));
-        assert!(
-            ran.code == Some(2) && ran.stderr.contains("a.yaml: permission denied"),
-            "{ran:?}"
-        );
+        assert!(ran.code == Some(2) && ran.stderr.contains("a.yaml: permission denied"), "{ran:?}");
     }
     for writer in WRITERS.iter().filter(|writer| !writer.changes) {
         let dir = writer.dir();
@@ -381,10 +333,7 @@ fn permission_errors() {
     let dir = Dir::with(&[("a.yaml", &faulty()), ("out.txt", &"before".repeat(999))]);
     mode(&dir.path().join("out.txt"), 0o666);
     mode(dir.path(), 0o555);
-    let ran = capture_output(&mut user(
-        dir.path(),
-        "exec \"$CPCAP\" lint a.yaml -o out.txt",
-    ));
+    let ran = capture_output(&mut user(dir.path(), "exec \"$CPCAP\" lint a.yaml -o out.txt"));
     mode(dir.path(), 0o755);
     let written = fs::read_to_string(dir.path().join("out.txt")).unwrap();
     assert!(
@@ -441,13 +390,7 @@ fn concurrent_modifications_are_detected() {
             let dir = writer.dir();
             dir.write(file, fs::read(dir.path().join("a.yaml")).unwrap());
             let pipe = dir.path().join("pipe.yaml");
-            assert!(
-                Command::new("mkfifo")
-                    .arg(&pipe)
-                    .status()
-                    .unwrap()
-                    .success()
-            );
+            assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
             let args = format!("{} --with pipe.yaml", writer.args);
             let child = cpcap(dir.path(), &args)
                 .stdout(Stdio::piped())
@@ -459,17 +402,13 @@ fn concurrent_modifications_are_detected() {
             let path = dir.path().join(file);
             meanwhile(&path);
             let after = fs::read(&path).ok();
-            into.write_all(b"kind: ConfigMap\napiVersion: v1\nmetadata: {name: x}\n")
-                .unwrap();
+            into.write_all(b"kind: ConfigMap\napiVersion: v1\nmetadata: {name: x}\n").unwrap();
             drop(into);
             let output = child.wait_with_output().unwrap();
             let stderr = String::from_utf8(output.stderr).unwrap();
             super::reads_well(&stderr);
             assert_eq!(output.status.code(), Some(2), "{args}: {stderr}");
-            assert!(
-                stderr.contains(&format!("cannot write {file}: {reason}")),
-                "{args}: {stderr}"
-            );
+            assert!(stderr.contains(&format!("cannot write {file}: {reason}")), "{args}: {stderr}");
             assert_eq!(after, fs::read(&path).ok(), "{args}");
             no_halves(dir.path());
         }
@@ -494,11 +433,7 @@ fn a_non_utf8_name_does_not_overwrite_another_file() {
     fs::write(&odd, faulty()).unwrap();
     let ran = capture_output(&mut cpcap(dir.path(), "lint --fix ."));
     assert_eq!(ran.code, Some(2), "{ran:?}");
-    assert!(
-        ran.stderr
-            .contains("cannot write a\\xFF.yaml: its name is not UTF-8"),
-        "{ran:?}"
-    );
+    assert!(ran.stderr.contains("cannot write a\\xFF.yaml: its name is not UTF-8"), "{ran:?}");
     assert_eq!(fs::read_to_string(&odd).unwrap(), faulty());
     let other = fs::read_to_string(dir.path().join("a\\xFF.yaml")).unwrap();
     assert_eq!(other, healthy());

@@ -26,11 +26,7 @@ impl Run {
     /// `begin` is the shell script's prefix.
     fn new(dir: &Path, begin: &str) -> Self {
         let start = |mut command: Command| {
-            command
-                .stdout(Stdio::null())
-                .stderr(Stdio::null())
-                .spawn()
-                .unwrap()
+            command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap()
         };
         let mut kill = Command::new("sh");
         kill.stdin(Stdio::piped());
@@ -97,12 +93,8 @@ impl Run {
 }
 
 fn halves(dir: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(dir)
-        .unwrap()
-        .map(|entry| entry.unwrap().path());
-    paths
-        .filter(|path| path.extension().is_some_and(|end| end == "tmp"))
-        .collect()
+    let paths = fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
+    paths.filter(|path| path.extension().is_some_and(|end| end == "tmp")).collect()
 }
 
 /// Returns a run that is stopped in the middle of a write.
@@ -131,18 +123,8 @@ fn signals_leave_no_partial_files() {
     // The test runner's parent may ignore some signals.
     const BEGIN: &str = "ulimit -c 0; exec env --default-signal=HUP,INT,QUIT,TERM";
     let (old, new) = (faulty().into_bytes(), healthy().into_bytes());
-    let rounds = if crate::common::recorded::all_cases() {
-        12
-    } else {
-        2
-    };
-    for (signal, number) in [
-        ("TERM", 15),
-        ("INT", 2),
-        ("HUP", 1),
-        ("QUIT", 3),
-        ("KILL", 9),
-    ] {
+    let rounds = if crate::common::recorded::all_cases() { 12 } else { 2 };
+    for (signal, number) in [("TERM", 15), ("INT", 2), ("HUP", 1), ("QUIT", 3), ("KILL", 9)] {
         for _ in 0..rounds {
             let (dir, mut run) = stopped(BEGIN);
             for half in halves(dir.path()) {

@@ -67,17 +67,12 @@ fn validate_action(rule: ShootField<'_>) {
             "is `{text}`, but the ranges that Gardener itself needs are added only for `ALLOW`; \
              from the next reconciliation, Gardener may be unable to reach the Shoot's API server"
         );
-        action
-            .warn(Unsupported, predicate)
-            .remedy(Some(Remedy::ReplaceValue("ALLOW")));
+        action.warn(Unsupported, predicate).remedy(Some(Remedy::ReplaceValue("ALLOW")));
     }
 }
 
 fn validate_type(rule: ShootField<'_>) {
-    require_word(
-        get_ignoring_case(rule, "type"),
-        &["remote_ip", "direct_remote_ip", "source_ip"],
-    );
+    require_word(get_ignoring_case(rule, "type"), &["remote_ip", "direct_remote_ip", "source_ip"]);
 }
 
 fn validate_cidrs(rule: ShootField<'_>) {

@@ -30,20 +30,13 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-const SERVER: StringFormat = StringFormat(
-    "a URL such as `https://acme.example.com/directory`",
-    is_request_uri,
-);
-const NAME_SERVER: StringFormat = StringFormat(
-    "an IP address or a lowercase DNS name, with an optional port",
-    is_name_server,
-);
+const SERVER: StringFormat =
+    StringFormat("a URL such as `https://acme.example.com/directory`", is_request_uri);
+const NAME_SERVER: StringFormat =
+    StringFormat("an IP address or a lowercase DNS name, with an optional port", is_name_server);
 
 const CERT_CONFIG: &[CheckRow] = &[
-    row(
-        &["issuers[].name", "issuers[].externalAccountBinding.keyID"],
-        NotEmpty,
-    ),
+    row(&["issuers[].name", "issuers[].externalAccountBinding.keyID"], NotEmpty),
     row(&["issuers[].name"], Unique),
     row(&["issuers[].server"], Filled(SERVER)).even_if_unset(),
     row(&["issuers[].email"], Filled(EMAIL_ADDRESS)).even_if_unset(),
@@ -51,10 +44,7 @@ const CERT_CONFIG: &[CheckRow] = &[
     row(&["issuers[].precheckNameservers[]"], Format(NAME_SERVER)),
     row(&["issuers[]"], Custom(validate_skipped_challenge)),
     row(&["precheckNameservers"], Custom(validate_name_servers)),
-    row(
-        &["dnsChallengeOnShoot"],
-        Custom(validate_challenge_on_shoot),
-    ),
+    row(&["dnsChallengeOnShoot"], Custom(validate_challenge_on_shoot)),
 ];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
@@ -121,9 +111,7 @@ fn is_request_uri(text: &str) -> bool {
     {
         return text.starts_with('/');
     }
-    let authority = rest
-        .strip_prefix("//")
-        .and_then(|rest| rest.split(['/', '?']).next());
+    let authority = rest.strip_prefix("//").and_then(|rest| rest.split(['/', '?']).next());
     let host = authority.and_then(|authority| authority.rsplit('@').next());
     host.is_none_or(|host| host.is_empty() || ISSUER_URL.accepts(&format!("https://{host}")))
 }

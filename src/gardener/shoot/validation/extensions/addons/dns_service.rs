@@ -48,12 +48,8 @@ pub(super) const PROVIDER_TYPES: &[&str] = &[
     "rfc2136",
 ];
 const WORKLOAD_IDENTITY: &str = "WorkloadIdentity";
-const WORKLOAD_IDENTITY_TYPES: &[&str] = &[
-    "aws-route53",
-    "azure-dns",
-    "azure-private-dns",
-    "google-clouddns",
-];
+const WORKLOAD_IDENTITY_TYPES: &[&str] =
+    &["aws-route53", "azure-dns", "azure-private-dns", "google-clouddns"];
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
     let Some(config) = find_config(&context.new, extension.name) else {
@@ -105,9 +101,7 @@ fn check_providers<'a>(providers: ShootField<'a>, check_credentials: impl Fn(Sho
                 if provider_type.is_empty() {
                     provider_type.required("is required");
                 } else {
-                    provider_type
-                        .require_one_of(PROVIDER_TYPES)
-                        .error_type(Invalid);
+                    provider_type.require_one_of(PROVIDER_TYPES).error_type(Invalid);
                 }
             });
             collector.isolate(|| check_credentials(provider));
@@ -134,15 +128,9 @@ fn validate_synced_providers(context: &ValidationContext<'_, '_>) {
 }
 
 fn report_at_both_fields(provider: ShootField<'_>, predicate: &str) {
-    let kind = if provider.has("credentials") {
-        Conflict
-    } else {
-        Missing
-    };
+    let kind = if provider.has("credentials") { Conflict } else { Missing };
     for name in ["credentials", "secretName"] {
-        provider
-            .invalid(kind, predicate)
-            .reported_as(provider.get(name));
+        provider.invalid(kind, predicate).reported_as(provider.get(name));
     }
 }
 
@@ -201,9 +189,7 @@ fn is_unchanged(context: &ValidationContext<'_, '_>) -> bool {
         return false;
     };
     let keeps = |new: ShootField<'_>, old: ShootField<'_>, names: &[&'static str]| {
-        names
-            .iter()
-            .all(|name| !new.get(name).differs(old.get(name)))
+        names.iter().all(|name| !new.get(name).differs(old.get(name)))
     };
     let has_same_providers = if is_synced(new) {
         let providers = new.spec.get("dns.providers").items();

@@ -23,10 +23,7 @@ pub(super) fn is_synced(shoot: &ShootSections<'_>) -> bool {
 
 /// The name of the credentials of an entry of `spec.dns.providers`, or an empty string.
 pub(super) fn credentials_name(provider: ShootField<'_>) -> &str {
-    provider
-        .find("credentialsRef.name")
-        .unwrap_or_else(|| provider.get("secretName"))
-        .text()
+    provider.find("credentialsRef.name").unwrap_or_else(|| provider.get("secretName")).text()
 }
 
 /// Whether the mutator takes an entry of `spec.resources` for a leftover of its own.

@@ -35,10 +35,7 @@ const POOL_NAME: StringFormat = StringFormat(
 
 const CONFIGURATION: &[CheckRow] = &[
     row(&["healthCheckConfig"], Custom(forbid_operator_setting)),
-    row(
-        &["egressFilter"],
-        Custom(|filter| check_section(filter, EGRESS_FILTER)),
-    ),
+    row(&["egressFilter"], Custom(|filter| check_section(filter, EGRESS_FILTER))),
     row(&["egressFilter"], Custom(validate_sources)),
 ];
 
@@ -57,25 +54,11 @@ const EGRESS_FILTER: &[CheckRow] = &[
     ),
     row(&["staticFilterList"], Custom(validate_list_length)),
     row(&["staticFilterList[].network"], Format(CIDR)).even_if_unset(),
-    row(
-        &["staticFilterList[].policy"],
-        OneOf(&["ALLOW_ACCESS", "BLOCK_ACCESS"]),
-    )
-    .even_if_unset(),
-    row(
-        &[
-            "workers.names",
-            "projectFilterListSource.name",
-            "shootFilterListSource.name",
-        ],
-        NotEmpty,
-    ),
+    row(&["staticFilterList[].policy"], OneOf(&["ALLOW_ACCESS", "BLOCK_ACCESS"])).even_if_unset(),
+    row(&["workers.names", "projectFilterListSource.name", "shootFilterListSource.name"], NotEmpty),
     row(&["workers.names[]"], Format(POOL_NAME)),
     row(
-        &[
-            "projectFilterListSource.namespace",
-            "shootFilterListSource.namespace",
-        ],
+        &["projectFilterListSource.namespace", "shootFilterListSource.namespace"],
         EmptyOr(DNS_LABEL),
     ),
 ];
@@ -114,10 +97,7 @@ fn validate_sources(filter: ShootField<'_>) {
         && let Some(shoot) = filter.find("shootFilterListSource")
     {
         shoot
-            .invalid(
-                Conflict,
-                "cannot be combined with `projectFilterListSource`",
-            )
+            .invalid(Conflict, "cannot be combined with `projectFilterListSource`")
             .related(project, "the other source");
     }
 }

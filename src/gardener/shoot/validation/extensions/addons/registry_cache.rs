@@ -31,9 +31,7 @@ pub(super) const SECTION: ConfigSection = ConfigSection::Addon("RegistryConfig")
 pub(super) static EXTENSION: Extension = Extension {
     name: "registry-cache",
     api_version: "registry.extensions.gardener.cloud/v1alpha3",
-    decoders: &[ConfigDecoder::strict(SECTION, Deny)
-        .if_unset(Fail(Required))
-        .inferring_kind()],
+    decoders: &[ConfigDecoder::strict(SECTION, Deny).if_unset(Fail(Required)).inferring_kind()],
     validate,
     validates_workerless: true,
     validates_disabling: true,
@@ -60,21 +58,14 @@ const REGISTRY_CONFIG: &[CheckRow] = &[
     row(&["caches[].upstream"], Format(UPSTREAM)).even_if_unset(),
     row(&["caches[].upstream"], Unique).even_if_unset(),
     row(
-        &[
-            "caches[].remoteURL",
-            "caches[].proxy.httpProxy",
-            "caches[].proxy.httpsProxy",
-        ],
+        &["caches[].remoteURL", "caches[].proxy.httpProxy", "caches[].proxy.httpsProxy"],
         Format(URL_WITHOUT_PATH),
     ),
     row(&["caches[].volume.size"], Amount(Above("0"))),
     row(&["caches[].volume.storageClassName"], Format(DNS_SUBDOMAIN)),
     row(&["caches[].garbageCollection.ttl"], Period(AtLeast("0s"))),
     row(&["caches[].serviceNameSuffix"], Format(DNS_LABEL)),
-    row(
-        &["caches[].serviceNameSuffix"],
-        Custom(validate_suffix_length),
-    ),
+    row(&["caches[].serviceNameSuffix"], Custom(validate_suffix_length)),
     row(&["caches[].serviceNameSuffix"], Unique),
     row(&["caches"], Custom(validate_derived_names)),
 ];
@@ -157,9 +148,7 @@ impl<'a> DefaultedCache<'a> {
             upstream: cache.get("upstream").text(),
             size: read_size(cache),
             ttl_nanoseconds: read_ttl_nanoseconds(cache),
-            uses_tls: cache
-                .find("http")
-                .is_none_or(|http| http.get("tls").is_true()),
+            uses_tls: cache.find("http").is_none_or(|http| http.get("tls").is_true()),
             has_proxy: cache.has("proxy"),
             is_highly_available: cache
                 .find("highAvailability")
@@ -185,12 +174,10 @@ fn read_size(cache: ShootField<'_>) -> Option<Quantity> {
 }
 
 fn read_ttl_nanoseconds(cache: ShootField<'_>) -> i64 {
-    cache
-        .find("garbageCollection")
-        .map_or(DEFAULT_TTL_NANOSECONDS, |collection| {
-            let ttl = collection.get("ttl").read().duration();
-            ttl.value.map_or(0, Duration::nanoseconds)
-        })
+    cache.find("garbageCollection").map_or(DEFAULT_TTL_NANOSECONDS, |collection| {
+        let ttl = collection.get("ttl").read().duration();
+        ttl.value.map_or(0, Duration::nanoseconds)
+    })
 }
 
 fn is_unchanged<'a>(caches: ShootField<'a>, old_caches: ShootField<'a>) -> bool {
@@ -216,11 +203,7 @@ fn validate_update(caches: ShootField<'_>, old_caches: ShootField<'_>) {
         let Some(old) = collector.isolate(|| old_caches.get(cache.get("upstream").text())) else {
             continue;
         };
-        for check in [
-            require_same_size,
-            require_same_class,
-            require_no_new_collection,
-        ] {
+        for check in [require_same_size, require_same_class, require_no_new_collection] {
             collector.isolate(|| check(cache, *old));
         }
     }
@@ -273,9 +256,7 @@ fn validate_suffix_length(suffix: ShootField<'_>) {
 fn validate_derived_names(caches: ShootField<'_>) {
     let collector = caches.collector;
     let upstreams: HashMap<_, _> = collector.isolate(|| {
-        let without_suffix = caches
-            .items()
-            .filter(|cache| !cache.has("serviceNameSuffix"));
+        let without_suffix = caches.items().filter(|cache| !cache.has("serviceNameSuffix"));
         without_suffix
             .map(|cache| cache.get("upstream"))
             .map(|upstream| (derive_name(upstream.text()), upstream))

@@ -23,9 +23,7 @@ const SECTION: ConfigSection = ConfigSection::Addon("MirrorConfig");
 pub(super) static EXTENSION: Extension = Extension {
     name: "registry-mirror",
     api_version: "mirror.extensions.gardener.cloud/v1alpha1",
-    decoders: &[ConfigDecoder::strict(SECTION, Deny)
-        .if_unset(Fail(Required))
-        .inferring_kind()],
+    decoders: &[ConfigDecoder::strict(SECTION, Deny).if_unset(Fail(Required)).inferring_kind()],
     validate,
     validates_workerless: true,
     validates_disabling: true,
@@ -75,9 +73,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     }
     check_rows(config, MIRROR_CONFIG);
     let resources = ResourceIndex::new(context);
-    for host in mirrors
-        .items()
-        .flat_map(|mirror| collector.isolate(|| mirror.get("hosts").items()))
+    for host in mirrors.items().flat_map(|mirror| collector.isolate(|| mirror.get("hosts").items()))
     {
         resources.require_secret_if_set(host.get("caBundleSecretReferenceName"));
     }
@@ -100,9 +96,7 @@ fn decode_cache_config(context: &ValidationContext<'_, '_>, config: ShootField<'
     };
     context.collector.report_amended(decode, |violation| {
         violation.message += "; `registry-mirror` reads it although the entry is disabled";
-        violation
-            .help
-            .get_or_insert_with(|| "remove the disabled entry".to_owned());
+        violation.help.get_or_insert_with(|| "remove the disabled entry".to_owned());
     });
     context.collector.count() == count
 }

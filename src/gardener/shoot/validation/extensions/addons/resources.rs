@@ -77,9 +77,7 @@ impl<'c, 'a> ResourceIndex<'c, 'a> {
             reference.text(),
             kind.text()
         );
-        reference
-            .invalid(Conflict, predicate)
-            .related(kind, "the entry's kind")
+        reference.invalid(Conflict, predicate).related(kind, "the entry's kind")
     }
 
     pub(super) fn require_secret(&self, reference: ShootField<'_>) {

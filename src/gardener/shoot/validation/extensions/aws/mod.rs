@@ -35,14 +35,12 @@ pub(super) static EXTENSION: Extension = Extension {
 };
 
 const VPC_ID: StringFormat = StringFormat("an ID such as `vpc-0a1b2c`", |text| is_id(text, "vpc-"));
-const SUBNET_ID: StringFormat = StringFormat("an ID such as `subnet-0a1b2c`", |text| {
-    is_id(text, "subnet-")
-});
+const SUBNET_ID: StringFormat =
+    StringFormat("an ID such as `subnet-0a1b2c`", |text| is_id(text, "subnet-"));
 const SECURITY_GROUP_ID: StringFormat =
     StringFormat("an ID such as `sg-0a1b2c`", |text| is_id(text, "sg-"));
-const ELASTIC_IP_ID: StringFormat = StringFormat("an ID such as `eipalloc-0a1b2c`", |text| {
-    is_id(text, "eipalloc-")
-});
+const ELASTIC_IP_ID: StringFormat =
+    StringFormat("an ID such as `eipalloc-0a1b2c`", |text| is_id(text, "eipalloc-"));
 const ZONE_NAME: StringFormat = StringFormat("a zone name such as `eu-west-1a`", |text| {
     text.len() <= 255 && is_lowercase_or(text, "-")
 });
@@ -60,29 +58,18 @@ const NETWORKS: &[CheckRow] = &[
     row(&["vpc.gatewayEndpoints[]"], Format(DNS_SUBDOMAIN)),
     row(&["zones[].name"], EmptyOr(ZONE_NAME)),
     row(&["zones[].elasticIPAllocationID"], EmptyOr(ELASTIC_IP_ID)),
-    row(
-        &["zones[].elasticIPAllocationID", "zones[].workersSubnetID"],
-        Unique,
-    ),
+    row(&["zones[].elasticIPAllocationID", "zones[].workersSubnetID"], Unique),
 ];
 const IGNORE_TAGS: &[CheckRow] = &[
     row(&["keys[]"], Custom(|tag| validate_ignored_tag(tag, false))),
-    row(
-        &["keyPrefixes[]"],
-        Custom(|tag| validate_ignored_tag(tag, true)),
-    ),
+    row(&["keyPrefixes[]"], Custom(|tag| validate_ignored_tag(tag, true))),
 ];
-const CONTROL_PLANE: &[CheckRow] = &[row(
-    &["loadBalancerController.ingressClassName"],
-    Filled(CLASS_NAME),
-)];
+const CONTROL_PLANE: &[CheckRow] =
+    &[row(&["loadBalancerController.ingressClassName"], Filled(CLASS_NAME))];
 const LOAD_BALANCER_SUBNETS: [&str; 2] = ["publicSubnetID", "internalSubnetID"];
 
 fn is_id(text: &str, prefix: &str) -> bool {
-    text.len() <= 255
-        && text
-            .strip_prefix(prefix)
-            .is_some_and(|rest| is_lowercase_or(rest, ""))
+    text.len() <= 255 && text.strip_prefix(prefix).is_some_and(|rest| is_lowercase_or(rest, ""))
 }
 
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
@@ -122,11 +109,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     collector.report_under(section, root, || {
         check_section(configs.networks, NETWORKS);
         check_section(section.get("ignoreTags"), IGNORE_TAGS);
-        run_checks(
-            context,
-            configs,
-            &[validate_vpc, validate_ranges, validate_zones],
-        );
+        run_checks(context, configs, &[validate_vpc, validate_ranges, validate_zones]);
     });
     stopped_early
 }
@@ -140,11 +123,7 @@ fn require_header(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
     }
     for name in find_missing_header(config) {
         let is_completed = match &context.old {
-            Some(old) => old
-                .provider
-                .get("infrastructureConfig")
-                .get(name)
-                .is_empty(),
+            Some(old) => old.provider.get("infrastructureConfig").get(name).is_empty(),
             None => !config.has("enableMTUCustomizer"),
         };
         if !is_completed {
@@ -161,12 +140,7 @@ fn require_header(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
 fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let mut decoded = Vec::new();
     for pool in context.new.workers.items() {
-        decoded.extend(
-            configs
-                .extension
-                .decode_worker_config(pool)
-                .map(|config| (pool, config)),
-        );
+        decoded.extend(configs.extension.decode_worker_config(pool).map(|config| (pool, config)));
         context.collector.stop_on_error();
     }
     for (pool, config) in decoded {
@@ -181,28 +155,22 @@ fn require_node_range(context: &ValidationContext<'_, '_>, configs: &ProviderCon
 }
 
 fn validate_zone_names(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let mut old_zones = configs
-        .old_infrastructure
-        .into_iter()
-        .flat_map(|old| old.get("networks.zones").items());
+    let mut old_zones =
+        configs.old_infrastructure.into_iter().flat_map(|old| old.get("networks.zones").items());
     let mut seen = SeenValues::default();
     // The webhook misspells `networks` in these paths.
-    context.collector.report_under(
-        configs.networks,
-        configs.infrastructure.get("network"),
-        || {
-            for zone in configs.networks.get("zones").items() {
-                let name = zone.get("name");
-                let first = seen.insert(name.text(), name);
-                if old_zones.next().is_none_or(|old| zone.differs(old)) {
-                    shared::require_profile_zone(context, name, name.text());
-                    if let Some(first) = first {
-                        name.duplicate_of(first);
-                    }
+    context.collector.report_under(configs.networks, configs.infrastructure.get("network"), || {
+        for zone in configs.networks.get("zones").items() {
+            let name = zone.get("name");
+            let first = seen.insert(name.text(), name);
+            if old_zones.next().is_none_or(|old| zone.differs(old)) {
+                shared::require_profile_zone(context, name, name.text());
+                if let Some(first) = first {
+                    name.duplicate_of(first);
                 }
             }
-        },
-    );
+        }
+    });
 }
 
 fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
@@ -229,11 +197,7 @@ fn validate_vpc(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'
     } else if id.is_set() {
         VPC_ID.require(id);
     }
-    if let Some(group) = configs
-        .networks
-        .find("nodesSecurityGroupID")
-        .filter(|_| !id.is_set())
-    {
+    if let Some(group) = configs.networks.find("nodesSecurityGroupID").filter(|_| !id.is_set()) {
         group.forbidden(Conflict, "requires `vpc.id`");
     }
     if let Some(block) = vpc.find("ipv6IpamPool.cidrBlock").map(CidrField::new) {
@@ -241,10 +205,7 @@ fn validate_vpc(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'
         if block.cidr.is_some_and(|cidr| cidr.prefix_length() != 56) {
             block.field.invalid(Network, "must be a /56 IPv6 range");
         } else if !vpc.has("ipv6IpamPool.id") || !context.new.has_ip_family("IPv6") {
-            block.field.invalid(
-                Conflict,
-                "requires `ipv6IpamPool.id`, and IPv6 in `ipFamilies`",
-            );
+            block.field.invalid(Conflict, "requires `ipv6IpamPool.id`, and IPv6 in `ipFamilies`");
         }
     }
 }
@@ -259,9 +220,7 @@ fn validate_ranges(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
         (is_known && cidr.is_set() && !id.is_set() && !has_ipv6).then(|| CidrField::new(cidr));
     if let Some(vpc) = &vpc {
         vpc.require_valid();
-        context
-            .collector
-            .isolate(|| shared::validate_cluster_ranges(context, vpc));
+        context.collector.isolate(|| shared::validate_cluster_ranges(context, vpc));
     }
     let mut subnets = DisjointRanges::default();
     for zone in networks.get("zones").items() {
@@ -273,10 +232,7 @@ fn validate_ranges(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
             let subnet = CidrField::new(subnet);
             shared::validate_subnet(context, &subnet);
             subnets.insert(&subnet);
-            for outer in vpc
-                .iter()
-                .chain((name == "workers").then_some(&context.nodes))
-            {
+            for outer in vpc.iter().chain((name == "workers").then_some(&context.nodes)) {
                 subnet.require_within(outer);
             }
         }
@@ -293,16 +249,13 @@ fn validate_zones(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) 
         if !is_managed && !is_existing {
             zone.required("must set `workers` or `workersSubnetID`");
         }
-        for id in LOAD_BALANCER_SUBNETS
-            .iter()
-            .filter_map(|name| zone.find(name))
-            .filter(|_| !is_existing)
+        for id in
+            LOAD_BALANCER_SUBNETS.iter().filter_map(|name| zone.find(name)).filter(|_| !is_existing)
         {
             id.forbidden(Conflict, "requires `workersSubnetID`");
         }
-        if let Some(address) = zone
-            .find("elasticIPAllocationID")
-            .filter(|_| !is_managed || !zone.has("public"))
+        if let Some(address) =
+            zone.find("elasticIPAllocationID").filter(|_| !is_managed || !zone.has("public"))
         {
             address.forbidden(Conflict, "requires both a `workers` and a `public` subnet");
         }
@@ -328,16 +281,12 @@ fn validate_existing_subnets(configs: &ProviderConfigs<'_>, zones: ShootField<'_
         if let Some(workers) = zone.find("workers") {
             workers.invalid(Conflict, EXCLUSIVE);
         }
-        for range in ["public", "internal"]
-            .iter()
-            .filter_map(|name| zone.find(name))
-        {
+        for range in ["public", "internal"].iter().filter_map(|name| zone.find(name)) {
             range.forbidden(Conflict, EXCLUSIVE);
         }
         let [public, internal] = LOAD_BALANCER_SUBNETS.map(|name| zone.get(name));
-        for id in [zone.get("workersSubnetID"), public, internal]
-            .into_iter()
-            .filter(ShootField::is_set)
+        for id in
+            [zone.get("workersSubnetID"), public, internal].into_iter().filter(ShootField::is_set)
         {
             SUBNET_ID.require(id);
             if !configs.networks.has("vpc.id") {
@@ -361,9 +310,7 @@ fn validate_existing_subnets(configs: &ProviderConfigs<'_>, zones: ShootField<'_
     }
     let file_system = configs.infrastructure.get("elasticFileSystem");
     if file_system.get("enabled").is_true() && !file_system.has("id") {
-        file_system
-            .get("id")
-            .required("is required when a zone sets `workersSubnetID`");
+        file_system.get("id").required("is required when a zone sets `workersSubnetID`");
     }
 }
 
@@ -374,10 +321,7 @@ fn validate_ignored_tag(tag: ShootField<'_>, is_prefix: bool) {
         || RESERVED[1..].iter().any(|prefix| text.starts_with(prefix))
         || is_prefix && RESERVED.iter().any(|reserved| reserved.starts_with(text));
     if !TAG.require(tag).is_reported() && is_reserved {
-        tag.invalid(
-            Disallowed,
-            "must not match `Name`, `kubernetes.io*` or `gardener.cloud*`",
-        );
+        tag.invalid(Disallowed, "must not match `Name`, `kubernetes.io*` or `gardener.cloud*`");
     }
 }
 

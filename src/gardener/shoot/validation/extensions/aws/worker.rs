@@ -22,13 +22,11 @@ const PROFILE_NAME: StringFormat =
     StringFormat("up to 128 letters, digits and `_+=,.@-`", |text| {
         text.len() <= 128 && is_alphanumeric_or(text, "_+=,.@-")
     });
-const PROFILE_ARN: StringFormat = StringFormat(
-    "an ARN such as `arn:aws:iam::123456789012:instance-profile/nodes`",
-    |text| {
+const PROFILE_ARN: StringFormat =
+    StringFormat("an ARN such as `arn:aws:iam::123456789012:instance-profile/nodes`", |text| {
         let rest = text.strip_prefix("arn:").unwrap_or_default();
         text.len() <= 255 && is_alphanumeric_or(rest, "_ +=,.@/:-")
-    },
-);
+    });
 const GROUP_ARN: StringFormat = StringFormat(
     "an ARN such as `arn:aws:resource-groups:eu-west-1:123456789012:group/nodes`",
     |text| {
@@ -51,61 +49,33 @@ const WORKER_CONFIG: &[CheckRow] = &[
     row(&["iamInstanceProfile"], Custom(validate_instance_profile)),
     row(&["iamInstanceProfile.name"], Filled(PROFILE_NAME)),
     row(&["iamInstanceProfile.arn"], EmptyOr(PROFILE_ARN)),
-    row(
-        &["instanceMetadataOptions.httpTokens"],
-        OneOf(&["required", "optional"]),
-    )
-    .error_type(Invalid),
-    row(
-        &["instanceMetadataOptions.httpPutResponseHopLimit"],
-        Number(Between("1", "64")),
-    ),
+    row(&["instanceMetadataOptions.httpTokens"], OneOf(&["required", "optional"]))
+        .error_type(Invalid),
+    row(&["instanceMetadataOptions.httpPutResponseHopLimit"], Number(Between("1", "64"))),
     row(&["cpuOptions"], Custom(validate_cpu_options)),
     row(&["cpuOptions.amdSevSnp"], OneOf(&["enabled", "disabled"])),
     row(
         &["capacityReservation.capacityReservationPreference"],
         OneOf(&["open", "none", RESERVATIONS_ONLY]),
     ),
-    row(
-        &["capacityReservation.capacityReservationId"],
-        Filled(RESERVATION_ID),
-    ),
-    row(
-        &["capacityReservation.capacityReservationResourceGroupArn"],
-        Filled(GROUP_ARN),
-    ),
-    row(
-        &["capacityReservation"],
-        Custom(validate_capacity_reservation),
-    ),
+    row(&["capacityReservation.capacityReservationId"], Filled(RESERVATION_ID)),
+    row(&["capacityReservation.capacityReservationResourceGroupArn"], Filled(GROUP_ARN)),
+    row(&["capacityReservation"], Custom(validate_capacity_reservation)),
     row(&["networkInterfaces[]"], Custom(validate_network_interface)),
-    row(
-        &["placement.tenancy"],
-        OneOf(&["default", "dedicated", "host"]),
-    ),
+    row(&["placement.tenancy"], OneOf(&["default", "dedicated", "host"])),
     row(&["placement.affinity"], OneOf(&["default", "host"])),
-    row(
-        &["placement.partitionNumber"],
-        Number(Between("1", MAX_INDEX)),
-    ),
+    row(&["placement.partitionNumber"], Number(Between("1", MAX_INDEX))),
     row(&["placement"], Custom(validate_host_placement)),
     row(
         &["instanceMarketOptions.marketType"],
-        OneOf(&[
-            "spot",
-            "capacity-block",
-            "interruptible-capacity-reservation",
-        ]),
+        OneOf(&["spot", "capacity-block", "interruptible-capacity-reservation"]),
     )
     .even_if_unset(),
 ];
 
 const NETWORK_INTERFACE: &[CheckRow] = &[
     row(&["type"], OneOf(&["interface", "efa", "efa-only"])),
-    row(
-        &["deviceIndex", "networkCardIndex"],
-        Number(Between("0", MAX_INDEX)),
-    ),
+    row(&["deviceIndex", "networkCardIndex"], Number(Between("0", MAX_INDEX))),
     row(&["networkCardIndexRange.from"], Number(AtLeast("0"))),
 ];
 
@@ -162,11 +132,8 @@ fn validate_data_volumes(pool: ShootField<'_>, config: ShootField<'_>) {
     }
     for name in entries.items().map(|entry| entry.get("name")) {
         if !typed_names.contains(name.text()) {
-            name.invalid(
-                Conflict,
-                "must name a data volume of the pool that has a `type`",
-            )
-            .related(volumes, "the pool's data volumes");
+            name.invalid(Conflict, "must name a data volume of the pool that has a `type`")
+                .related(volumes, "the pool's data volumes");
         }
     }
 }
@@ -180,10 +147,7 @@ fn validate_instance_profile(profile: ShootField<'_>) {
 fn validate_cpu_options(options: ShootField<'_>) {
     let (cores, threads) = (options.get("coreCount"), options.get("threadsPerCore"));
     match (cores.is_set(), threads.is_set()) {
-        (true, true) => check_rows(
-            options,
-            &[row(&["threadsPerCore"], Number(Between("1", "2")))],
-        ),
+        (true, true) => check_rows(options, &[row(&["threadsPerCore"], Number(Between("1", "2")))]),
         (true, false) => {
             threads.required("is required when `coreCount` is set");
         }
@@ -217,37 +181,27 @@ fn validate_network_interface(interface: ShootField<'_>) {
     check_rows(interface, NETWORK_INTERFACE);
     let number = |path| interface.get(path).integer().unwrap_or(0);
     let range = interface.get("networkCardIndexRange");
-    let (first, last) = (
-        number("networkCardIndexRange.from"),
-        number("networkCardIndexRange.to"),
-    );
+    let (first, last) = (number("networkCardIndexRange.from"), number("networkCardIndexRange.to"));
     if range.is_set() && interface.has("networkCardIndex") {
-        interface.invalid(
-            Conflict,
-            "must not set both `networkCardIndex` and `networkCardIndexRange`",
-        );
+        interface
+            .invalid(Conflict, "must not set both `networkCardIndex` and `networkCardIndexRange`");
     }
     if first > last {
         range.invalid(OutOfRange, "must not have a `from` that exceeds `to`");
     }
     if last > i64::from(i32::MAX) {
-        range
-            .get("to")
-            .invalid(OutOfRange, format!("must be at most {MAX_INDEX}"));
+        range.get("to").invalid(OutOfRange, format!("must be at most {MAX_INDEX}"));
     }
     let is_primary = [first, number("deviceIndex"), number("networkCardIndex")] == [0; 3];
     if is_primary && interface.get("type").text() == "efa-only" {
-        interface.get("type").invalid(
-            Conflict,
-            "must not be `efa-only` for device 0 of network card 0",
-        );
+        interface
+            .get("type")
+            .invalid(Conflict, "must not be `efa-only` for device 0 of network card 0");
     }
 }
 
 fn validate_host_placement(placement: ShootField<'_>) {
     if placement.has("hostId") && placement.get("tenancy").text() != "host" {
-        placement
-            .get("hostId")
-            .forbidden(Conflict, "requires `tenancy: host`");
+        placement.get("hostId").forbidden(Conflict, "requires `tenancy: host`");
     }
 }

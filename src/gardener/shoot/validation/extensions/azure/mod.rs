@@ -39,20 +39,18 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-const GROUP_NAME: StringFormat = StringFormat(
-    "2 to 90 letters, digits and `_().-`, not ending in a dot",
-    |text| {
+const GROUP_NAME: StringFormat =
+    StringFormat("2 to 90 letters, digits and `_().-`, not ending in a dot", |text| {
         (2..=90).contains(&text.len()) && is_alphanumeric_or(text, "_().-") && !text.ends_with('.')
-    },
-);
-const VNET_NAME: StringFormat = StringFormat(
-    "2 to 64 letters, digits and inner `_`, `.` or `-`",
-    |text| (2..=64).contains(&text.len()) && is_name(text, "_.-") && !text.ends_with(['.', '-']),
-);
-const SUBNET_NAME: StringFormat = StringFormat(
-    "up to 80 letters, digits and inner `_`, `.` or `-`",
-    |text| text.len() <= 80 && is_name(text, "_.-") && !text.ends_with(['.', '-']),
-);
+    });
+const VNET_NAME: StringFormat =
+    StringFormat("2 to 64 letters, digits and inner `_`, `.` or `-`", |text| {
+        (2..=64).contains(&text.len()) && is_name(text, "_.-") && !text.ends_with(['.', '-'])
+    });
+const SUBNET_NAME: StringFormat =
+    StringFormat("up to 80 letters, digits and inner `_`, `.` or `-`", |text| {
+        text.len() <= 80 && is_name(text, "_.-") && !text.ends_with(['.', '-'])
+    });
 const DISABLE_OUTBOUND_ACCESS: &str =
     "azure.provider.extensions.gardener.cloud/disable-default-outbound-access";
 const RESOURCE_NAME: StringFormat = StringFormat(
@@ -66,17 +64,11 @@ const IP_NAME: StringFormat = StringFormat(
 const ENDPOINT: StringFormat =
     StringFormat("a service endpoint such as `Microsoft.Storage`", |text| {
         text.len() <= 120
-            && text
-                .strip_prefix("Microsoft.")
-                .is_some_and(|rest| is_alphanumeric_or(rest, "."))
+            && text.strip_prefix("Microsoft.").is_some_and(|rest| is_alphanumeric_or(rest, "."))
     });
 
 const INFRASTRUCTURE: &[CheckRow] = &[
-    row(
-        &["resourceGroup.name", "identity.resourceGroup"],
-        Filled(GROUP_NAME),
-    )
-    .even_if_unset(),
+    row(&["resourceGroup.name", "identity.resourceGroup"], Filled(GROUP_NAME)).even_if_unset(),
     row(&["identity.name"], Format(RESOURCE_NAME)).even_if_unset(),
 ];
 const EXISTING_VNET: &[CheckRow] = &[
@@ -94,10 +86,7 @@ const IP_ADDRESSES: &[CheckRow] = &[
     row(&["ipAddresses[].resourceGroup"], Filled(GROUP_NAME)).even_if_unset(),
 ];
 const ENDPOINTS: CheckRow = row(&["serviceEndpoints[]"], Format(ENDPOINT));
-const IDLE_TIMEOUT: CheckRow = row(
-    &["idleConnectionTimeoutMinutes"],
-    Number(Between("4", "120")),
-);
+const IDLE_TIMEOUT: CheckRow = row(&["idleConnectionTimeoutMinutes"], Number(Between("4", "120")));
 const SKU: CheckRow = row(&["sku"], OneOf(&["Standard", "StandardV2"]));
 
 fn is_name(text: &str, punctuation: &str) -> bool {
@@ -118,9 +107,7 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
         return true;
     };
     if shared::uses_calico(context)
-        && context
-            .collector
-            .isolate(|| shared::validate_overlay_switch(context))
+        && context.collector.isolate(|| shared::validate_overlay_switch(context))
     {
         return true;
     }
@@ -151,19 +138,14 @@ fn validate_unsupported_settings(
 ) {
     let networking = context.new.networking;
     if context.new.single_ip_family().is_none() {
-        networking
-            .get("ipFamilies")
-            .invalid(Disallowed, "cannot be dual-stack on Azure");
+        networking.get("ipFamilies").invalid(Disallowed, "cannot be dual-stack on Azure");
     }
     let overlay = networking.get("providerConfig.overlay.enabled");
     if overlay.is_true() && networking.get("type").text() == "calico" {
         overlay.forbidden(Disallowed, "must be false for Calico on Azure");
     }
     if let Some(group) = configs.infrastructure.find("resourceGroup") {
-        group.invalid(
-            Disallowed,
-            "must not be set: existing resource groups are not supported",
-        );
+        group.invalid(Disallowed, "must not be set: existing resource groups are not supported");
     }
 }
 
@@ -172,14 +154,8 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
         let (root, data) = (pool.get("volume"), pool.get("dataVolumes"));
         shared::require_root_volume(root);
         shared::validate_data_volumes(data, 64);
-        for encrypted in data
-            .items()
-            .chain([root])
-            .filter_map(|volume| volume.find("encrypted"))
-        {
-            encrypted
-                .unsupported("is not supported on Azure")
-                .help("remove it");
+        for encrypted in data.items().chain([root]).filter_map(|volume| volume.find("encrypted")) {
+            encrypted.unsupported("is not supported on Azure").help("remove it");
         }
     }
 }
@@ -207,11 +183,7 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
         .flat_map(|old| old.get("networks.zones").items())
         .map(zone_name)
         .collect();
-    for (zone, name) in zones
-        .items()
-        .zip(&names)
-        .filter(|(_, name)| !existing.contains(*name))
-    {
+    for (zone, name) in zones.items().zip(&names).filter(|(_, name)| !existing.contains(*name)) {
         shared::require_profile_zone(context, zone.get("name"), name);
     }
 }
@@ -251,9 +223,7 @@ fn validate_existing_subnet(
             "vnet.ddosProtectionPlanID",
         ],
     );
-    context
-        .collector
-        .report_untyped(|| check_rows(networks, EXISTING_SUBNET));
+    context.collector.report_untyped(|| check_rows(networks, EXISTING_SUBNET));
     if context.new.is_annotation_true(DISABLE_OUTBOUND_ACCESS) {
         let annotation = context.new.annotations.key(DISABLE_OUTBOUND_ACCESS);
         annotation.flag(Conflict, "must not be set together with `networks.subnet`");
@@ -261,20 +231,14 @@ fn validate_existing_subnet(
 }
 
 fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let (vnet, workers) = (
-        configs.networks.get("vnet"),
-        configs.networks.get("workers"),
-    );
+    let (vnet, workers) = (configs.networks.get("vnet"), configs.networks.get("workers"));
     let (group, range, plan) = (
         vnet.get("resourceGroup"),
         CidrField::new(vnet.get("cidr")),
         vnet.get("ddosProtectionPlanID"),
     );
     if vnet.has("name") != group.is_set() {
-        vnet.invalid(
-            Conflict,
-            "must set both `name` and `resourceGroup`, or neither",
-        );
+        vnet.invalid(Conflict, "must set both `name` and `resourceGroup`, or neither");
         return;
     }
     if plan.is_set() {
@@ -291,50 +255,34 @@ fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
             plan.forbidden(Conflict, "must not be set for an existing VNet");
         }
         if range.field.is_set() {
-            range
-                .field
-                .invalid(Conflict, "must not be set for an existing VNet");
+            range.field.invalid(Conflict, "must not be set for an existing VNet");
         }
         if configs
             .infrastructure
             .find("resourceGroup")
             .is_some_and(|own| own.get("name").text() == group.text())
         {
-            group.invalid(
-                Conflict,
-                "must differ from the resource group of the cluster",
-            );
+            group.invalid(Conflict, "must differ from the resource group of the cluster");
         }
     } else if range.field.is_set() {
         range.require_valid();
         shared::validate_cluster_ranges(context, &range);
-        for subnet in configs
-            .networks
-            .get("zones")
-            .items()
-            .map(|zone| zone.get("cidr"))
-            .chain([workers])
+        for subnet in
+            configs.networks.get("zones").items().map(|zone| zone.get("cidr")).chain([workers])
         {
             CidrField::new(subnet).require_within(&range);
         }
     } else if workers.is_set() {
         shared::validate_cluster_ranges(context, &CidrField::new(workers));
     } else {
-        range.field.forbidden(
-            Missing,
-            "or an existing VNet is required with `networks.zones`",
-        );
+        range.field.forbidden(Missing, "or an existing VNet is required with `networks.zones`");
     }
 }
 
 /// Returns whether a NAT gateway is enabled, and reports one that is configured but disabled.
 fn check_gateway_enabled(gateway: ShootField<'_>) -> bool {
     let is_enabled = gateway.get("enabled").is_true();
-    if !is_enabled
-        && gateway
-            .entries()
-            .any(|(name, value)| name != "enabled" && value.is_set())
-    {
+    if !is_enabled && gateway.entries().any(|(name, value)| name != "enabled" && value.is_set()) {
         gateway.invalid(Conflict, "must not have settings unless `enabled` is true");
     }
     is_enabled
@@ -377,31 +325,21 @@ fn validate_zonal_subnets(context: &ValidationContext<'_, '_>, configs: &Provide
     if !configs.infrastructure.get("zoned").is_true() {
         zones.forbidden(Conflict, "requires `zoned: true`");
     }
-    let endpoints = networks
-        .find("serviceEndpoints")
-        .filter(|list| !list.is_empty());
+    let endpoints = networks.find("serviceEndpoints").filter(|list| !list.is_empty());
     for setting in networks.find("natGateway").into_iter().chain(endpoints) {
         setting
-            .forbidden(
-                Conflict,
-                "must be set per zone when `networks.zones` is used",
-            )
+            .forbidden(Conflict, "must be set per zone when `networks.zones` is used")
             .reported_as(networks.get("workers"));
     }
     let (mut names, mut subnets) = (SeenValues::default(), DisjointRanges::default());
     for zone in zones.items() {
         let name = zone.get("name");
-        names
-            .require_unique(name.text(), name)
-            .error_type(Invalid)
-            .reported_as(zone);
+        names.require_unique(name.text(), name).error_type(Invalid).reported_as(zone);
         let subnet = CidrField::new(zone.get("cidr"));
         shared::validate_subnet(context, &subnet);
         subnet.require_within(&context.nodes);
         subnets.insert(&subnet);
-        context
-            .collector
-            .report_under(zone, zones, || check_rows(zone, &[ENDPOINTS]));
+        context.collector.report_under(zone, zones, || check_rows(zone, &[ENDPOINTS]));
         let gateway = zone.get("natGateway");
         check_section(gateway, &[IDLE_TIMEOUT]);
         if check_gateway_enabled(gateway) {
@@ -433,27 +371,20 @@ fn validate_update(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
     } else {
         range.invalid(Immutable, "cannot be removed");
     }
-    if context
-        .old
-        .as_ref()
-        .is_some_and(|old| old.pools().any(|(_, pool)| pool.is_in_place()))
-    {
+    if context.old.as_ref().is_some_and(|old| old.pools().any(|(_, pool)| pool.is_in_place())) {
         for path in ["identity", "networks.zones"] {
             if new.get(path).differs(old.get(path)) {
-                new.get(path).invalid(
-                    Immutable,
-                    "cannot change while a worker pool is updated in place",
-                );
+                new.get(path)
+                    .invalid(Immutable, "cannot change while a worker pool is updated in place");
             }
         }
     }
 }
 
 fn validate_subnet_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let (new, Some(old)) = (
-        configs.networks,
-        configs.old_infrastructure.map(|old| old.get("networks")),
-    ) else {
+    let (new, Some(old)) =
+        (configs.networks, configs.old_infrastructure.map(|old| old.get("networks")))
+    else {
         return;
     };
     if reject_switch(new.get("subnet"), old.get("subnet")) {
@@ -476,22 +407,14 @@ fn validate_subnet_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfi
         }
     } else if old_count == 0
         && count > 0
-        && zones
-            .items()
-            .all(|zone| zone.get("cidr").differs(old.get("workers")))
+        && zones.items().all(|zone| zone.get("cidr").differs(old.get("workers")))
     {
         zones
-            .forbidden(
-                Immutable,
-                "must include a zone with the previous `workers` range",
-            )
+            .forbidden(Immutable, "must include a zone with the previous `workers` range")
             .related(old.get("workers"), "previous value");
     }
     require_same_sku(new, old);
-    let previous: HashMap<_, _> = old_zones
-        .items()
-        .map(|zone| (zone_name(zone), zone))
-        .collect();
+    let previous: HashMap<_, _> = old_zones.items().map(|zone| (zone_name(zone), zone)).collect();
     for zone in zones.items() {
         if let Some(previous) = previous.get(&zone_name(zone)) {
             zone.require_unchanged(*previous, &["cidr"]);

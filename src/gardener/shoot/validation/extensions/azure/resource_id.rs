@@ -13,24 +13,13 @@ pub(super) struct ResourceId<'a> {
 impl<'a> ResourceId<'a> {
     /// Reports an ID that certainly cannot be parsed. Unusual shapes are accepted.
     pub(crate) fn parse(field: ShootField<'a>) -> Option<Self> {
-        let segments = field
-            .text()
-            .split('/')
-            .filter(|segment| !segment.is_empty());
-        let id = Self {
-            field,
-            segments: segments.collect(),
-        };
-        let scope = id
-            .value_at(0, "subscriptions")
-            .or(id.value_at(0, "providers"));
+        let segments = field.text().split('/').filter(|segment| !segment.is_empty());
+        let id = Self { field, segments: segments.collect() };
+        let scope = id.value_at(0, "subscriptions").or(id.value_at(0, "providers"));
         if field.text().starts_with('/') && scope.is_some() {
             return Some(id);
         }
-        field.invalid(
-            Malformed,
-            "must be an Azure resource ID, starting with `/subscriptions/`",
-        );
+        field.invalid(Malformed, "must be an Azure resource ID, starting with `/subscriptions/`");
         None
     }
 
@@ -52,20 +41,13 @@ impl<'a> ResourceId<'a> {
     }
 
     pub(crate) fn validate_subscription(&self) {
-        if self
-            .value_at(0, "subscriptions")
-            .is_some_and(|id| !is_uuid(id))
-        {
-            self.field
-                .invalid(Malformed, "must have a UUID as its subscription");
+        if self.value_at(0, "subscriptions").is_some_and(|id| !is_uuid(id)) {
+            self.field.invalid(Malformed, "must have a UUID as its subscription");
         }
     }
 
     pub(crate) fn validate_group(&self) {
-        if self
-            .value_at(2, "resourceGroups")
-            .is_some_and(|group| !GROUP_NAME.accepts(group))
-        {
+        if self.value_at(2, "resourceGroups").is_some_and(|group| !GROUP_NAME.accepts(group)) {
             let predicate = format!("must have a resource group of {}", GROUP_NAME.0);
             self.field
                 .invalid(Malformed, predicate)
@@ -74,11 +56,7 @@ impl<'a> ResourceId<'a> {
     }
 
     pub(crate) fn validate_name(&self) {
-        if self
-            .segments
-            .last()
-            .is_some_and(|name| !RESOURCE_NAME.accepts(name))
-        {
+        if self.segments.last().is_some_and(|name| !RESOURCE_NAME.accepts(name)) {
             let predicate = format!("must end in a name of {}", RESOURCE_NAME.0);
             self.field.invalid(Malformed, predicate);
         }

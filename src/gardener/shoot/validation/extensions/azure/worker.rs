@@ -10,17 +10,15 @@ use crate::gardener::shoot::validation::table::FieldRequirement::{Custom, Filled
 use crate::gardener::shoot::validation::table::{CheckRow, check_rows, row};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Conflict, Malformed, Missing};
 
-const STORAGE_URI: StringFormat = StringFormat(
-    "a URL such as `https://account.blob.core.windows.net/container`",
-    is_storage_uri,
-);
+const STORAGE_URI: StringFormat =
+    StringFormat("a URL such as `https://account.blob.core.windows.net/container`", is_storage_uri);
 const URN: StringFormat = StringFormat("a URN of the form `publisher:offer:sku:version`", |text| {
     text.len() <= 256 && has_parts(text, ':', &["_-", "_-", "_.-", "_.-"])
 });
-const SHARED_IMAGE: StringFormat = StringFormat(
-    "of the form `/SharedGalleries/GALLERY/Images/IMAGE/Versions/VERSION`",
-    |text| is_gallery_image(text, "SharedGalleries"),
-);
+const SHARED_IMAGE: StringFormat =
+    StringFormat("of the form `/SharedGalleries/GALLERY/Images/IMAGE/Versions/VERSION`", |text| {
+        is_gallery_image(text, "SharedGalleries")
+    });
 const COMMUNITY_IMAGE: StringFormat = StringFormat(
     "of the form `/CommunityGalleries/GALLERY/Images/IMAGE/Versions/VERSION`",
     |text| is_gallery_image(text, "CommunityGalleries"),
@@ -29,14 +27,8 @@ const COMMUNITY_IMAGE: StringFormat = StringFormat(
 const WORKER_CONFIG: &[CheckRow] = &[
     NODE_TEMPLATE,
     row(&["diagnosticsProfile.storageURI"], Filled(STORAGE_URI)),
-    row(
-        &["volume.caching"],
-        OneOf(&["None", "ReadOnly", "ReadWrite"]),
-    ),
-    row(
-        &["capacityReservation.capacityReservationGroupID"],
-        Custom(validate_reservation_group),
-    ),
+    row(&["volume.caching"], OneOf(&["None", "ReadOnly", "ReadWrite"])),
+    row(&["capacityReservation.capacityReservationGroupID"], Custom(validate_reservation_group)),
 ];
 
 const IMAGE_REFERENCE: &[CheckRow] = &[
@@ -58,10 +50,7 @@ fn is_gallery_image(text: &str, galleries: &str) -> bool {
     let path = text.strip_prefix('/').unwrap_or_default();
     text.len() <= 512
         && has_parts(path, '/', &["", "_-", "", "_-", "", "_.-"])
-        && path
-            .split('/')
-            .step_by(2)
-            .eq([galleries, "Images", "Versions"])
+        && path.split('/').step_by(2).eq([galleries, "Images", "Versions"])
 }
 
 fn is_storage_uri(text: &str) -> bool {
@@ -69,9 +58,7 @@ fn is_storage_uri(text: &str) -> bool {
         .strip_prefix("https://")
         .and_then(|rest| rest.split_once(".blob.core"))
         .unwrap_or_default();
-    let has_path = rest
-        .match_indices('/')
-        .any(|(slash, _)| slash > 0 && slash + 1 < rest.len());
+    let has_path = rest.match_indices('/').any(|(slash, _)| slash > 0 && slash + 1 < rest.len());
     (3..=24).contains(&account.len())
         && is_lowercase_or(account, "-")
         && has_path
@@ -81,9 +68,7 @@ fn is_storage_uri(text: &str) -> bool {
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
     check_rows(config, WORKER_CONFIG);
     let controller = row(&["volume.diskControllerType"], OneOf(&["SCSI", "NVMe"]));
-    config
-        .collector
-        .report_untyped(|| check_rows(config, &[controller]));
+    config.collector.report_untyped(|| check_rows(config, &[controller]));
     let volumes = index_by_name(pool.get("dataVolumes"));
     for entry in config.get("dataVolumes").items() {
         let Some(image) = entry.find("imageRef") else {
@@ -118,9 +103,6 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
 
 fn validate_reservation_group(id: ShootField<'_>) {
     if ResourceId::parse(id).is_some_and(|parsed| !parsed.has_type("capacityReservationGroups")) {
-        id.invalid(
-            Malformed,
-            "must be the ID of a resource of type `capacityReservationGroups`",
-        );
+        id.invalid(Malformed, "must be the ID of a resource of type `capacityReservationGroups`");
     }
 }

@@ -37,9 +37,8 @@ const NAME: StringFormat = StringFormat(
     "1 to 63 lowercase letters, digits and inner hyphens, starting with a letter",
     |text| text.starts_with(|c: char| c.is_ascii_lowercase()) && DNS_LABEL.accepts(text),
 );
-const QUANTITY: StringFormat = StringFormat("a quantity such as `140Mi`", |text| {
-    Quantity::parse(text).is_ok()
-});
+const QUANTITY: StringFormat =
+    StringFormat("a quantity such as `140Mi`", |text| Quantity::parse(text).is_ok());
 
 const NETWORKS: &[CheckRow] = &[
     row(&["vpc.name", "cloudNAT.natIPNames[].name"], Format(NAME)).even_if_unset(),
@@ -58,11 +57,7 @@ const NETWORKS: &[CheckRow] = &[
     ),
     row(
         &["flowLogs.metadata"],
-        OneOf(&[
-            "INCLUDE_ALL_METADATA",
-            "EXCLUDE_ALL_METADATA",
-            "CUSTOM_METADATA",
-        ]),
+        OneOf(&["INCLUDE_ALL_METADATA", "EXCLUDE_ALL_METADATA", "CUSTOM_METADATA"]),
     ),
     row(&["flowLogs.flowSampling"], Number(Between("0", "1"))),
     row(&["cloudNAT"], Custom(validate_cloud_nat)),
@@ -87,11 +82,7 @@ const IOPS: &str = "provisionedIopsOnCreate";
 const THROUGHPUT: &str = "provisionedThroughputOnCreate";
 /// Each section, its storage class, and the parameters that it takes.
 const HYPERDISKS: &[(&str, &str, &[&str])] = &[
-    (
-        "hyperDiskBalanced",
-        "gce-sc-hd-balanced",
-        &[IOPS, THROUGHPUT],
-    ),
+    ("hyperDiskBalanced", "gce-sc-hd-balanced", &[IOPS, THROUGHPUT]),
     ("hyperDiskThroughput", "gce-sc-hd-throughput", &[THROUGHPUT]),
     ("hyperDiskExtreme", "gce-sc-hd-extreme", &[IOPS]),
 ];
@@ -126,9 +117,7 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
     for volume in context.new.pool_fields("volume") {
         shared::require_root_volume(volume);
         if volume.get("type").text() == "SCRATCH" {
-            volume
-                .get("type")
-                .invalid(Disallowed, "must not be `SCRATCH` for a root volume");
+            volume.get("type").invalid(Disallowed, "must not be `SCRATCH` for a root volume");
         }
     }
 }
@@ -147,11 +136,7 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
 
 fn validate_managed_subnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     if !configs.networks.has("subnetWorkers") {
-        run_checks(
-            context,
-            configs,
-            &[shared::validate_worker_range, validate_vpc],
-        );
+        run_checks(context, configs, &[shared::validate_worker_range, validate_vpc]);
     }
 }
 
@@ -164,33 +149,17 @@ fn validate_existing_subnet(
     forbid_with(
         subnet,
         networks,
-        &[
-            "worker",
-            "workers",
-            "internal",
-            "cloudNAT",
-            "flowLogs",
-            "mtu",
-            "vpc.cloudRouter",
-        ],
+        &["worker", "workers", "internal", "cloudNAT", "flowLogs", "mtu", "vpc.cloudRouter"],
     );
-    let (services, pod_range) = (
-        networks.get("subnetServices"),
-        subnet.get("podSecondaryRangeName"),
-    );
+    let (services, pod_range) =
+        (networks.get("subnetServices"), subnet.get("podSecondaryRangeName"));
     if !context.new.has_ip_family("IPv6") {
-        for field in [services, pod_range]
-            .into_iter()
-            .filter(|field| !field.is_empty())
-        {
+        for field in [services, pod_range].into_iter().filter(|field| !field.is_empty()) {
             field.flag(Conflict, "requires IPv6 in `networking.ipFamilies`");
         }
         return;
     }
-    for field in [services.get("name"), pod_range]
-        .into_iter()
-        .filter(ShootField::is_empty)
-    {
+    for field in [services.get("name"), pod_range].into_iter().filter(ShootField::is_empty) {
         field.flag(Missing, "is required for IPv6 in an existing subnet");
     }
     if let Some(range) = services.find("podSecondaryRangeName") {
@@ -252,17 +221,11 @@ fn validate_cloud_nat(nat: ShootField<'_>) {
         return;
     }
     if nat.get("endpointIndependentMapping.enabled").is_true() {
-        dynamic.invalid(
-            Conflict,
-            "cannot be combined with `endpointIndependentMapping`",
-        );
+        dynamic.invalid(Conflict, "cannot be combined with `endpointIndependentMapping`");
     }
     for ports in [min, max] {
         if ports.integer().is_some_and(|count| count.count_ones() > 1) {
-            ports.invalid(
-                OutOfRange,
-                "must be a power of two with dynamic port allocation",
-            );
+            ports.invalid(OutOfRange, "must be a power of two with dynamic port allocation");
         }
     }
     if max.is_set() && min.integer() > max.integer() {
@@ -313,10 +276,9 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     if let Some(old) = configs.old_control_plane {
         configs.control_plane.require_unchanged(old, &["zone"]);
     }
-    let (new, Some(old)) = (
-        configs.networks,
-        configs.old_infrastructure.map(|old| old.get("networks")),
-    ) else {
+    let (new, Some(old)) =
+        (configs.networks, configs.old_infrastructure.map(|old| old.get("networks")))
+    else {
         return;
     };
     if reject_switch(new.get("subnetWorkers"), old.get("subnetWorkers")) {

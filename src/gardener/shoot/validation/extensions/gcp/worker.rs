@@ -23,9 +23,8 @@ const CPU_PLATFORM: StringFormat =
     StringFormat("a CPU platform such as `Intel Ice Lake`", |text| {
         text.len() <= MAX_LENGTH && is_alphanumeric_or(text, " \t\n\x0c\r")
     });
-const ACCOUNT: StringFormat = StringFormat(
-    "a service account such as `nodes@project.iam.gserviceaccount.com`",
-    |text| {
+const ACCOUNT: StringFormat =
+    StringFormat("a service account such as `nodes@project.iam.gserviceaccount.com`", |text| {
         let (user, project) = text
             .strip_suffix(".gserviceaccount.com")
             .and_then(|rest| rest.split_once('@'))
@@ -33,15 +32,12 @@ const ACCOUNT: StringFormat = StringFormat(
         text.len() <= MAX_LENGTH
             && is_alphanumeric_or(user, "_.-")
             && is_alphanumeric_or(project, ".-")
-    },
-);
-const SCOPE: StringFormat = StringFormat(
-    "a scope such as `https://www.googleapis.com/auth/compute`",
-    |text| {
+    });
+const SCOPE: StringFormat =
+    StringFormat("a scope such as `https://www.googleapis.com/auth/compute`", |text| {
         let path = text.strip_prefix("https://www.googleapis.com/");
         text.len() <= MAX_LENGTH && path.is_some_and(|path| is_lowercase_or(path, "./_-"))
-    },
-);
+    });
 const KEY_NAME: StringFormat = StringFormat("up to 250 letters, digits and `_/-`", |text| {
     text.len() <= MAX_LENGTH && is_alphanumeric_or(text, "_/-")
 });
@@ -67,14 +63,8 @@ const WORKER_CONFIG: &[CheckRow] = &[
 
 /// Each performance setting, and the volume types that support it.
 const PROVISIONED_SETTINGS: [(&str, &[&str]); 2] = [
-    (
-        "provisionedIops",
-        &["pd-extreme", "hyperdisk-extreme", "hyperdisk-balanced"],
-    ),
-    (
-        "provisionedThroughput",
-        &["hyperdisk-throughput", "hyperdisk-balanced"],
-    ),
+    ("provisionedIops", &["pd-extreme", "hyperdisk-extreme", "hyperdisk-balanced"]),
+    ("provisionedThroughput", &["hyperdisk-throughput", "hyperdisk-balanced"]),
 ];
 
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
@@ -85,13 +75,9 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
         collector.isolate(|| validate_provisioning(pool.get("volume"), config.get("bootVolume")));
         collector.isolate(|| validate_data_volumes(pool, config));
         for volume in pool.get("dataVolumes").items() {
-            collector.report_under(
-                pool.get("dataVolumes"),
-                FieldPath::from("dataVolumes"),
-                || {
-                    validate_local_ssd(volume.get("type"), config.get("volume"));
-                },
-            );
+            collector.report_under(pool.get("dataVolumes"), FieldPath::from("dataVolumes"), || {
+                validate_local_ssd(volume.get("type"), config.get("volume"));
+            });
         }
     });
 }
@@ -103,10 +89,7 @@ fn validate_encryption(encryption: ShootField<'_>) {
         return;
     }
     KEY_NAME.check(key);
-    check_rows(
-        encryption,
-        &[row(&["kmsKeyServiceAccount"], Format(ACCOUNT))],
-    );
+    check_rows(encryption, &[row(&["kmsKeyServiceAccount"], Format(ACCOUNT))]);
 }
 
 /// `volume.interface` is the interface of local SSDs, which have the type `SCRATCH`.
@@ -131,10 +114,7 @@ fn validate_local_ssd(volume_type: ShootField<'_>, settings: ShootField<'_>) {
         }
         Some(_) if interface.is_set() => {
             interface
-                .invalid(
-                    Conflict,
-                    "requires that all data volumes have the type `SCRATCH`",
-                )
+                .invalid(Conflict, "requires that all data volumes have the type `SCRATCH`")
                 .related(volume_type, "the volume type");
         }
         Some(_) => {}
@@ -168,10 +148,7 @@ fn validate_provisioning(volume: ShootField<'_>, settings: ShootField<'_>) {
             && let Some(volume_type) = volume.find("type")
             && !supported.contains(&volume_type.text())
         {
-            let predicate = format!(
-                "is not supported by the volume type `{}`",
-                volume_type.text()
-            );
+            let predicate = format!("is not supported by the volume type `{}`", volume_type.text());
             setting
                 .forbidden(Conflict, predicate)
                 .related(volume_type, "the volume type")

@@ -37,10 +37,10 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-const NAME: StringFormat = StringFormat(
-    "up to 255 characters without braces, square brackets or line breaks",
-    |text| text.chars().count() <= 255 && !text.contains(['{', '}', '[', ']', '\n']),
-);
+const NAME: StringFormat =
+    StringFormat("up to 255 characters without braces, square brackets or line breaks", |text| {
+        text.chars().count() <= 255 && !text.contains(['{', '}', '[', ']', '\n'])
+    });
 const PURPOSES: &[&str] = &["default", "private"];
 
 const INFRASTRUCTURE: &[CheckRow] = &[
@@ -50,34 +50,22 @@ const INFRASTRUCTURE: &[CheckRow] = &[
     row(&["networks.router.id"], Format(UUID)).even_if_unset(),
     row(&["networks.subnetPool.id"], NotEmpty),
     row(&["networks.subnetPool.prefixLength"], NotEmpty).error_type(Invalid),
-    row(
-        &["networks.subnetPool.prefixLength"],
-        Number(Between("1", "32")),
-    ),
+    row(&["networks.subnetPool.prefixLength"], Number(Between("1", "32"))),
     row(&["networks.ipv6"], Custom(validate_ipv6_ranges)),
 ];
 
 /// The fields below `networks` that name an existing resource.
-const EXISTING_IDS: &[&str] = &[
-    "subnetId",
-    "securityGroupId",
-    "shareNetworkId",
-    "ipv6.nodeSubnetId",
-];
+const EXISTING_IDS: &[&str] =
+    &["subnetId", "securityGroupId", "shareNetworkId", "ipv6.nodeSubnetId"];
 
 const CONTROL_PLANE: &[CheckRow] = &[
     row(&["loadBalancerProvider"], NotEmpty),
     row(&["loadBalancerClasses[].name"], Unique).even_if_unset(),
-    row(
-        &["loadBalancerClasses"],
-        Custom(validate_load_balancer_classes),
-    ),
+    row(&["loadBalancerClasses"], Custom(validate_load_balancer_classes)),
 ];
 
 const LOAD_BALANCER_CLASS: &[CheckRow] = &[
-    row(&["purpose"], OneOf(PURPOSES))
-        .error_type(Invalid)
-        .reported_as(""),
+    row(&["purpose"], OneOf(PURPOSES)).error_type(Invalid).reported_as(""),
     row(&["name"], Filled(NAME)).even_if_unset(),
     row(&["floatingSubnetName", "floatingSubnetTags"], Filled(NAME)),
     row(&["floatingNetworkID", "floatingSubnetID"], Format(UUID)),
@@ -132,15 +120,11 @@ fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &Provid
 
 fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let (infrastructure, networks) = (configs.infrastructure, configs.networks);
-    if let Some(router) = networks
-        .find("router")
-        .filter(|_| infrastructure.has("floatingPoolSubnetName"))
+    if let Some(router) =
+        networks.find("router").filter(|_| infrastructure.has("floatingPoolSubnetName"))
     {
         router
-            .forbidden(
-                Conflict,
-                "must not be set together with `floatingPoolSubnetName`",
-            )
+            .forbidden(Conflict, "must not be set together with `floatingPoolSubnetName`")
             .reported_as(infrastructure.get("router"));
     }
     let manila = configs.control_plane.get("storage.csiManila.enabled");
@@ -149,10 +133,7 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
         && !networks.has("shareNetworkId")
     {
         manila
-            .invalid(
-                Conflict,
-                "requires `infrastructureConfig.networks.shareNetwork.enabled`",
-            )
+            .invalid(Conflict, "requires `infrastructureConfig.networks.shareNetwork.enabled`")
             .related(networks, "has no share network");
     }
     let ipv6 = networks.get("ipv6");
@@ -171,10 +152,7 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
     if workers.is_empty() && !pool.is_set() {
         workers.required("or `networks.subnetPool` is required");
     } else if !workers.is_empty() && pool.is_set() {
-        pool.invalid(
-            Conflict,
-            format!("must not be set together with {}", workers.label()),
-        );
+        pool.invalid(Conflict, format!("must not be set together with {}", workers.label()));
     }
 }
 
@@ -200,11 +178,7 @@ fn validate_existing_resources(context: &ValidationContext<'_, '_>, configs: &Pr
         forbid_with(share_network, networks, &["shareNetwork.enabled"]);
     }
     if let Some(subnet) = find("ipv6.nodeSubnetId") {
-        require_with(
-            subnet,
-            networks,
-            &["subnetId", "ipv6.podCIDR", "ipv6.serviceCIDR"],
-        );
+        require_with(subnet, networks, &["subnetId", "ipv6.podCIDR", "ipv6.serviceCIDR"]);
         forbid_with(subnet, networks, &["ipv6.nodeCIDR", "ipv6.subnetPoolID"]);
     }
 }
@@ -222,9 +196,7 @@ fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
     for range in fields.map(CidrField::new) {
         if range.field.is_empty() {
             if !is_existing {
-                range
-                    .field
-                    .required("is required when any other IPv6 range is set");
+                range.field.required("is required when any other IPv6 range is set");
             }
             continue;
         }
@@ -239,16 +211,9 @@ fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
 fn validate_load_balancer_classes(classes: ShootField<'_>) {
     for class in classes.items() {
         check_rows(class, LOAD_BALANCER_CLASS);
-        let selectors = [
-            "floatingSubnetID",
-            "floatingSubnetName",
-            "floatingSubnetTags",
-        ];
+        let selectors = ["floatingSubnetID", "floatingSubnetName", "floatingSubnetTags"];
         if selectors.iter().filter(|name| class.has(name)).count() > 1 {
-            class.forbidden(
-                Conflict,
-                format!("must set at most one of {}", selectors.join(", ")),
-            );
+            class.forbidden(Conflict, format!("must set at most one of {}", selectors.join(", ")));
         }
     }
     for purpose in PURPOSES {
@@ -256,10 +221,7 @@ fn validate_load_balancer_classes(classes: ShootField<'_>) {
             class.get("name").text() == *purpose || class.get("purpose").text() == *purpose
         };
         if classes.items().filter(serves).count() > 1 {
-            classes.invalid(
-                Conflict,
-                format!("must not have more than one `{purpose}` class"),
-            );
+            classes.invalid(Conflict, format!("must not have more than one `{purpose}` class"));
         }
     }
 }
@@ -281,8 +243,5 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     if old.get("networks.shareNetwork.enabled").is_true() {
         new.require_unchanged(old, &["networks.shareNetwork"]);
     }
-    new.require_unchanged_text(
-        old,
-        &["floatingPoolName", "networks.workers", "networks.worker"],
-    );
+    new.require_unchanged_text(old, &["floatingPoolName", "networks.workers", "networks.worker"]);
 }

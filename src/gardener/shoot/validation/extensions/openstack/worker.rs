@@ -12,26 +12,18 @@ use crate::gardener::shoot::validation::violation::ViolationKind::Conflict;
 
 const WORKER_CONFIG: &[CheckRow] = &[
     NODE_TEMPLATE,
-    row(
-        &["machineLabels[].name", "machineLabels[].value"],
-        Filled(NAME),
-    )
-    .even_if_unset(),
+    row(&["machineLabels[].name", "machineLabels[].value"], Filled(NAME)).even_if_unset(),
 ];
 
 pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_>) {
     check_rows(config, WORKER_CONFIG);
-    config
-        .collector
-        .isolate(|| validate_machine_labels(pool, config));
+    config.collector.isolate(|| validate_machine_labels(pool, config));
     let mut groups = SeenValues::default();
     for group in config.get("additionalSecurityGroups").items() {
         if group.is_empty() {
             group.required("must not be empty");
         } else {
-            groups
-                .require_unique(group.text(), group)
-                .error_type(Invalid);
+            groups.require_unique(group.text(), group).error_type(Invalid);
         }
     }
 }
@@ -39,11 +31,7 @@ pub(super) fn validate_worker_config(pool: ShootField<'_>, config: ShootField<'_
 fn validate_machine_labels(pool: ShootField<'_>, config: ShootField<'_>) {
     let labels: HashMap<_, _> = pool.get("labels").entries().collect();
     let mut names = SeenValues::default();
-    for name in config
-        .get("machineLabels")
-        .items()
-        .map(|label| label.get("name"))
-    {
+    for name in config.get("machineLabels").items().map(|label| label.get("name")) {
         match labels.get(name.text()).copied() {
             Some(label) => name
                 .invalid(Conflict, "must not be a key of the pool's `labels`")
