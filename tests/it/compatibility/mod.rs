@@ -32,3 +32,6 @@ mod layered_items;
 #[path = "../../../testdata/releases/de64ea63/library.rs"]
 #[rustfmt::skip]
 mod signatures;
+#[path = "../../../testdata/releases/5f55fd69/library.rs"]
+#[rustfmt::skip]
+mod added_signatures;
