@@ -129,7 +129,7 @@ impl ManifestExtractor {
         match tree.value(node) {
             NodeValue::String(text) => self.visit_string(text),
             NodeValue::Sequence => {
-                tree.items(node).iter().for_each(|item| self.visit_node(tree, *item))
+                tree.items(node).iter().for_each(|item| self.visit_node(tree, *item));
             }
             NodeValue::Mapping => self.visit_map(tree, node),
             _ => {}

@@ -87,7 +87,7 @@ impl ProbeClient<'_> {
         for message in self.server.take_outgoing() {
             match message {
                 Message::Response(Response { error: Some(error), .. }) => {
-                    self.errors += &format!("cpcap: {}\n", error.message)
+                    self.errors += &format!("cpcap: {}\n", error.message);
                 }
                 Message::Notification(notification)
                     if notification.method == notifications::LogMessage::METHOD =>

@@ -323,7 +323,7 @@ fn parent_columns(bytes: &[u8], tree: &Tree<'_>, tabs: &[LeadingTab]) -> BTreeMa
         match tree.node(id).kind {
             NodeKind::Sequence(items) => items.iter().for_each(note),
             NodeKind::Mapping(pairs) => {
-                pairs.iter().for_each(|(key, value)| [key, value].into_iter().for_each(&mut note))
+                pairs.iter().for_each(|(key, value)| [key, value].into_iter().for_each(&mut note));
             }
             _ => {}
         }

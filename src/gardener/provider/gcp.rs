@@ -73,10 +73,10 @@ fn validate_entry<'t>(
     match (version.flavors.is_empty(), version.has_reference()) {
         (true, true) => entries::validate_architecture(version, path, errors),
         (true, false) => {
-            errors.add(&image_path, image.span, WebhookErrorKind::NoFormat(entry.of()))
+            errors.add(&image_path, image.span, WebhookErrorKind::NoFormat(entry.of()));
         }
         (false, true) => {
-            errors.add(&image_path, image.span, WebhookErrorKind::BothFormats(entry.of()))
+            errors.add(&image_path, image.span, WebhookErrorKind::BothFormats(entry.of()));
         }
         (false, false) => {
             mapping.validate_flavors(version, path, errors, |flavor, path, errors| {

@@ -37,7 +37,7 @@ pub(in crate::check::rules) fn find_duplicates<'t>(
         match first.entry(name.value) {
             Entry::Vacant(entry) => _ = entry.insert(name),
             Entry::Occupied(entry) => {
-                repeated.push(DuplicateName { index, name, first: *entry.get() })
+                repeated.push(DuplicateName { index, name, first: *entry.get() });
             }
         }
     }

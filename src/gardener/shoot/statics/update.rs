@@ -174,7 +174,7 @@ fn reject_image_downgrade<'a>(
     match new.zip(old).and_then(|(new, old)| Some((cmp_normalised(new, Operator::Less, old)?, old)))
     {
         Some((true, old)) => {
-            errors.add(Forbidden, &path, new_text, ShootErrorReason::ImageStep { old })
+            errors.add(Forbidden, &path, new_text, ShootErrorReason::ImageStep { old });
         }
         Some((false, _)) => {}
         None => errors.add(Invalid, &path, new_text, ShootErrorReason::ImageStepUnreadable { old }),

@@ -134,7 +134,7 @@ pub(super) fn write_selection(
     match &selection.compatible[..] {
         [] => {}
         [index] => {
-            out.paragraph(2, format!("Gardener selects flavor {index}, the only compatible one."))
+            out.paragraph(2, format!("Gardener selects flavor {index}, the only compatible one."));
         }
         _ if selection.steps.is_empty() => write_outcome(&selection.selected, has_fallback, out),
         several => {

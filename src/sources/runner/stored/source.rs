@@ -250,7 +250,7 @@ fn list_inputs(requests: &[&ExportRequest], cwd: &Path) -> CliResult<Vec<ExportI
             ExportOrigin::Cluster => found.push(ExportInput::Cluster),
             ExportOrigin::Stdin => found.push(ExportInput::Stdin),
             ExportOrigin::Committed { name, bytes } => {
-                found.push(ExportInput::Committed { name: name.clone(), bytes: Rc::clone(bytes) })
+                found.push(ExportInput::Committed { name: name.clone(), bytes: Rc::clone(bytes) });
             }
             ExportOrigin::Path(argument) => {
                 let files = inputs::find_files(argument, cwd)
