@@ -35,6 +35,16 @@ impl fmt::Display for UnitId {
     }
 }
 
+/// The cluster that a unit names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Destination {
+    pub name: String,
+    /// Two names are two clusters, but an address may belong to any.
+    pub is_address: bool,
+    /// The path of the file that defines the unit.
+    pub file: String,
+}
+
 /// What one Flux Kustomization, HelmRelease or Argo CD Application applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent settings")]
@@ -42,6 +52,9 @@ pub(crate) struct ApplyUnit {
     pub id: UnitId,
     /// The object that generates the unit, such as an ApplicationSet. The unit is deleted with it.
     pub generator: Option<UnitId>,
+    /// Whether the generator keeps the units that it no longer generates.
+    pub generator_keeps_units: bool,
+    pub destination: Option<Destination>,
     /// The deployer's object.
     pub definition: Option<Place>,
     /// With [`ApplyMode::Flux`], nothing in the unit is applied unless a dry run of all of it succeeds.
@@ -77,6 +90,8 @@ impl ApplyUnit {
         Self {
             id: UnitId { kind: "the deployer of", namespace: String::new(), name: path.to_owned() },
             generator: None,
+            generator_keeps_units: false,
+            destination: None,
             definition: None,
             mode,
             after: Vec::new(),
@@ -105,6 +120,10 @@ pub(crate) struct UnitMember {
     /// JSON pointers to the fields of an existing object that keep their stored values. A segment
     /// `*` stands for every item of a list.
     pub kept_fields: Vec<String>,
+    /// Pointers to the fields that are applied in a sync, but whose edits do not start one.
+    pub unwatched_fields: Vec<String>,
+    /// Whether a sync that another object starts leaves this one out.
+    pub is_synced_alone: bool,
 }
 
 impl UnitMember {
@@ -118,6 +137,8 @@ impl UnitMember {
             is_pruned: true,
             outlives_unit: false,
             kept_fields: Vec::new(),
+            unwatched_fields: Vec::new(),
+            is_synced_alone: false,
         }
     }
 }
@@ -229,8 +250,12 @@ impl LandscapeUnits {
     /// Whether a unit of the old revision deletes an object once it no longer has its manifest.
     pub(crate) fn deletes(&self, old: Membership<'_>) -> bool {
         let successor = self.new.get(&old.unit.id);
+        let keeps_unit = |sibling: &ApplyUnit| {
+            sibling.generator_keeps_units && sibling.generator == old.unit.generator
+        };
         match successor.filter(|unit| unit.is_same(old.unit)) {
             Some(unit) => unit.prunes && !unit.is_suspended && old.member.is_pruned,
+            None if self.new.units.iter().any(keeps_unit) => false,
             None => old.unit.deletes_on_removal && !old.member.outlives_unit,
         }
     }

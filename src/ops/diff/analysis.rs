@@ -111,7 +111,7 @@ pub(super) fn analyze_pairs<'a>(
     let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
-    nodes.omit_unapplied_creations(&paired.pairing_gaps.notes);
+    nodes.account_for_unapplied(&paired.pairing_gaps.notes, compared.sources);
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, compared);

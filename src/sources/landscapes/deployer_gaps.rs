@@ -1,13 +1,16 @@
 //! Finds the definitions of deployers whose effect on Gardener objects is unknown.
 
+use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::revisions::Revisions;
 use crate::base::yaml::{self, YamlDocument};
-use crate::sources::landscapes::deployers::Definition;
+use crate::sources::landscapes::content::kinds_in;
+use crate::sources::landscapes::deployers::{Definition, DeployerKind, has_deployer_marker};
 use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
+use crate::sources::landscapes::helm::CHART_FILE;
 use crate::sources::landscapes::inventory::{SourceInventory, has_file_in, values_files};
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
 use crate::sources::landscapes::proposal::format_source;
-use crate::sources::repository::{FileTree, is_within, split_path};
+use crate::sources::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
 
 impl ManifestLoader<'_> {
     /// `followed` has the deployers that a landscape which was not loaded may follow.
@@ -22,7 +25,11 @@ impl ManifestLoader<'_> {
             let other = revisions[revision.side().other()];
             let other = other.map(|(other, inventory)| (other.tree, inventory));
             for deployer in &inventory.deployers {
-                let is_read = self.cache.deployer_paths.contains(&deployer.file);
+                // One template yields other objects with other values.
+                let values = deployer.source_files.iter().filter(|_| deployer.is_from_chart);
+                let is_read = values
+                    .chain([&deployer.file])
+                    .all(|file| self.cache.deployer_paths.contains(file));
                 let has_inputs = |target: &String| {
                     has_file_in(&self.cache.loaded_paths, target)
                         || has_file_in(&self.cache.rendered_paths, target)
@@ -41,11 +48,87 @@ impl ManifestLoader<'_> {
                 if listed.mirror(deployer, revision.side(), &head_inventory) {
                     continue;
                 }
-                if !(is_read && deployer.kind.is_rendered() && !deployer.targets.is_empty()) {
+                let has_unit = deployer.is_from_chart || !deployer.targets.is_empty();
+                if !(is_read && deployer.kind.is_rendered() && has_unit) {
                     self.add_deployer_gaps(deployer, (revision, inventory), other, search);
                 } else if search.mode != LoadMode::Selected {
                     self.find_unread_values(deployer, inventory, search);
                 }
+            }
+        }
+        if let Some((base, inventory)) = revisions.old.filter(|_| search.mode != LoadMode::Selected)
+        {
+            self.find_unreadable_definitions(base.tree, &head_inventory, search);
+            self.find_undetermined_charts(&head_inventory, search);
+            self.note_obstacles(Revisions::new(inventory, &*head_inventory), search);
+        }
+    }
+
+    /// Reports the changed files whose syntax error hides a deployer's object with a relevant path.
+    fn find_unreadable_definitions(
+        &mut self,
+        base: &FileTree,
+        inventory: &SourceInventory,
+        search: GapSearch<'_>,
+    ) {
+        let head = self.head;
+        for file in head.changed_files(base) {
+            if !is_manifest_name(file)
+                || !is_within(file, search.directory)
+                || self.is_excluded(file)
+                || inventory.find_chart(file).is_some()
+            {
+                continue;
+            }
+            let text = head.read_lossy(file);
+            if !has_deployer_marker(&text) {
+                continue;
+            }
+            for document in yaml::read(&text).iter().filter(|document| !document.readable()) {
+                let text = text.get(document.span.range()).unwrap_or_default();
+                if let Some(kind) = kinds_in(text).find_map(DeployerKind::named)
+                    && names_relevant_path(text, inventory)
+                {
+                    let problem = format!("is not valid YAML, so its {} was not read", kind.label);
+                    self.add_gap(file, &problem, "correct the syntax", search.selects(file));
+                }
+            }
+        }
+    }
+
+    /// Reports the edits to charts of Applications that no landscape has tried to render.
+    fn find_undetermined_charts(&mut self, inventory: &SourceInventory, search: GapSearch<'_>) {
+        for chart in &inventory.application_charts.undetermined {
+            if is_within(chart, search.directory)
+                && join_path(chart, CHART_FILE).is_some_and(|file| self.is_unrendered(&file))
+                && let Some(file) = self.find_edit(std::slice::from_ref(chart))
+            {
+                let problem = "is part of a chart of Argo CD Applications that was not rendered";
+                let help = match search.mode {
+                    LoadMode::Plain => "use --render or `cpcap check`",
+                    _ => {
+                        "add an `argo-cd` source that leads to it, or use `cpcap check --rendered`"
+                    }
+                };
+                self.add_gap(&file, problem, help, search.selects(&file));
+            }
+        }
+    }
+
+    /// Notes the new and edited definitions of which it is unknown what they are meant to deploy.
+    fn note_obstacles(&mut self, inventories: Revisions<&SourceInventory>, search: GapSearch<'_>) {
+        for definition in &inventories.new.obstructed {
+            let file = &definition.file;
+            let is_same = |old: &Definition| {
+                old.obstacle == definition.obstacle && old.settings == definition.settings
+            };
+            if let Some(obstacle) = &definition.obstacle
+                && is_within(file, search.directory)
+                && !self.cache.unchecked.contains_key(file)
+                && !inventories.old.obstructed.iter().any(is_same)
+            {
+                let message = format!("{} {obstacle}", definition.describe());
+                self.add_note(file, UNRENDERED_EDIT, message, "");
             }
         }
     }
@@ -86,6 +169,7 @@ impl ManifestLoader<'_> {
         let text = self.head.read_lossy(&previous.file);
         let (subject, is_selected) = (previous.describe(), search.selects(&previous.file));
         if self.is_changed(&previous.file)
+            && !previous.is_from_chart
             && head.deployers_named(previous.kind, &previous.name).next().is_none()
             && !yaml::read(&text).iter().all(YamlDocument::readable)
         {
@@ -163,6 +247,16 @@ impl ManifestLoader<'_> {
     }
 }
 
+/// Searches text that cannot be parsed for a `path` or `chart` that leads to Gardener objects.
+fn names_relevant_path(text: &str, inventory: &SourceInventory) -> bool {
+    let is_separator = |c: char| !c.is_alphanumeric() && !"/._-".contains(c);
+    let words: Vec<&str> = text.split(is_separator).filter(|word| !word.is_empty()).collect();
+    words.windows(2).any(|pair| {
+        matches!(pair[0], "path" | "chart")
+            && join_path("", pair[1]).is_some_and(|path| inventory.is_relevant(&path))
+    })
+}
+
 fn format_help(
     deployer: &Definition,
     tree: &FileTree,
@@ -188,6 +282,9 @@ fn format_help(
     match source {
         _ if deployer.kind.is_rendered() && search.mode == LoadMode::Plain => {
             "use --render or `cpcap check`".to_owned()
+        }
+        _ if deployer.is_from_chart && !inventory.application_charts.roots.contains(directory) => {
+            "commit the Application that installs this chart with its values, and list it in an `argo-cd` source if you have `landscapes`".to_owned()
         }
         Some(source) => format!(
             "add `- {}` to the sources of a landscape, in place of any source for `{path}`",

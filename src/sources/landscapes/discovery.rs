@@ -6,7 +6,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::FileId;
 use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
-use crate::sources::landscapes::deployers::{Definition, Deployer};
+use crate::sources::landscapes::deployers::{ARGO_CD, Definition, Deployer};
 use crate::sources::landscapes::error::SourceError;
 use crate::sources::landscapes::installations::{
     RootOutput, find_separate_roots, list_object_units,
@@ -56,11 +56,17 @@ pub(super) fn find_roots(
             deployed.extend(inputs);
         }
     }
-    // A chart that nothing installs has only one meaning if it has no other values.
+    for chart in
+        inventory.application_charts.roots.iter().filter(|chart| inventory.is_relevant(chart))
+    {
+        roots.extend([whole(chart, ARGO_CD)]);
+    }
+    // A chart that contains its own Application has only one meaning if it has no other values.
     for definition in
         inventory.deployers.iter().filter(|found| found.kind.deployer().has_destinations())
     {
         if let Some(chart) = inventory.find_chart(&definition.file)
+            && !definition.is_from_chart
             && definition.values_files.iter().all(|file| split_path(file) == (chart, "values.yaml"))
             && !inventory.deployers.iter().any(|other| {
                 inventory.find_chart(&other.file) != Some(chart)
@@ -161,6 +167,7 @@ impl ManifestLoader<'_> {
             roots.entry(key).or_default()[side].extend(&loaded);
         }
         self.pair_renamed_roots(&mut roots);
+        let undeployed = self.find_undeployed_sources(&roots);
         let mut shared = Revisions::<LoadedSources>::default();
         for &revision in &revisions {
             let side = revision.side();
@@ -180,6 +187,7 @@ impl ManifestLoader<'_> {
             if !skipped.is_empty() && (revision.is_head || is_replaced()) {
                 skipped.extend(dropped.cloned());
             }
+            skipped.extend(undeployed[side].iter().cloned());
             for directory in directories {
                 let manifests = self.discover_manifests(revision, directory, skipped.clone());
                 shared[side].manifests.extend(manifests);

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::sources::landscapes::application_charts::ApplicationCharts;
 use crate::sources::landscapes::content::{
     contains_gardener_objects, has_gardener_name, has_gardener_values, kinds_in,
     names_gardener_kind, top_level_value,
@@ -14,6 +15,7 @@ use crate::sources::landscapes::content::{
 use crate::sources::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::helm::{CHART_FILE, GardenerChart};
+use crate::sources::landscapes::helm_queries::HelmQueries;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::summary::{FileSummary, SummaryCache};
 use crate::sources::repository::{
@@ -40,6 +42,7 @@ pub(super) struct SourceInventory {
     pub charts: Vec<GardenerChart>,
     /// The directories of all charts.
     pub chart_directories: BTreeSet<String>,
+    pub application_charts: ApplicationCharts,
     /// The directory names of the charts with Gardener objects, and of the others.
     gardener_chart_names: HashSet<String>,
     unrelated_chart_names: HashSet<String>,
@@ -55,6 +58,10 @@ pub(super) struct SourceInventory {
     deployer_positions: HashMap<(DeployerKind, String), Vec<usize>>,
     /// The paths that deployers name but that do not exist, by the deployer's kind, name and file.
     pub missing_targets: HashMap<(DeployerKind, String, String), String>,
+    /// The deployers with a [`Definition::obstacle`], whether or not they seem relevant.
+    pub obstructed: Vec<Definition>,
+    /// The paths that deployers read from other repositories, each with the name of one of them.
+    pub foreign_targets: BTreeMap<String, String>,
     /// The values files that other deployers read.
     pub unrelated_values: HashSet<String>,
     /// The files that supply each ConfigMap and Secret, by name.
@@ -74,13 +81,14 @@ impl SourceInventory {
         directory: &str,
         is_excluded: &dyn Fn(&str) -> bool,
         cache: &mut SummaryCache,
+        helm: Option<HelmQueries<'_>>,
     ) -> Self {
         let mut inventory = Self::default();
         let mut files = tree.files_in(directory);
         files.retain(|file| !is_excluded(file));
         inventory.add_charts(tree, &files);
         let (mut deployers, mut sources) = (Vec::new(), Vec::new());
-        for file in files {
+        for &file in &files {
             let extension = file.rsplit('.').next().unwrap_or_default();
             let (parent, name) = split_path(file);
             let is_kustomization = KUSTOMIZATION_FILE_NAMES.contains(&name);
@@ -112,7 +120,18 @@ impl SourceInventory {
                 inventory.sources.insert(source, vec![file.to_owned()]);
             }
         }
-        inventory.link_deployers(tree, origin, deployers);
+        let context = SourceContext { tree, origin, objects: &inventory.sources, helm };
+        let charts = ApplicationCharts::render(
+            &inventory.chart_directories,
+            &files,
+            &mut deployers,
+            &context,
+        );
+        inventory
+            .relevant
+            .extend(charts.undetermined.iter().filter_map(|chart| join_path(chart, CHART_FILE)));
+        inventory.application_charts = charts;
+        inventory.link_deployers(tree, origin, helm, deployers);
         inventory
     }
 
@@ -200,13 +219,25 @@ impl SourceInventory {
             })
     }
 
-    fn link_deployers(&mut self, tree: &FileTree, origin: &Origin, mut deployers: Vec<Definition>) {
+    fn link_deployers(
+        &mut self,
+        tree: &FileTree,
+        origin: &Origin,
+        helm: Option<HelmQueries<'_>>,
+        mut deployers: Vec<Definition>,
+    ) {
         let mut complete: HashMap<_, (Vec<String>, Vec<String>)> = HashMap::new();
         let mut targets_by_file: HashMap<_, Vec<String>> = HashMap::new();
         for deployer in &mut deployers {
             let is_missing = deployer.targets.iter().all(|path| !tree.has_files_in(path));
             let missing = deployer.targets.first().filter(|_| is_missing).cloned();
-            deployer.resolve(&SourceContext { tree, origin, objects: &self.sources });
+            deployer.resolve(&SourceContext { tree, origin, objects: &self.sources, helm });
+            if deployer.obstacle.is_some() {
+                self.obstructed.push(deployer.clone());
+            }
+            for target in &deployer.foreign_targets {
+                self.foreign_targets.insert(target.clone(), deployer.describe());
+            }
             if let Some(target) = missing.filter(|_| deployer.targets.is_empty()) {
                 let key = (deployer.kind, deployer.name.clone(), deployer.file.clone());
                 self.missing_targets.insert(key, target);
@@ -256,6 +287,7 @@ impl SourceInventory {
             } else {
                 let files = values_files(tree, deployer).into_iter().map(str::to_owned);
                 self.unrelated_values.extend(files);
+                self.unrelated_values.extend(deployer.source_files.iter().cloned());
             }
         }
         self.propagate(&mut needed, &deployers);

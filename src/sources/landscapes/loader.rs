@@ -24,6 +24,7 @@ use crate::ops::changed_files::{Definitions, RepeatedManifest};
 use crate::sources::inputs;
 use crate::sources::landscapes::content::contains_gardener_objects;
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
+use crate::sources::landscapes::helm_queries::{HelmAnswers, HelmQueries};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::mirrors::ListedReleases;
 use crate::sources::landscapes::outline::DocumentOutline;
@@ -124,6 +125,9 @@ pub(super) struct LoaderCache {
     /// Inventories by revision and directory.
     pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
     summaries: SummaryCache,
+    helm_answers: Rc<HelmAnswers>,
+    /// Whether the command runs no renderer.
+    pub is_plain: bool,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.
@@ -134,7 +138,7 @@ pub(super) struct LoaderCache {
     pub substituted_paths: HashSet<String>,
     /// The changed scripts with inline objects.
     pub inline_paths: HashSet<String>,
-    /// The paths that Helm read as values.
+    /// The paths that Helm read as values, or a generator as parameters.
     pub values_paths: HashSet<String>,
     /// The paths that were read in order to follow a deployer.
     pub deployer_paths: HashSet<String>,
@@ -174,6 +178,7 @@ impl LoaderCache {
         Self {
             inventories: self.inventories.clone(),
             summaries: self.summaries.clone(),
+            helm_answers: Rc::clone(&self.helm_answers),
             outputs: self.outputs.clone(),
             base_outputs: self.base_outputs.clone(),
             ..Self::default()
@@ -270,6 +275,11 @@ impl<'a> ManifestLoader<'a> {
                 && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
+    pub(crate) fn helm(&self) -> Option<HelmQueries<'_>> {
+        let queries = HelmQueries { options: &self.options, answers: &self.cache.helm_answers };
+        (!self.cache.is_plain).then_some(queries)
+    }
+
     pub(crate) fn inventory(
         &mut self,
         revision: Revision<'_>,
@@ -287,6 +297,7 @@ impl<'a> ManifestLoader<'a> {
             directory,
             &is_excluded,
             &mut summaries,
+            self.helm(),
         ));
         self.cache.summaries = summaries;
         self.cache.inventories.insert(key, Rc::clone(&inventory));

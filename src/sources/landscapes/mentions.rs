@@ -31,6 +31,7 @@ pub(crate) fn find_unevaluated_mentions(
         &directory,
         &is_excluded,
         &mut SummaryCache::new(),
+        None,
     );
     let mentions_name = |text: &str| {
         text.split(|character: char| character.is_whitespace() || "\"':,[]{}".contains(character))

@@ -1,8 +1,10 @@
 //! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and deployers.
 
+mod application_charts;
 mod content;
 mod deployer_gaps;
 mod deployers;
+mod destination_aliases;
 mod destinations;
 mod discovery;
 mod edited_inputs;
@@ -13,6 +15,7 @@ mod gaps;
 mod globs;
 mod grouping;
 mod helm;
+mod helm_queries;
 mod hunks;
 mod inline_objects;
 mod installations;
@@ -44,6 +47,7 @@ mod stalled_units;
 mod summary;
 mod template_inputs;
 mod template_variables;
+mod undeployed_sources;
 mod unit_dependencies;
 mod unit_gaps;
 mod unit_loading;

@@ -6,7 +6,7 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::{GROUP, ObjectKind};
 use crate::base::source::Span;
 use crate::base::yaml::{self, NodeId, NodeValue, Tree};
-use crate::sources::landscapes::content::string_at;
+use crate::sources::landscapes::content::{parse_documents, string_at};
 
 /// A document of a manifest, or an item of a list in it.
 pub(crate) struct DocumentOutline {
@@ -84,4 +84,15 @@ impl DocumentOutline {
             name: name.to_owned(),
         })
     }
+}
+
+/// Lists the names of the profiles that the objects in a manifest refer to.
+pub(super) fn list_profile_references(text: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for object in parse_documents(text) {
+        for pointer in ["/spec/cloudProfile/name", "/spec/cloudProfileName", "/spec/parent/name"] {
+            names.extend(object.pointer(pointer).and_then(Value::as_str).map(str::to_owned));
+        }
+    }
+    names
 }

@@ -204,6 +204,26 @@ impl RenderJob {
         job
     }
 
+    /// Renders a chart that consists of `files` and is not in the repository.
+    pub(crate) fn generated_chart(mut files: BTreeMap<String, String>) -> Self {
+        let metadata = json!({"apiVersion": "v2", "name": "cpcap", "version": "1.0.0"});
+        files.insert(CHART_FILE.to_owned(), metadata.to_string());
+        Self { generated: files, ..Self::new(Renderer::Helm, "") }
+    }
+
+    /// Makes a chart that lacks the archive of a dependency render what it has. Returns whether it does.
+    pub(crate) fn omit_missing_dependencies(&mut self, tree: &FileTree) -> bool {
+        if self.missing_dependency.is_some()
+            && let Some(file) = join_path(&self.target, CHART_FILE)
+            && let Some(Value::Object(mut metadata)) =
+                parse_documents(&tree.read_lossy(&file)).pop()
+        {
+            metadata.remove("dependencies");
+            self.generated.insert(file, Value::from(metadata).to_string());
+        }
+        self.missing_dependency.is_some()
+    }
+
     fn add_release(
         &mut self,
         tree: &FileTree,

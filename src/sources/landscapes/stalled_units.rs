@@ -7,7 +7,9 @@ use std::rc::Rc;
 
 use crate::base::source::FileId;
 use crate::base::source::units::UnitId;
-use crate::sources::landscapes::deployers::{DeployerKind, GapScope, ObjectReference, UnitGap};
+use crate::sources::landscapes::deployers::{
+    Definition, DeployerKind, GapScope, ObjectReference, UnitGap,
+};
 use crate::sources::landscapes::loaded::{LoadedSources, LoadedUnit, index_units};
 use crate::sources::landscapes::loader::ManifestLoader;
 use crate::sources::landscapes::unit_gaps::has_gap;
@@ -48,13 +50,30 @@ impl ManifestLoader<'_> {
             let UnitId { kind, name, .. } = unit.apply.owner();
             DeployerKind::named(kind).is_some_and(|kind| {
                 let key = (kind, name.clone(), unit.file.clone());
+                // The unit of a rendered object has the file of its parent.
+                let is_rendered = |found: &Definition| {
+                    found.is_from_chart && found.kind == kind && found.name == *name
+                };
                 inventory.missing_targets.contains_key(&key)
+                    || inventory.obstructed.iter().any(is_rendered)
             })
         };
+        // The units of a generator that no longer runs lose their names.
+        let previous = index_units(old);
+        let is_failure = |gap: &UnitGap| {
+            matches!(gap.scope, GapScope::Stopped(_) | GapScope::Unrendered(_))
+                && !self.is_excluded(&gap.file)
+        };
+        let failed_generators: HashSet<&UnitId> = new
+            .iter()
+            .filter(|unit| unit.manifests.is_empty() && !previous.contains_key(&unit.apply.id))
+            .filter(|unit| unit.gaps.iter().any(is_failure))
+            .filter_map(|unit| unit.apply.generator.as_ref())
+            .collect();
         let is_stalled = |unit: &LoadedUnit| {
             let successor = successors.get(&unit.apply.id);
             successor.is_none_or(|successor| successor.manifests.is_empty())
-                && has_missing_path(unit)
+                && (has_missing_path(unit) || failed_generators.contains(unit.apply.owner()))
                 || successor.is_some_and(|successor| self.stops_applying(unit, successor))
         };
         let (mut stalled, mut orphans): (Vec<_>, Vec<_>) =
@@ -77,7 +96,7 @@ impl ManifestLoader<'_> {
     /// Returns whether a unit is no longer rendered, or keeps its copy of the edited files.
     fn stops_applying(&self, old: &LoadedUnit, new: &LoadedUnit) -> bool {
         let is_cause = |gap: &UnitGap| match &gap.scope {
-            GapScope::Cause | GapScope::Unrendered(_) => {
+            GapScope::Cause | GapScope::Stopped(_) | GapScope::Unrendered(_) => {
                 new.manifests.is_empty() && !has_gap(old, gap)
             }
             GapScope::Cached(paths) => {

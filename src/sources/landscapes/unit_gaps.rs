@@ -49,7 +49,14 @@ impl ManifestLoader<'_> {
             let previous = old_units.get(&unit.apply.id).copied();
             for gap in &unit.gaps {
                 // Without a change to compare, the user still needs to know what was not evaluated.
-                if self.base.is_some() || !matches!(gap.scope, GapScope::Objects | GapScope::Cause)
+                if self.base.is_some()
+                    || !matches!(
+                        gap.scope,
+                        GapScope::Objects
+                            | GapScope::Cause
+                            | GapScope::Stopped(_)
+                            | GapScope::Defect { has_rule: false }
+                    )
                 {
                     self.report_unit_gap(gap, unit, previous, true);
                 } else if !self.is_excluded(&gap.file) && noted.insert((&gap.file, &gap.problem)) {
@@ -134,6 +141,27 @@ impl ManifestLoader<'_> {
                     })
             }
             GapScope::Cause => is_edited && is_head,
+            GapScope::Stopped(paths) => {
+                is_head && (is_edited || other.is_none() || self.find_edit(paths).is_some())
+            }
+            GapScope::Defect { has_rule } => {
+                let is_added = is_edited || other.is_none();
+                if is_head && is_added && !has_rule {
+                    self.add_gap_with_code(&gap.file, NOT_APPLIED, &gap.problem, &gap.help, true);
+                } else if !is_added && changes_objects() {
+                    let message = format!("{} {}", self.display_name(&gap.file), gap.problem);
+                    self.add_note(&gap.file, NOT_APPLIED, message, &gap.help);
+                }
+                return;
+            }
+            GapScope::Frozen(_) => {
+                let differs = |old: &UnitGap| old.cause == gap.cause && old.scope != gap.scope;
+                if other.is_some_and(|other| other.gaps.iter().any(differs)) {
+                    let message = format!("{} {}", self.display_name(&gap.file), gap.problem);
+                    self.add_note(&gap.file, NOT_APPLIED, message, &gap.help);
+                }
+                return;
+            }
             // The unit no longer reads that file, and has its own gap if that is a problem.
             GapScope::Edit if !is_head && !self.is_changed(&gap.file) => false,
             GapScope::Edit => is_edited && has_objects(unit) && other.is_some_and(has_objects),

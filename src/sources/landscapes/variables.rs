@@ -1,4 +1,4 @@
-//! Substitutes the variables in a manifest, as Flux does after a build.
+//! Substitutes the variables in a manifest, as `envsubst` and Flux do.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,6 +41,8 @@ pub(crate) struct Variables {
     pub values: BTreeMap<String, Option<String>>,
     pub secrets: BTreeMap<String, SecretVariable>,
     pub undefined: UndefinedVariable,
+    /// Whether Kustomize rewrites each manifest first, even one that cpcap reads as a plain file.
+    pub follows_build: bool,
 }
 
 impl Variables {
@@ -58,7 +60,7 @@ impl Variables {
             if is_disabled(tree) {
                 let range = document.span.range();
                 replacements.push((range.clone(), text[range].to_owned()));
-            } else if document.readable() {
+            } else if self.follows_build && document.readable() {
                 for node in tree.ids().filter(|node| tree.target(*node) == *node) {
                     if let NodeValue::String(value) = tree.value(node)
                         && tree.raw(node, text).starts_with(['"', '\''])

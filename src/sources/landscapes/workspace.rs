@@ -144,6 +144,7 @@ impl<'a> Workspace<'a> {
             self.loader.find_unselected_destinations();
             self.find_gaps(LoadMode::Configured, &directory, &[]);
         }
+        self.loader.find_destination_aliases(&loaded);
         // A file outside the landscapes may hide a user in any of them.
         for gap in self.loader.take_gaps() {
             for landscape in
@@ -364,6 +365,7 @@ impl<'a> Workspace<'a> {
 
     /// Reads all manifests without rendering. Hidden directories are read only if they are `selected`.
     pub(crate) fn load_plain(&mut self, selected: &[String]) -> CliResult<LandscapeManifests> {
+        self.loader.cache.is_plain = true;
         let is_visible = |path: &str| {
             self.args.no_ignore
                 || !is_hidden(path)
@@ -403,6 +405,7 @@ impl<'a> Workspace<'a> {
 
     /// Finds the patches, kustomizations, charts and values files that a plain comparison misses.
     pub(crate) fn unrendered_files(&mut self, selected: &[String]) -> Vec<InputGap> {
+        self.loader.cache.is_plain = true;
         self.find_gaps(LoadMode::Plain, "", selected);
         self.loader.take_gaps()
     }

@@ -203,8 +203,12 @@ pub(crate) fn report_self_healing(
         "after an automatic update of {field}, {unit} applies {} again, which {effect}",
         quoted(*field.version)
     );
-    let report = FindingBuilder::new(field.version.span, field.path(), message).help(
-        "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the stored version",
-    );
+    // Argo CD cannot keep one field of a pool without keeping all pools.
+    let help = if field.path().steps().iter().any(|step| step.position().is_some()) {
+        "turn off `spec.maintenance.autoUpdate`, or remove the version from the pool"
+    } else {
+        "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the stored version"
+    };
+    let report = FindingBuilder::new(field.version.span, field.path(), message).help(help);
     RULE.reporter_of(shoot, out).report(report);
 }

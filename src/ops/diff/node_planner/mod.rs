@@ -11,7 +11,8 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::gardener::nodes::{CauseKind, NodeCause, PoolChange};
+use crate::base::source::Sources;
+use crate::gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
 use crate::ops::diff::harmless_edits::has_known_effect;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::units::find_endangered_shoots;
@@ -46,15 +47,25 @@ impl<'a> NodePlan<'a> {
         }
     }
 
-    /// Removes the pools of the added Shoots that, according to `notes`, no deployer creates.
-    pub(super) fn omit_unapplied_creations(&mut self, notes: &[Finding]) {
+    /// Removes the pools of the added Shoots that, according to `notes`, no deployer creates, and
+    /// delays the edits that wait for a sync.
+    pub(super) fn account_for_unapplied(&mut self, notes: &[Finding], sources: &Sources) {
         let unapplied = notes.iter().filter(|note| note.rule == NOT_APPLIED);
         let unapplied: HashSet<_> = unapplied.map(Finding::subject_id).collect();
         for shoot in &mut self.shoots {
-            if matches!(shoot.event, ShootEvent::Created)
-                && unapplied.contains(&shoot.item.subject_id())
-            {
+            if !unapplied.contains(&shoot.item.subject_id()) {
+                continue;
+            }
+            let membership = shoot.item.membership(sources);
+            if matches!(shoot.event, ShootEvent::Created) {
                 shoot.pools.clear();
+            } else if membership.is_some_and(|found| !found.member.unwatched_fields.is_empty()) {
+                for pool in &mut shoot.pools {
+                    pool.timing = pool.timing.max(NodeTiming::NextApply);
+                    for cause in &mut pool.causes {
+                        cause.timing = cause.timing.max(NodeTiming::NextApply);
+                    }
+                }
             }
         }
     }

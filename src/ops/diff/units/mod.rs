@@ -6,6 +6,7 @@
 mod handovers;
 mod self_healing;
 mod undeployed;
+mod unwatched_edits;
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -140,6 +141,7 @@ impl<'a> UnitEffects<'a> {
                 }
             }
         }
+        effects.notes.extend(unwatched_edits::report_waiting_edits(&index, units));
         effects.notes.extend(handovers::report_changes(&index, units));
         effects.notes.extend(self_healing::report_pinned_versions(&index, units));
         effects.notes.extend(undeployed::report_added_shoots(objects, &index, sources));
@@ -226,6 +228,10 @@ impl<'a> UnitEffects<'a> {
             let mut note = report(NOT_APPLIED, new, unit, message);
             if let Some(node) = new.find_node(first) {
                 note.place.span = new.document.tree.span(node);
+                if unit.destination.is_some() && !new.document.tree.items(node).is_empty() {
+                    let help = "an ignored field inside a list keeps the whole list; remove it from `ignoreDifferences`";
+                    note.help = Some(help.to_owned());
+                }
             }
             self.notes.push(note);
         }

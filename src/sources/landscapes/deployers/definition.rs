@@ -24,6 +24,12 @@ pub(crate) struct Definition {
     pub kind: DeployerKind,
     pub file: String,
     pub name: String,
+    /// Whether Helm rendered it from `file`.
+    pub is_from_chart: bool,
+    /// Why it is unknown what it is meant to deploy. Completes a sentence that starts with its name.
+    pub obstacle: Option<String>,
+    /// The paths that it reads from a repository which is certainly not this one.
+    pub foreign_targets: Vec<String>,
     /// The directories and charts that it deploys, if they are in this repository.
     pub targets: Vec<String>,
     /// The targets whose subdirectories it does not read.
@@ -56,6 +62,9 @@ impl Definition {
             kind,
             file: file.to_owned(),
             name: name.to_owned(),
+            is_from_chart: false,
+            obstacle: None,
+            foreign_targets: Vec::new(),
             targets: Vec::new(),
             shallow_targets: Vec::new(),
             releases: Vec::new(),

@@ -8,13 +8,14 @@ use crate::base::source::units::ApplyUnit;
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
-use crate::sources::landscapes::render::RenderOptions;
+use crate::sources::landscapes::helm_queries::HelmQueries;
+use crate::sources::landscapes::render::{RenderJob, RenderOptions};
 use crate::sources::repository::{FileTree, Origin};
 
 /// A tool that deploys directories and charts.
 ///
 /// It is asked twice. First it reads its objects as they are written in files, which tells what may
-/// lead to Gardener objects without running a renderer. Then it translates the objects that do, as
+/// lead to Gardener objects without rendering its sources. Then it translates the objects that do, as
 /// the cluster receives them. A deployer that stops after the first part is not rendered, and a
 /// change to a relevant definition is unknown.
 pub(crate) trait Deployer: Sync {
@@ -48,6 +49,17 @@ pub(crate) trait Deployer: Sync {
     /// Completes a definition from the source objects that are written in the repository, and moves
     /// the targets in other repositories to `remotes`.
     fn resolve(&self, _definition: &mut Definition, _context: &SourceContext<'_>) {}
+
+    /// Lists the renders of `chart` that a definition asks for, before it is resolved. Returns `None`
+    /// if they depend on more than the files of this revision.
+    fn list_chart_jobs(
+        &self,
+        _definition: &Definition,
+        _chart: &str,
+        _context: &SourceContext<'_>,
+    ) -> Option<Vec<RenderJob>> {
+        None
+    }
 
     /// Returns the `sources` item that starts at `entry`, or `None` if there is no such setting.
     fn to_source(&self, _entry: String) -> Option<ManifestSource> {
@@ -103,6 +115,8 @@ pub(crate) struct SourceContext<'c> {
     pub origin: &'c Origin,
     /// The source objects and, during a translation, the ConfigMaps and Secrets of the cluster.
     pub objects: &'c ObjectStore,
+    /// `None` if the command runs no renderer.
+    pub helm: Option<HelmQueries<'c>>,
 }
 
 /// What the translation of an object depends on.

@@ -30,7 +30,9 @@ pub(crate) use unit::{
 };
 
 const DEPLOYERS: &[&dyn Deployer] =
-    &[&helmfile::Helmfile, &kustomize_charts::KustomizeCharts, &flux::Flux, &argo::ArgoCd];
+    &[&helmfile::Helmfile, &kustomize_charts::KustomizeCharts, &flux::Flux, ARGO_CD];
+
+pub(crate) const ARGO_CD: &dyn Deployer = &argo::ArgoCd;
 
 /// Returns the deployer that an item of `sources` follows.
 pub(crate) fn find_configured(source: &ManifestSource) -> Option<&'static dyn Deployer> {

@@ -134,6 +134,14 @@ pub(crate) enum GapScope {
     Member(OwnedObjectKey),
     /// When the change edits the cause. The objects are read by other means.
     Cause,
+    /// The deployer applies nothing. That fails the change that adds the cause, unless a rule
+    /// reports that. Later edits to the objects of the unit get a note.
+    Defect { has_rule: bool },
+    /// The deployer may apply nothing, although the objects are read by other means. That matters
+    /// when the change adds or edits the cause, or edits a file in one of these paths.
+    Stopped(Vec<String>),
+    /// The deployer does not update some settings of an existing unit. A change of their digest gets a note.
+    Frozen(u64),
     /// When the change edits the cause in a unit that has objects.
     Edit,
     /// Like `Edit`, but not when the change removes the cause.

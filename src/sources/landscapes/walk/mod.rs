@@ -142,7 +142,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     fn enter(&mut self, entry: &str, mode: ApplyMode) {
         let (tree, inventory) = (self.revision.tree, self.inventory);
-        let mut variables = Variables::default();
+        let mut variables =
+            Variables { follows_build: mode == ApplyMode::Flux, ..Variables::default() };
         variables.extend(self.configured.unwrap_or_default());
         let is_chart = inventory.chart_directories.contains(entry)
             && !inventory.kustomizations.contains_key(entry);
@@ -214,6 +215,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 tree: self.revision.tree,
                 origin: loader.origin(),
                 objects: &self.objects,
+                helm: loader.helm(),
             },
             base: loader.base,
             options: &loader.options,
@@ -225,6 +227,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let deployer = pending.definition.kind.deployer();
         let units = deployer.translate(&pending.object, &pending.definition, &context);
         let (root, origins) = (loader.cache.landscape.clone(), self.list_origins(pending));
+        if deployer.has_destinations() && units.iter().any(|unit| !unit.parts.is_empty()) {
+            self.loader.cache.values_paths.extend(pending.definition.source_files.iter().cloned());
+        }
         for mut unit in units {
             self.landscape = unit.landscape.clone().or_else(|| pending.landscape.clone());
             if let Some(name) = self.landscape.as_ref().filter(|_| self.loader.cache.is_discovering)
@@ -347,15 +352,21 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let mut definition =
             Definition::from_object("", object).filter(|found| found.kind.is_rendered())?;
         let written = inventory.deployers_named(definition.kind, &definition.name);
-        let files = written.map(|written| written.file.as_str());
-        let file = files.filter(|file| inputs.contains(file)).last();
+        let written = written.filter(|written| inputs.contains(written.file.as_str())).last();
+        let file = written.map(|written| written.file.as_str());
         file.or(inputs.iter().copied().min())?.clone_into(&mut definition.file);
         let origin = self.loader.origin();
-        definition.resolve(&SourceContext { tree, origin, objects: &inventory.sources });
+        definition.resolve(&SourceContext {
+            tree,
+            origin,
+            objects: &inventory.sources,
+            helm: self.loader.helm(),
+        });
         let targets = &definition.targets;
         let has_destinations = definition.kind.deployer().has_destinations();
         // The search for gaps covers a remote source only if a file has its definition.
-        if targets.is_empty() && (file.is_some() || !has_destinations)
+        if targets.is_empty()
+            && (written.is_some_and(|written| !written.is_from_chart) || !has_destinations)
             || !targets.iter().any(|target| inventory.is_needed(target))
                 && !inventory.is_relevant_deployer(tree, &definition)
         {

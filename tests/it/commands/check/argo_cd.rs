@@ -112,7 +112,7 @@ fn generators_yield_one_application_for_each_parameter_set() {
         assert_eq!(list_namespaces(&set).expect(&set), expected, "{set}");
     }
     for (is_go, generator, namespace, reason) in [
-        (true, list, "{{ .a | upper }}", "`{{ .a | upper }}`"),
+        (true, list, "{{ .a | slugify }}", "`{{ slugify }}`"),
         (true, list, "same", "more than once"),
         (true, "{clusters: {}}", "{{.name}}", "`clusters`"),
         (false, "{list: {elements: [{a: 1}]}}", "{{a}}", "not a string"),

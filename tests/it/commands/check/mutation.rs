@@ -26,9 +26,11 @@ enum Deployment {
     Flux(&'static str),
     /// A file with Argo CD objects, and the only file that their generator matches.
     ArgoCd(&'static str, &'static str),
+    /// A file with an Application whose chart renders other Applications.
+    ApplicationChart(&'static str),
 }
 
-use Deployment::{ArgoCd, File, Flux, Helm, Kustomize};
+use Deployment::{ApplicationChart, ArgoCd, File, Flux, Helm, Kustomize};
 
 const LAYOUTS: [(&str, &[Deployment]); 5] = [
     ("plain", &[File("profile.yaml"), File("web.yaml")]),
@@ -71,6 +73,12 @@ fn render(directory: &Path, deployment: &Deployment) -> Option<String> {
             let text = read(path)?.replace("{{path.basename}}", "api");
             let objects = parse(&text.replace("\"{{version}}\"", &version));
             let outputs = objects.iter().map(|object| sync(directory, object));
+            Some(outputs.collect::<Option<Vec<_>>>()?.join("\n---\n"))
+        }
+        ApplicationChart(path) => {
+            let root = parse(&fs::read_to_string(directory.join(path)).ok()?);
+            let applications = parse(&sync(directory, &root[0])?);
+            let outputs = applications.iter().map(|object| sync(directory, object));
             Some(outputs.collect::<Option<Vec<_>>>()?.join("\n---\n"))
         }
         Flux(path) => {
@@ -253,8 +261,21 @@ fn find_rendered_mistake(old: &Fields, new: &Fields, output: &Dir) -> Option<Str
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
+    check_mutations(&LAYOUTS);
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn each_changed_value_of_a_chart_of_applications_is_accounted_for() {
+    check_mutations(&[(
+        "application-chart",
+        &[File("profile.yaml"), ApplicationChart("root.yaml")],
+    )]);
+}
+
+fn check_mutations(layouts: &[(&str, &[Deployment])]) {
     let mut mistakes = Vec::new();
-    for (layout, deployments) in LAYOUTS {
+    for &(layout, deployments) in layouts {
         let (sample, dir) = (root().join("testdata/mutation").join(layout), Dir::new());
         let mut files = Vec::new();
         for file in files_below(sample.to_str().unwrap()) {

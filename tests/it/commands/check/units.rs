@@ -112,7 +112,7 @@ fn a_dependency_that_the_change_breaks_is_reported() {
 
 #[test]
 fn a_new_shoot_that_nothing_deploys_is_noted_unless_others_are_applied_by_hand() {
-    let dir = flux_repository("");
+    let dir = argo_repository(&application("shoots", "path: shoots", ""));
     let added = shoot("1.33.4").replace("name: web", "name: lab");
     let count = |path| messages(&check_edits(&dir, &[(path, "", &added)]), NOT_APPLIED).len();
     assert_eq!((count("extra/lab.yaml"), count("shoots/lab.yaml")), (1, 0));

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use serde_json::{Value, json};
 
 use crate::sources::landscapes::content::{list_at, string_at};
+use crate::sources::landscapes::deployers::argo::budget::digest;
 use crate::sources::landscapes::deployers::argo::fields;
 use crate::sources::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
 use crate::sources::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
@@ -25,21 +26,29 @@ pub(super) struct Application {
     pub unknown: Option<Unknown>,
     /// How many earlier Applications of its set have the same name.
     pub repetition: usize,
-    /// What the parts that were not evaluated depend on.
-    unevaluated: Value,
+    /// A digest of what the parts that were not evaluated depend on.
+    unevaluated: u64,
 }
 
 impl Application {
     pub(crate) fn list(object: &Value, context: &SourceContext<'_>) -> Vec<Self> {
         if object["kind"] == "ApplicationSet" {
-            return generate(object, context);
+            return generate(object, context).unwrap_or_else(|unknown| {
+                vec![Self {
+                    object: complete(&object["spec"]["template"], object),
+                    parameter_files: Vec::new(),
+                    unknown: Some(unknown),
+                    repetition: 0,
+                    unevaluated: digest(&object["spec"]),
+                }]
+            });
         }
         vec![Self {
             object: object.clone(),
             parameter_files: Vec::new(),
             unknown: None,
             repetition: 0,
-            unevaluated: Value::Null,
+            unevaluated: 0,
         }]
     }
 
@@ -68,7 +77,7 @@ impl Application {
     /// Returns a value that differs if the Application deploys something else.
     pub(crate) fn settings(&self) -> Value {
         let destination = &self.object["spec"]["destination"];
-        json!([self.name(), self.sources(), destination, self.unevaluated])
+        digest(&(self.name(), self.sources(), destination, self.unevaluated)).into()
     }
 }
 
@@ -87,43 +96,45 @@ pub(crate) fn normalize_destination(name: &str) -> &str {
     }
 }
 
-fn generate(set: &Value, context: &SourceContext<'_>) -> Vec<Application> {
+/// Fails only if the result is too large.
+fn generate(set: &Value, context: &SourceContext<'_>) -> Result<Vec<Application>, Unknown> {
     let spec = &set["spec"];
     let mut template = select_fields(&spec["template"], &["metadata", "spec"]);
-    // An expression in these does not matter, even if it cannot be evaluated.
+    // An expression in these matters only if it lacks a parameter.
     for pointer in ["/metadata/labels", "/metadata/annotations", "/spec/info"] {
         remove_field(&mut template, pointer);
     }
-    let (syntax, mut applications) = (TemplateSyntax::from_spec(spec), Vec::new());
+    let template = json!([template, spec["templatePatch"]]);
+    let syntax = TemplateSyntax::from_spec(spec);
+    let mut applications = Vec::new();
     let unknown_field = find_unknown_field(spec, fields::APPLICATION_SET);
     let mut runner = GeneratorRunner::new(context, syntax);
     for generator in list_at(spec, "/generators") {
-        let sets = runner.run(generator);
+        let sets = runner.run(generator)?;
+        runner.unknown = runner.unknown.or_else(|| unknown_field.clone().map(Unknown::Field));
+        let copies = runner.fill(&template, &sets)?;
         let unknown = runner.unknown.take();
-        let unknown = unknown.or_else(|| unknown_field.clone().map(Unknown::Field));
-        let unevaluated = unknown.as_ref().map(|_| {
-            let patch = &spec["templatePatch"];
-            json!([generator, patch, unknown_field.as_ref().map(|_| spec)])
-        });
+        let unevaluated =
+            unknown.as_ref().map(|_| digest(&(generator, unknown_field.as_ref().map(|_| spec))));
         // A selector or a merge can read any parameter.
         let is_filtered =
             matches!(&unknown, Some(Unknown::Generator(field)) if field != "clusters");
-        for ParameterSet { parameters, files } in sets {
-            let syntax = unknown.as_ref().map_or(syntax, |_| syntax.strict());
+        for (ParameterSet { parameters, files }, copy) in sets.into_iter().zip(copies) {
             let mut filler = TemplateFiller::new(syntax, &parameters);
-            let filled = filler.fill(&template);
-            let patch = filler.fill(&spec["templatePatch"]);
+            filler.fill(&spec["template"]["metadata"]);
+            let missing = filler.unknown.filter(|why| matches!(why, Unknown::MissingParameter(_)));
+            let patch = &copy.value[1];
             applications.push(Application {
-                object: complete(&filled, set),
+                object: complete(&copy.value[0], set),
                 parameter_files: files,
-                unknown: unknown.clone().or(filler.unknown),
+                unknown: unknown.clone().or(copy.unknown).or(missing),
                 repetition: 0,
-                unevaluated: json!([
+                unevaluated: digest(&(
                     unevaluated,
                     patch,
-                    filler.unevaluated_inputs,
-                    is_filtered.then_some(&parameters)
-                ]),
+                    copy.unevaluated_inputs,
+                    is_filtered.then_some(&parameters),
+                )),
             });
         }
     }
@@ -140,7 +151,7 @@ fn generate(set: &Value, context: &SourceContext<'_>) -> Vec<Application> {
             application.unknown.get_or_insert(Unknown::DuplicateName(name));
         }
     }
-    applications
+    Ok(applications)
 }
 
 /// Adds what the ApplicationSet controller adds to a filled template.

@@ -2,6 +2,7 @@
 
 use crate::base::model::object::ObjectKind;
 use crate::sources::landscapes::content::{contains_gardener_objects, string_at};
+use crate::sources::landscapes::deployers::argo::defects::{Defect, check_manifest};
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::source::ApplicationSource;
 use crate::sources::landscapes::deployers::interface::UnitContext;
@@ -17,6 +18,7 @@ const SKIP_MARKER: &str = "+argocd:skip-file-rendering";
 pub(super) struct DirectoryFiles {
     pub contents: Vec<PartContent>,
     pub undeployed: Vec<UndeployedFile>,
+    pub defects: Vec<Defect>,
     pub jsonnet_file: Option<String>,
 }
 
@@ -70,7 +72,9 @@ impl DirectoryFiles {
 
     /// A file is read as it is, unless one of its objects gets the destination's namespace.
     fn add(&mut self, file: &str, tree: &FileTree, namespace: Option<&str>) {
-        let content = match namespace.filter(|_| lacks_namespace(&tree.read_lossy(file))) {
+        let text = tree.read_lossy(file);
+        self.defects.extend(check_manifest(file, &text));
+        let content = match namespace.filter(|_| lacks_namespace(&text)) {
             Some(namespace) => PartContent::Job(Box::new(RenderJob::copy(file, namespace))),
             None => PartContent::Files(vec![file.to_owned()]),
         };

@@ -25,9 +25,10 @@ pub(super) const SOURCE: &[&str] = &[
 
 pub(super) const APPLICATION_SET: &[&str] = &[
     "generators|template|goTemplate|goTemplateOptions",
-    "syncPolicy.preserveResourcesOnDeletion",
+    "syncPolicy.preserveResourcesOnDeletion|applicationsSync",
+    "ignoreApplicationDifferences.name|jsonPointers|jqPathExpressions",
     // These do not change a Gardener object.
-    "applyNestedSelectors|preservedFields",
+    "applyNestedSelectors|preservedFields|strategy",
 ];
 
 pub(super) const GENERATOR: &[&str] = &[

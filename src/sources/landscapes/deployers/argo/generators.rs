@@ -6,11 +6,12 @@ use serde_json::{Value, json};
 
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
+use crate::sources::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
 use crate::sources::landscapes::deployers::argo::fields;
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::repository::GitLocation;
 use crate::sources::landscapes::deployers::argo::template::{
-    Parameters, TemplateFiller, TemplateSyntax, format_scalar,
+    FilledTemplate, Parameters, TemplateFiller, TemplateSyntax, fill_all, format_scalar,
 };
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::fields::{find_unknown_field, merge};
@@ -33,39 +34,65 @@ pub(super) struct GeneratorRunner<'r> {
     context: &'r SourceContext<'r>,
     syntax: TemplateSyntax,
     count: usize,
+    budget: MemoryBudget,
+    /// Whether the second generator of a matrix is running.
+    is_nested: bool,
     /// Why the parameter sets are only an approximation.
     pub unknown: Option<Unknown>,
 }
 
 impl<'r> GeneratorRunner<'r> {
     pub(crate) fn new(context: &'r SourceContext<'r>, syntax: TemplateSyntax) -> Self {
-        Self { context, syntax, count: 0, unknown: None }
+        Self {
+            context,
+            syntax,
+            count: 0,
+            budget: MemoryBudget::default(),
+            is_nested: false,
+            unknown: None,
+        }
     }
 
     /// A generator that cannot run yields one empty set, so that the rest of the template still
-    /// shows which paths are concerned.
-    pub(crate) fn run(&mut self, generator: &Value) -> Vec<ParameterSet> {
+    /// shows which paths are concerned. Fails only if the result is too large.
+    pub(crate) fn run(&mut self, generator: &Value) -> Result<Vec<ParameterSet>, Unknown> {
         if let Some(field) = find_unknown_field(generator, fields::GENERATOR) {
             self.unknown.get_or_insert(Unknown::Generator(field));
         }
         let merged = list_at(generator, "/merge/generators");
         let sets = match (&generator["list"], &generator["git"], &generator["matrix"]) {
-            _ if self.count > MAX_PARAMETER_SETS => Err(Unknown::TooLarge),
             (Value::Null, Value::Null, Value::Null) => match merged {
                 [] => Err(Unknown::Invalid("has an empty generator")),
-                _ => Ok(merged.iter().flat_map(|part| self.run(part)).collect()),
+                _ => self.run_each(merged),
             },
             (list, Value::Null, Value::Null) => self.run_list(list),
-            (Value::Null, git, Value::Null) => self.run_git(git),
+            (Value::Null, git, Value::Null) => {
+                self.run_git(git).and_then(|sets| self.add_git_values(&git["values"], sets))
+            }
             (Value::Null, Value::Null, matrix) => self.run_matrix(matrix),
             _ => Err(Unknown::Invalid("has several generators in one item")),
         };
-        let sets = sets.unwrap_or_else(|unknown| {
-            self.unknown.get_or_insert(unknown);
-            vec![ParameterSet::default()]
-        });
-        self.count += sets.len().max(1);
-        sets
+        let sets = match sets {
+            Ok(sets) => sets,
+            Err(Unknown::TooLarge) => return Err(Unknown::TooLarge),
+            Err(unknown) => {
+                self.unknown.get_or_insert(unknown);
+                vec![ParameterSet::default()]
+            }
+        };
+        if generator["matrix"].is_null() {
+            self.count += sets.len().max(1);
+            self.budget.spend(sets.iter().map(|set| measure_map(&set.parameters)).sum())?;
+        }
+        if self.count > MAX_PARAMETER_SETS { Err(Unknown::TooLarge) } else { Ok(sets) }
+    }
+
+    fn run_each(&mut self, generators: &[Value]) -> Result<Vec<ParameterSet>, Unknown> {
+        let mut sets = Vec::new();
+        for generator in generators {
+            sets.append(&mut self.run(generator)?);
+        }
+        Ok(sets)
     }
 
     fn run_list(&self, list: &Value) -> Result<Vec<ParameterSet>, Unknown> {
@@ -116,10 +143,13 @@ impl<'r> GeneratorRunner<'r> {
                 if items.is_empty() && !tree.read_lossy(file).contains('[') {
                     items.push(Parameters::new());
                 }
+                if sets.len() + items.len() > MAX_PARAMETER_SETS {
+                    return Err(Unknown::TooLarge);
+                }
                 for content in items {
                     let (directory, name) = split_path(file);
                     sets.push(ParameterSet {
-                        parameters: self.add_git_parameters(content, git, directory, Some(name))?,
+                        parameters: self.add_git_parameters(content, git, directory, Some(name)),
                         files: Vec::from_iter(is_current.then(|| file.to_owned())),
                     });
                 }
@@ -131,21 +161,21 @@ impl<'r> GeneratorRunner<'r> {
         let parents: BTreeSet<&str> = parents.filter(|path| !is_hidden(path)).collect();
         for directory in select_paths(parents.into_iter().collect(), directories, false) {
             sets.push(ParameterSet {
-                parameters: self.add_git_parameters(Parameters::new(), git, directory, None)?,
+                parameters: self.add_git_parameters(Parameters::new(), git, directory, None),
                 files: Vec::new(),
             });
         }
         Ok(sets)
     }
 
-    /// Adds the parameters that describe the path, and the generator's `values`.
+    /// Adds the parameters that describe the path.
     fn add_git_parameters(
         &self,
         content: Parameters,
         git: &Value,
         directory: &str,
         file_name: Option<&str>,
-    ) -> Result<Parameters, Unknown> {
+    ) -> Parameters {
         let directory = if directory.is_empty() { "." } else { directory };
         let basename = split_path(directory).1;
         let mut path = json!({"basename": basename, "basenameNormalized": normalize(basename)});
@@ -174,14 +204,27 @@ impl<'r> GeneratorRunner<'r> {
                 _ => parameters.insert(prefix.to_owned(), json!({"path": path})),
             };
         }
-        if git["values"].is_object() {
-            let values = self.fill(&git["values"], &parameters)?;
-            match self.syntax {
-                TemplateSyntax::Flat => flatten("values", &values, &mut parameters),
-                TemplateSyntax::Go { .. } => drop(parameters.insert("values".to_owned(), values)),
+        parameters
+    }
+
+    fn add_git_values(
+        &mut self,
+        values: &Value,
+        mut sets: Vec<ParameterSet>,
+    ) -> Result<Vec<ParameterSet>, Unknown> {
+        if !values.is_object() {
+            return Ok(sets);
+        }
+        let copies = self.fill(values, &sets)?;
+        for (set, copy) in sets.iter_mut().zip(copies) {
+            copy.unknown.map_or(Ok(()), Err)?;
+            if self.syntax == TemplateSyntax::Flat {
+                flatten("values", &copy.value, &mut set.parameters);
+            } else {
+                set.parameters.insert("values".to_owned(), copy.value);
             }
         }
-        Ok(parameters)
+        Ok(sets)
     }
 
     fn run_matrix(&mut self, matrix: &Value) -> Result<Vec<ParameterSet>, Unknown> {
@@ -189,16 +232,20 @@ impl<'r> GeneratorRunner<'r> {
             return Err(Unknown::Invalid("has a matrix without exactly two generators"));
         };
         let mut sets = Vec::new();
-        for outer in self.run(first) {
-            // The `values` of a git generator also refer to its own parameters.
-            let mut second = second.clone();
-            let values = second.pointer_mut("/git/values").map(Value::take);
-            let mut second = self.fill(&second, &outer.parameters)?;
-            if let Some((values, target)) = values.zip(second.pointer_mut("/git/values")) {
-                *target =
-                    TemplateFiller::new(self.syntax.strict(), &outer.parameters).fill(&values);
+        // The `values` of a git generator also refer to its own parameters.
+        let mut second = second.clone();
+        let values = second.pointer_mut("/git/values").map(Value::take);
+        let outer_sets = self.run(first)?;
+        for (outer, copy) in outer_sets.iter().zip(self.fill(&second, &outer_sets)?) {
+            let mut second = copy.unknown.map_or(Ok(copy.value), Err)?;
+            if let Some((values, target)) = values.as_ref().zip(second.pointer_mut("/git/values")) {
+                *target = TemplateFiller::new(self.syntax.strict(), &outer.parameters).fill(values);
             }
-            for mut inner in self.run(&second) {
+            let was_nested = std::mem::replace(&mut self.is_nested, true);
+            let inner_sets = self.run(&second)?;
+            self.is_nested = was_nested;
+            for mut inner in inner_sets {
+                self.budget.spend(measure_map(&outer.parameters))?;
                 let conflicts = |(key, value): (&String, &Value)| {
                     inner.parameters.get(key).is_some_and(|own| own != value)
                 };
@@ -217,11 +264,23 @@ impl<'r> GeneratorRunner<'r> {
         Ok(sets)
     }
 
-    fn fill(&self, template: &Value, parameters: &Parameters) -> Result<Value, Unknown> {
-        let syntax = self.unknown.as_ref().map(|_| self.syntax.strict());
-        let mut filler = TemplateFiller::new(syntax.unwrap_or(self.syntax), parameters);
-        let filled = filler.fill(template);
-        filler.unknown.map_or(Ok(filled), Err)
+    /// Helm is not asked about sets that may lack parameters, because it would take those for empty.
+    pub(crate) fn fill(
+        &mut self,
+        template: &Value,
+        sets: &[ParameterSet],
+    ) -> Result<Vec<FilledTemplate>, Unknown> {
+        let is_exact = self.unknown.is_none();
+        let syntax = if is_exact { self.syntax } else { self.syntax.strict() };
+        let helm = self.context.helm.filter(|_| is_exact && !self.is_nested);
+        let sets: Vec<&Parameters> = sets.iter().map(|set| &set.parameters).collect();
+        fill_all(
+            template,
+            &sets,
+            syntax,
+            &SourceContext { helm, ..*self.context },
+            &mut self.budget,
+        )
     }
 }
 

@@ -8,7 +8,7 @@ use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
 use crate::sources::landscapes::deployers::argo::template::format_scalar;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
-use crate::sources::landscapes::deployers::interface::UnitContext;
+use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::render::RenderJob;
 use crate::sources::repository::{FileTree, is_pattern, join_path};
@@ -73,7 +73,7 @@ struct HelmJobBuilder<'b> {
     source: &'b ApplicationSource<'b>,
     /// The revision that has the chart.
     tree: &'b FileTree,
-    context: &'b UnitContext<'b>,
+    context: &'b SourceContext<'b>,
     /// The files of the current revision that are passed as text.
     copied: Vec<String>,
     missing: Option<String>,
@@ -89,7 +89,7 @@ struct HelmFile {
 pub(super) fn build_job(
     source: &ApplicationSource<'_>,
     tree: &FileTree,
-    context: &UnitContext<'_>,
+    context: &SourceContext<'_>,
 ) -> Result<RenderJob, Unknown> {
     let (helm, mut release) = (&source.spec["helm"], source.describe_release());
     // Helm would evaluate it as a template.
@@ -147,9 +147,11 @@ impl HelmJobBuilder<'_> {
             .source
             .resolve_file(text)
             .ok_or(Unknown::Invalid("reads values from outside the repository"))?;
-        let revision = source.map(|source| locate(source).open(&self.context.source));
+        let revision = source.map(|source| locate(source).open(self.context));
         let revision = revision.transpose()?;
-        let tree = revision.as_ref().map_or(self.tree, |revision| self.context.tree_at(revision));
+        let tree = revision
+            .as_ref()
+            .map_or(self.tree, |revision| revision.select(self.context.tree, None));
         let is_glob = is_pattern(&path) && !tree.contains(&path);
         let mut paths = tree.files_in(if is_glob { "" } else { &path });
         let pattern = PathPattern::recursive(&path);
@@ -159,7 +161,7 @@ impl HelmJobBuilder<'_> {
         }
         paths.retain(|file| !is_glob || !named.iter().any(|name| name == file));
         let is_elsewhere = !std::ptr::eq(tree, self.tree);
-        if is_elsewhere && std::ptr::eq(tree, self.context.source.tree) {
+        if is_elsewhere && std::ptr::eq(tree, self.context.tree) {
             self.copied.extend(paths.iter().copied().map(str::to_owned));
         }
         let read = |path: &str| HelmFile {

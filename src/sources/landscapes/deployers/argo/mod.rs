@@ -1,14 +1,19 @@
 //! Translates Argo CD Applications and ApplicationSets into the work of Argo CD's controllers.
 
 mod application;
+mod budget;
+mod defects;
 mod definition;
 mod directory;
 mod fields;
 mod generators;
+mod go_template;
 mod helm;
+mod ignored_fields;
 mod kustomize;
 mod patterns;
 mod repository;
+mod set_policy;
 mod source;
 mod sync;
 mod template;
@@ -24,6 +29,7 @@ use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind
 use crate::sources::landscapes::deployers::fields::remove_field;
 use crate::sources::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::sources::landscapes::deployers::unit::DeploymentUnit;
+use crate::sources::landscapes::render::RenderJob;
 
 use application::Application;
 pub(crate) use application::normalize_destination;
@@ -71,6 +77,15 @@ impl Deployer for ArgoCd {
         definition::resolve(definition, context);
     }
 
+    fn list_chart_jobs(
+        &self,
+        definition: &Definition,
+        chart: &str,
+        context: &SourceContext<'_>,
+    ) -> Option<Vec<RenderJob>> {
+        definition::list_chart_jobs(&definition.settings, chart, context)
+    }
+
     fn to_source(&self, path: String) -> Option<ManifestSource> {
         Some(ManifestSource::ArgoCd { path, destination: None })
     }
@@ -94,7 +109,11 @@ impl Deployer for ArgoCd {
         context: &UnitContext<'_>,
     ) -> Vec<DeploymentUnit> {
         let applications = Application::list(object, &context.source);
-        let translate = |application| translate::translate(application, definition, context);
+        let translate = |application| {
+            let mut unit = translate::translate(application, definition, context)?;
+            set_policy::apply(&object["spec"], application, definition, &mut unit);
+            Some(unit)
+        };
         applications.iter().filter_map(translate).collect()
     }
 

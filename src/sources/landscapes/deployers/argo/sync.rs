@@ -3,11 +3,10 @@
 use serde_json::{Value, json};
 
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::model::object::GROUP;
 use crate::base::source::units::{ApplyUnit, UnitId, UnitMember};
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
+use crate::sources::landscapes::content::{string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::application::{Application, RESOURCES_FINALIZER};
-use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
+use crate::sources::landscapes::deployers::argo::ignored_fields::IgnoredFields;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::unit::{GapScope, UnitGap, UnitPolicy};
@@ -59,6 +58,8 @@ impl SyncPolicy {
                 name: string_at(metadata, "/name").to_owned(),
             },
             generator: None,
+            generator_keeps_units: false,
+            destination: None,
             definition: None,
             mode: find_mode(&options).unwrap_or(ApplyMode::Client),
             after: Vec::new(),
@@ -93,38 +94,14 @@ impl SyncPolicy {
         let mut hooks = HOOK_ANNOTATIONS.into_iter();
         match hooks.find(|name| !annotation(object, name).is_empty()) {
             Some(name) => Some(Unknown::Hook(name)),
-            None => self.list_kept_fields(key).err(),
+            None => IgnoredFields::read(&self.application, key)
+                .unknown
+                .filter(|_| self.keeps_ignored_fields()),
         }
     }
 
-    fn list_kept_fields(&self, key: &OwnedObjectKey) -> Result<Vec<String>, Unknown> {
-        let mut pointers = Vec::new();
-        if !self.options().contains(&"RespectIgnoreDifferences=true") {
-            return Ok(pointers);
-        }
-        for rule in list_at(&self.application, "/spec/ignoreDifferences") {
-            let matches =
-                |field, text| PathPattern::with_alternatives(string_at(rule, field)).matches(text);
-            let selects = |field, text| ["", text].contains(&string_at(rule, field));
-            if !(matches("/group", GROUP)
-                && matches("/kind", key.kind)
-                && selects("/name", key.name.as_str())
-                && selects("/namespace", key.namespace.as_str()))
-            {
-                continue;
-            }
-            if !list_at(rule, "/managedFieldsManagers").is_empty() {
-                let field = "ignoreDifferences.managedFieldsManagers";
-                return Err(Unknown::Field(field.to_owned()));
-            }
-            let plain = strings_in(&rule["jsonPointers"]);
-            pointers.extend(plain.into_iter().map(str::to_owned));
-            for expression in strings_in(&rule["jqPathExpressions"]) {
-                let pointer = convert_jq_path(expression);
-                pointers.push(pointer.ok_or_else(|| Unknown::JqPath(expression.to_owned()))?);
-            }
-        }
-        Ok(pointers)
+    fn keeps_ignored_fields(&self) -> bool {
+        self.options().contains(&"RespectIgnoreDifferences=true")
     }
 }
 
@@ -135,7 +112,13 @@ impl UnitPolicy for SyncPolicy {
         member.wave = annotation(object, SYNC_WAVE).parse().unwrap_or_default();
         member.is_pruned = !options.contains(&"Prune=false");
         member.outlives_unit = options.contains(&"Delete=false");
-        member.kept_fields = self.list_kept_fields(&member.key).unwrap_or_default();
+        member.is_synced_alone = self.options().contains(&"ApplyOutOfSyncOnly=true");
+        let ignored = IgnoredFields::read(&self.application, &member.key);
+        if !self.keeps_ignored_fields() {
+            member.unwatched_fields = ignored.pointers;
+        } else if ignored.unknown.is_none() {
+            member.kept_fields = ignored.list_kept();
+        }
     }
 
     fn find_member_gap(&self, object: &Value, key: &OwnedObjectKey) -> Option<UnitGap> {
@@ -180,31 +163,4 @@ fn find_mode(options: &[&str]) -> Option<ApplyMode> {
         "ServerSideApply=false" => Some(ApplyMode::Client),
         _ => None,
     })
-}
-
-/// Converts a jq expression that has only keys, indices and `[]` to a JSON pointer.
-fn convert_jq_path(expression: &str) -> Option<String> {
-    let (mut rest, mut pointer) = (expression.trim(), String::new());
-    while !rest.is_empty() {
-        let bracketed = rest.strip_prefix('.').unwrap_or(rest).strip_prefix('[');
-        let (segment, after) = if let Some(inside) = bracketed {
-            match inside.split_once(']')? {
-                ("", after) => ("*", after),
-                (index, after) if index.parse::<usize>().is_ok() => (index, after),
-                (key, after) => (key.strip_prefix('"')?.strip_suffix('"')?, after),
-            }
-        } else if let Some(quoted) = rest.strip_prefix(".\"") {
-            quoted.split_once('"')?
-        } else {
-            let key = rest.strip_prefix('.')?;
-            let end = key.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-            key.split_at(end.unwrap_or(key.len()))
-        };
-        if segment.is_empty() {
-            return None;
-        }
-        pointer.extend(["/", &segment.replace('~', "~0").replace('/', "~1")]);
-        rest = after.trim_start_matches('?');
-    }
-    Some(pointer).filter(|pointer| !pointer.is_empty())
 }

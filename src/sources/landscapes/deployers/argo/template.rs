@@ -3,11 +3,14 @@
 use serde_json::{Map, Value};
 
 use crate::sources::landscapes::content::strings_in;
+use crate::sources::landscapes::deployers::argo::budget::{MemoryBudget, digest, measure};
+use crate::sources::landscapes::deployers::argo::go_template;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::deployers::interface::SourceContext;
 
 /// What Go prints for a missing key.
 const NO_VALUE: &str = "<no value>";
-/// Limits a filled string, which the `values` of generators could otherwise multiply.
+/// Limits the text that is inserted into one copy of a template.
 const MAX_LENGTH: usize = 1 << 20;
 
 /// One parameter set. Flat templates have only strings, with dots in their keys.
@@ -39,19 +42,76 @@ impl TemplateSyntax {
     }
 }
 
+/// One copy of a template.
+pub(super) struct FilledTemplate {
+    pub value: Value,
+    /// Why it still has expressions.
+    pub unknown: Option<Unknown>,
+    /// Differs if the parameters that those name do.
+    pub unevaluated_inputs: Vec<u64>,
+}
+
+/// Fills `template` once for each of `sets`. Anything but a reference to a parameter is left to Helm,
+/// if `context` has it. Fails only if the result is too large.
+pub(super) fn fill_all(
+    template: &Value,
+    sets: &[&Parameters],
+    syntax: TemplateSyntax,
+    context: &SourceContext<'_>,
+    budget: &mut MemoryBudget,
+) -> Result<Vec<FilledTemplate>, Unknown> {
+    let mut copies = Vec::new();
+    for parameters in sets {
+        let mut filler = TemplateFiller::new(syntax, parameters);
+        let value = filler.fill(template);
+        budget.spend(measure(&value))?;
+        copies.push(FilledTemplate {
+            value,
+            unknown: filler.unknown,
+            unevaluated_inputs: filler.unevaluated_inputs,
+        });
+    }
+    if let Some(helm) = context.helm
+        && copies.iter().any(|copy| matches!(copy.unknown, Some(Unknown::Expression(_))))
+    {
+        let is_strict = syntax == syntax.strict();
+        match go_template::evaluate(template, sets, is_strict, helm, context.tree, budget) {
+            Ok(values) => {
+                let exact =
+                    |value| FilledTemplate { value, unknown: None, unevaluated_inputs: Vec::new() };
+                copies = values.into_iter().map(exact).collect();
+            }
+            Err(Unknown::TooLarge) => return Err(Unknown::TooLarge),
+            Err(unknown) => {
+                for copy in &mut copies {
+                    copy.unknown = Some(unknown.clone());
+                }
+            }
+        }
+    }
+    Ok(copies)
+}
+
 /// Substitutes one parameter set. An expression that cannot be evaluated stays as it is.
 pub(super) struct TemplateFiller<'p> {
     syntax: TemplateSyntax,
     parameters: &'p Parameters,
     /// The first expression that could not be evaluated.
     pub unknown: Option<Unknown>,
-    /// The parameters that such expressions name.
-    pub unevaluated_inputs: Vec<Value>,
+    /// A digest of each parameter that such expressions name.
+    unevaluated_inputs: Vec<u64>,
+    inserted_length: usize,
 }
 
 impl<'p> TemplateFiller<'p> {
     pub(crate) fn new(syntax: TemplateSyntax, parameters: &'p Parameters) -> Self {
-        Self { syntax, parameters, unknown: None, unevaluated_inputs: Vec::new() }
+        Self {
+            syntax,
+            parameters,
+            unknown: None,
+            unevaluated_inputs: Vec::new(),
+            inserted_length: 0,
+        }
     }
 
     /// Fills each key and each string of `template`.
@@ -83,12 +143,16 @@ impl<'p> TemplateFiller<'p> {
                     (expression, text) = (rest, text.trim_start());
                 }
             }
-            let value = match filled.len() > MAX_LENGTH {
-                true => Err(Unknown::TooLarge),
-                false => self.evaluate(expression.trim()),
+            let value = if self.inserted_length > MAX_LENGTH {
+                Err(Unknown::TooLarge)
+            } else {
+                self.evaluate(expression.trim())
             };
             match value {
-                Ok(Some(value)) => filled.push_str(&value),
+                Ok(Some(value)) => {
+                    self.inserted_length += value.len();
+                    filled.push_str(&value);
+                }
                 unfilled => {
                     self.unknown = self.unknown.take().or(unfilled.err());
                     self.record_inputs(expression);
@@ -104,10 +168,10 @@ impl<'p> TemplateFiller<'p> {
         for path in words.filter_map(|word| word.strip_prefix('.')) {
             let mut keys = path.split('.');
             let value = match keys.next() {
-                Some("") | None => Some(self.parameters.clone().into()),
+                Some("") | None => Some(digest(self.parameters)),
                 Some(first) => {
                     let root = self.parameters.get(first);
-                    root.map(|root| keys.fold(root, |value, key| &value[key]).clone())
+                    root.map(|root| digest(keys.fold(root, |value, key| &value[key])))
                 }
             };
             self.unevaluated_inputs.extend(value);

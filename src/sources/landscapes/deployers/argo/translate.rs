@@ -2,15 +2,16 @@
 
 use serde_json::{Value, json};
 
-use crate::base::source::units::UnitId;
+use crate::base::source::units::{Destination, UnitId};
 use crate::sources::landscapes::content::string_at;
 use crate::sources::landscapes::deployers::argo::application::Application;
+use crate::sources::landscapes::deployers::argo::defects::Defect;
 use crate::sources::landscapes::deployers::argo::directory::DirectoryFiles;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
 use crate::sources::landscapes::deployers::argo::sync::SyncPolicy;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::argo::{
-    APPLICATION_SET, definition, fields, helm, kustomize,
+    APPLICATION_SET, defects, definition, fields, helm, kustomize,
 };
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::find_unknown_fields;
@@ -25,6 +26,7 @@ struct UnitBuilder<'b> {
     owner: &'b Definition,
     context: &'b UnitContext<'b>,
     unit: DeploymentUnit,
+    defects: Vec<Defect>,
     has_unrendered_source: bool,
 }
 
@@ -40,6 +42,7 @@ pub(super) fn translate(
         owner,
         context,
         unit: DeploymentUnit::new(policy.describe_unit(), policy),
+        defects: Vec::new(),
         has_unrendered_source: false,
     };
     let mut is_relevant = false;
@@ -76,10 +79,11 @@ impl UnitBuilder<'_> {
             return Err(Unknown::Invalid("has a path that is not in the repository"));
         }
         source.read_overrides(tree);
+        self.defects.extend(defects::check_source(source, &revision, &context.source));
         let contents = match source.find_type(tree) {
             SourceType::Plugin => return Err(Unknown::Plugin),
             SourceType::Helm => {
-                let mut job = helm::build_job(source, tree, context)?;
+                let mut job = helm::build_job(source, tree, &context.source)?;
                 self.unit.definitions.append(&mut job.definitions);
                 // Applications that share their values files are still different releases.
                 job.entry_file.clone_from(&self.owner.file);
@@ -96,6 +100,7 @@ impl UnitBuilder<'_> {
                     self.add_gap(&Unknown::Jsonnet(file), &source.spec, scope);
                 }
                 self.unit.undeployed.append(&mut files.undeployed);
+                self.defects.append(&mut files.defects);
                 files.contents
             }
         };
@@ -134,9 +139,12 @@ impl UnitBuilder<'_> {
         if !matches!(why, Unknown::OtherRepository(_)) {
             paths.extend_from_slice(&own.targets);
         }
-        let scope = match is_unmodified {
-            true => GapScope::Cause,
-            false => GapScope::Unrendered(paths),
+        let scope = if !is_unmodified {
+            GapScope::Unrendered(paths)
+        } else if why.may_stop_sync() {
+            GapScope::Stopped(paths)
+        } else {
+            GapScope::Cause
         };
         self.has_unrendered_source = true;
         self.add_gap(why, &self.application.settings(), scope);
@@ -156,6 +164,15 @@ impl UnitBuilder<'_> {
         let (application, file, mut unit) = (self.application, &self.owner.file, self.unit);
         let destination = application.destination();
         unit.landscape = destination.map(str::to_owned);
+        unit.apply.destination = destination.map(|name| Destination {
+            name: name.to_owned(),
+            is_address: string_at(&application.object, "/spec/destination/name").is_empty(),
+            file: file.clone(),
+        });
+        let own = defects::check_application(application, self.owner.kind == APPLICATION_SET);
+        for defect in own.into_iter().chain(self.defects) {
+            unit.gaps.push(defect.into_gap(application, self.owner));
+        }
         if !unit.parts.is_empty() {
             unit.definitions.extend_from_slice(&application.parameter_files);
         }

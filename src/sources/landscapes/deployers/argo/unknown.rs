@@ -11,6 +11,10 @@ pub(super) enum Unknown {
     /// A generator, or one of its fields.
     Generator(String),
     Expression(String),
+    /// Why the evaluation of a Go template fails.
+    Template(String),
+    /// Why Helm could not be asked to evaluate a Go template.
+    Helm(String),
     MissingParameter(String),
     ParameterFile(String),
     DuplicateName(String),
@@ -28,6 +32,19 @@ pub(super) enum Unknown {
 }
 
 impl Unknown {
+    /// Whether Argo CD may fail too, so that not even unmodified manifests count as applied.
+    pub(crate) fn may_stop_sync(&self) -> bool {
+        matches!(
+            self,
+            Self::Template(_)
+                | Self::MissingParameter(_)
+                | Self::ParameterFile(_)
+                | Self::DuplicateName(_)
+                | Self::Invalid(_)
+                | Self::TooLarge
+        )
+    }
+
     pub(crate) fn help(&self) -> &'static str {
         match self {
             Self::MissingParameter(_)
@@ -37,6 +54,8 @@ impl Unknown {
             Self::OtherRepository(_) => {
                 "in a fork or mirror, add the `repoURL` with `git remote add upstream URL`; otherwise use `cpcap check --rendered`"
             }
+            Self::Template(_) => "correct the template, or use `cpcap check --rendered`",
+            Self::Helm(_) => "make sure that `helm template` can run",
             Self::MissingRevision(_) => "fetch that revision",
             Self::SyncOption(_) | Self::Hook(_) => "remove it, and use `ServerSideApply=true`",
             Self::JqPath(_) => "use `jsonPointers`, or a path without filters",
@@ -53,6 +72,8 @@ impl fmt::Display for Unknown {
             Self::Expression(text) => {
                 write!(f, "uses the unsupported expression `{{{{ {text} }}}}`")
             }
+            Self::Template(reason) => write!(f, "has a template that fails: {reason}"),
+            Self::Helm(reason) => write!(f, "needs Helm for its template functions, but {reason}"),
             Self::MissingParameter(text) => write!(f, "has no parameter for `{{{{ {text} }}}}`"),
             Self::ParameterFile(path) => {
                 write!(f, "reads {path}, which is not a map or a list of maps")

@@ -22,6 +22,8 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
     ApplyUnit {
         id: identify(&object["metadata"]),
         generator: None,
+        generator_keeps_units: false,
+        destination: None,
         definition: None,
         mode,
         after: list_at(object, "/spec/dependsOn").iter().map(identify).collect(),

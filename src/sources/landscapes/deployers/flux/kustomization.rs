@@ -296,9 +296,15 @@ impl Build<'_> {
         let mut links = tree.files_in(self.directory);
         links.retain(|file| is_manifest_name(file) && artifact.find_omission(file) == Some(LINK));
         let links = links.into_iter().flat_map(|file| [file, tree.real_path(file)]);
+        let ignored = tree
+            .files_in(self.directory)
+            .into_iter()
+            .filter(|file| (self.context.is_needed)(file))
+            .filter_map(|file| Some((file, artifact.find_omission(file)?)));
         json_files
             .chain(links.map(|file| (file, LINK)))
             .filter(|(file, _)| contains_gardener_objects(&tree.read_lossy(file)))
+            .chain(ignored)
             .map(|(file, reason)| UndeployedFile {
                 path: file.to_owned(),
                 reason: reason.to_owned(),

@@ -195,6 +195,10 @@ pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) 
         }
     }
     let identity = finder.identify(object);
+    if identity == Identity::Foreign {
+        definition.foreign_targets =
+            definition.targets.iter().filter(|target| !target.is_empty()).cloned().collect();
+    }
     // Every repository has a root, so that path alone does not identify this one.
     let is_own_root = is_git && (identity == Identity::Own || finder.is_current(object));
     definition.separate_remotes(|target| {

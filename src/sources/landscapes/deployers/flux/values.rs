@@ -68,7 +68,8 @@ pub(super) fn add_variables(
     context: &UnitContext<'_>,
     unit: &mut DeploymentUnit,
 ) {
-    let (mut variables, objects) = (Variables::default(), context.source.objects);
+    let mut variables = Variables { follows_build: true, ..Variables::default() };
+    let objects = context.source.objects;
     let (mut is_unknown, mut is_complete) = (false, true);
     for (reference, item) in list_references(object) {
         let Some(found) = objects.find(&reference) else {

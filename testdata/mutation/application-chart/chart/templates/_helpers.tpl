@@ -1,0 +1,1 @@
+{{- define "maximum" }}{{ .Values.maximum }}{{ end }}

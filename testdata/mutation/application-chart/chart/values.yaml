@@ -1,0 +1,2 @@
+maximum: 3
+purpose: evaluation

@@ -1,0 +1,3 @@
+apiVersion: v2
+name: root # harmless
+version: 1.0.0 # harmless
