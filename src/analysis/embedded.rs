@@ -49,6 +49,17 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
     extractor.manifests.into_iter().map(to_source).collect()
 }
 
+/// Returns whether a placeholder is one that the extraction has inserted.
+pub(crate) fn is_generated_placeholder(text: &str) -> bool {
+    [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD].contains(&text)
+}
+
+/// Returns whether an object holds copies of a Shoot and its profile for the extensions in a seed.
+/// Those never reach a garden.
+pub(crate) fn is_seed_resource(api_version: &str, kind: &str) -> bool {
+    kind == "Cluster" && api_version.starts_with("extensions.gardener.cloud/")
+}
+
 /// A quick test that avoids parsing ordinary manifests twice.
 fn may_embed(text: &str) -> bool {
     let is_nested = |offset: usize| {
@@ -166,6 +177,7 @@ impl ManifestExtractor {
             kind,
             "Kustomization" | "Component" | "Composition" | "CustomResourceDefinition"
         ) || kind.ends_with("Policy")
+            || is_seed_resource(string_field(tree, node, "apiVersion").unwrap_or_default(), kind)
         {
             return;
         }

@@ -5,6 +5,10 @@ use serde::Serialize;
 
 /// The code of a finding about edited lines that reach no rendered object.
 pub(crate) const UNRENDERED_EDIT: &str = "input/unrendered-edit";
+/// The code of a finding about a changed file that a template may read, which cpcap cannot evaluate.
+pub(crate) const UNTRACED_EDIT: &str = "input/untraced-edit";
+/// The code of a finding about a changed file that cannot be read or parsed.
+pub(crate) const UNREAD_EDIT: &str = "input/unread-edit";
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
@@ -51,6 +55,7 @@ pub(crate) enum CoverageGap {
     UnreadDocument,
     AmbiguousObject,
     UnrenderedEdit,
+    UntracedEdit,
     NotApplied,
     ChangedUnit,
     MissingProfile,
@@ -74,6 +79,8 @@ impl CoverageGap {
     pub(crate) fn from_code(code: &str) -> Option<Self> {
         match code {
             UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
+            UNTRACED_EDIT => Some(Self::UntracedEdit),
+            UNREAD_EDIT => Some(Self::UnreadFile),
             NOT_APPLIED => Some(Self::NotApplied),
             UNIT_CHANGED => Some(Self::ChangedUnit),
             SHOOT_NOT_STORED => Some(Self::ShootNotStored),
@@ -92,7 +99,8 @@ impl CoverageGap {
             | Self::ChangedUnit
             | Self::UnreadFile
             | Self::UnreadDocument
-            | Self::UnrenderedEdit => CoverageQuestion::EditsRendered,
+            | Self::UnrenderedEdit
+            | Self::UntracedEdit => CoverageQuestion::EditsRendered,
             Self::MissingProfile
             | Self::UndeterminedValue
             | Self::Placeholder

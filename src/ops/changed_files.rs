@@ -1,9 +1,7 @@
 //! How `cpcap check` accounts for the files that a change touches.
 
 use std::collections::HashSet;
-
-use schemars::JsonSchema;
-use serde::Serialize;
+use std::fmt;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
@@ -11,38 +9,110 @@ use crate::base::source::FileId;
 /// The code of a finding about a removed object that Shoots still depend on.
 pub(crate) const DELETED_IN_USE: &str = "check/deleted-in-use";
 
-/// What the check did with a changed file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) enum FileDecision {
-    /// It may affect a Gardener object, but its effect is unknown.
-    Unchecked,
-    /// It is an input of a checked source, or of the check itself.
-    Checked,
-    /// Nothing connects it to a Gardener object.
-    Unrelated,
-}
-
 /// A file that was added, modified or deleted.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Debug)]
 pub(crate) struct ChangedFile {
     /// The path, relative to the working directory.
     pub path: String,
-    /// What the check did with it.
-    pub decision: FileDecision,
-    /// The reason for the decision.
-    pub reason: String,
-    /// Whether it has a Gardener object, or is a template, patch or value that one is made from.
-    pub feeds_objects: bool,
+    pub reach: Reach,
+}
+
+/// What is known about the effect of a changed file. There is no default.
+#[derive(Clone, Debug)]
+pub(crate) enum Reach {
+    /// It was read or rendered.
+    Reached(FileRole),
+    /// It may feed a Gardener object, and cpcap could not follow it.
+    Unreached(Obstacle),
+    /// It feeds no Gardener object that the user asked about.
+    Unrelated(Evidence),
+}
+
+/// What a file was read as.
+#[derive(Clone, Debug)]
+pub(crate) enum FileRole {
+    Manifest,
+    RendererInput {
+        target: String,
+        feeds_objects: bool,
+    },
+    DeployerInput {
+        feeds_objects: bool,
+    },
+    /// It has an object of another kind that a Shoot depends on.
+    Neighbor,
+    /// A configuration file or a baseline.
+    Settings,
+}
+
+/// Why the effect of a file is unknown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    /// Loading has reported this problem, for the file or for the source that it is part of.
+    Reported(String),
+    Unread {
+        line: usize,
+        problem: String,
+    },
+    /// These templates could read it.
+    Untraced {
+        templates: String,
+    },
+}
+
+/// Why a file is unrelated.
+#[derive(Clone, Debug)]
+pub(crate) enum Evidence {
+    Excluded,
+    Documentation,
+    /// Only comments or formatting changed.
+    Formatting,
+    /// It parses, and has no Gardener object.
+    OtherKinds,
+    /// Everything that makes Gardener objects was rendered without it.
+    AllRendered,
+    /// Only a template could read it, and the settings accept that.
+    TemplatesAllowed,
+    /// The selected landscape does not read it or, without a name, none does.
+    OutOfScope(Option<String>),
 }
 
 impl ChangedFile {
     /// Records that it has an object of another kind that a Shoot depends on.
     pub(crate) fn mark_as_neighbor(&mut self) {
-        if self.decision == FileDecision::Unrelated {
-            self.decision = FileDecision::Checked;
-            "contains an object that Shoots depend on".clone_into(&mut self.reason);
+        if let Reach::Unrelated(_) = self.reach {
+            self.reach = Reach::Reached(FileRole::Neighbor);
+        }
+    }
+
+    /// Whether it has a Gardener object, or may be a template, patch or value of one.
+    pub(crate) fn feeds_objects(&self) -> bool {
+        match self.reach {
+            Reach::Reached(FileRole::Manifest) | Reach::Unreached(_) => true,
+            Reach::Reached(
+                FileRole::RendererInput { feeds_objects, .. }
+                | FileRole::DeployerInput { feeds_objects },
+            ) => feeds_objects,
+            Reach::Reached(FileRole::Neighbor | FileRole::Settings) | Reach::Unrelated(_) => false,
+        }
+    }
+}
+
+impl Obstacle {
+    pub(crate) fn invalid_syntax(line: usize) -> Self {
+        let problem = format!("cannot be parsed (line {line}), so it is unknown what it defines");
+        Self::Unread { line, problem }
+    }
+}
+
+/// Completes a sentence that starts with the name of the file.
+impl fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Reported(problem) | Self::Unread { problem, .. } => f.write_str(problem),
+            Self::Untraced { templates } => {
+                write!(f, "may supply values to {templates}, which cpcap did not evaluate")
+            }
         }
     }
 }

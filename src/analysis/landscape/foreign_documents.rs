@@ -58,7 +58,12 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
     }
     // Other Gardener kinds use the group too, but may be followed by a manifest without `---`.
     let is_other = mentions_kind(&text, true, object::is_skipped_kind);
-    if is_other {
+    // One of them may also be wrapped in another object, provided that no kind is computed.
+    let wraps_other = !is_complete
+        && mentions_kind(&text, false, object::is_skipped_kind)
+        && !mentions_kind(&text, false, str::is_empty)
+        && !mentions_group(&text, true);
+    if is_other || wraps_other {
         return mentions_kind(&text, false, is_supported_kind);
     }
     mentions_group(&text, is_complete)

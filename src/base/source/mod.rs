@@ -509,8 +509,33 @@ pub(crate) struct InputGap {
     pub effect: GapEffect,
     /// Another landscape has the same gap, and lists it if it does not affect the verdict.
     pub is_repeated: bool,
+    /// It is due to a template that cpcap cannot evaluate, which `check.allow-missing` can accept.
+    pub is_template: bool,
     /// Paths of manifests that were validated against a profile which this file patches.
     pub unreliable_paths: Vec<String>,
+}
+
+impl InputGap {
+    /// Creates a gap that does not fail the check.
+    pub(crate) fn note(
+        file: FileId,
+        line: usize,
+        code: &'static str,
+        message: String,
+        help: &str,
+    ) -> Self {
+        Self {
+            file,
+            line,
+            code,
+            message,
+            help: help.to_owned(),
+            effect: GapEffect::Note,
+            is_repeated: false,
+            is_template: false,
+            unreliable_paths: Vec::new(),
+        }
+    }
 }
 
 /// All source files of a run. Clones share the contents.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{AssessedItem, Assessment, Category, ItemContent};
-use crate::base::coverage::CoverageGap;
+use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::base::deployment::ExportSummary;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::ObjectKind;
@@ -13,6 +13,7 @@ use crate::check::rules::change::unknown_stored_state;
 use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::schema::unknown_field;
 use crate::check::rules::{self, RuleRole};
+use crate::ops::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::ops::diff::{ChangeState, OpenReason};
 use crate::ops::duplicates::Duplicates;
 
@@ -46,6 +47,24 @@ impl Coverage {
             Some(RecordedGap { kind, subject, fails })
         }));
         coverage
+    }
+
+    /// Rules out a green verdict for every path that was not reached.
+    pub(super) fn add_changed_files(&mut self, files: &[ChangedFile]) {
+        // The gap of a chart or kustomization stands for all its files.
+        let has_source_gap =
+            self.gaps.iter().any(|gap| gap.kind.question() == CoverageQuestion::EditsRendered);
+        self.extend(files.iter().filter_map(|file| {
+            let kind = match &file.reach {
+                Reach::Reached(_) | Reach::Unrelated(_) => return None,
+                Reach::Unreached(Obstacle::Reported(_)) if has_source_gap => return None,
+                Reach::Unreached(Obstacle::Reported(_) | Obstacle::Unread { .. }) => {
+                    CoverageGap::UnreadFile
+                }
+                Reach::Unreached(Obstacle::Untraced { .. }) => CoverageGap::UntracedEdit,
+            };
+            Some(RecordedGap { kind, subject: file.path.clone(), fails: false })
+        }));
     }
 
     pub(crate) fn extend(&mut self, gaps: impl IntoIterator<Item = RecordedGap>) {

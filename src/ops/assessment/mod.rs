@@ -17,7 +17,7 @@ mod slips;
 mod summary;
 mod timeline;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -26,8 +26,9 @@ use crate::analysis::impact::{Change, ImpactKind};
 use crate::base::coverage::{CoverageGap, NOT_APPLIED, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
+use crate::base::source::{FileId, Sources};
 use crate::check::rules::provider::uncertain_rejection;
+use crate::check::rules::yaml::unrendered_template;
 use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
     ChangeState, ComparedObject, Comparison, FieldEdit, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
@@ -104,6 +105,8 @@ pub(crate) struct Assessment<'a> {
     pub risks: risk_index::RiskIndex<'a>,
     pub policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
+    /// The files whose gap is due to a template that cpcap cannot evaluate.
+    template_gaps: HashSet<FileId>,
     /// The removals that the API server rejects.
     rejected_removals: HashMap<removals::RemovalId, &'a Change<'a>>,
 }
@@ -155,6 +158,12 @@ impl<'a> Assessment<'a> {
             summary: Summary::new(diff, exit),
             policy,
             exit,
+            template_gaps: sources
+                .gaps
+                .iter()
+                .filter(|gap| gap.is_template)
+                .map(|gap| gap.file)
+                .collect(),
             risks: risk_index::RiskIndex::default(),
             rejected_removals: HashMap::new(),
         };
@@ -164,7 +173,12 @@ impl<'a> Assessment<'a> {
         let unknown = diff.unreadable.iter().chain(&diff.unchecked);
         assessment.add_findings(Category::Unknown, unknown.cloned());
         for question in diff.open.iter().chain(assessment.orphan_questions.clone()) {
-            assessment.add(Category::Unknown, ItemContent::Question(question));
+            let category = if assessment.is_existing_duplicate(question) {
+                Category::Gap
+            } else {
+                Category::Unknown
+            };
+            assessment.add(category, ItemContent::Question(question));
         }
         // The risks of a profile without Shoots take the place of its note.
         for note in diff.notes.iter().filter(|note| note.rule != NO_SHOOTS) {
@@ -201,13 +215,27 @@ impl<'a> Assessment<'a> {
         self.rejected_removals.get(&removal).copied()
     }
 
-    /// Whether an unknown is due to the half of the landscape that `check.allow-missing` names.
+    /// Whether a question is about a second definition that the base has too. The edited one was
+    /// compared with its own predecessor, so the check does not fail.
+    fn is_existing_duplicate(&self, question: &OpenQuestion) -> bool {
+        let OpenReason::Pairing(pairing) = &question.why else { return false };
+        matches!(self.exit, ExitPolicy::Gate)
+            && pairing.old.is_empty()
+            && self.comparison.diff.objects.iter().any(|object| {
+                object.state == ChangeState::Changed && pairing.new == [object.item.name_at()]
+            })
+    }
+
+    /// Whether an unknown is due to something that `check.allow-missing` names.
     fn allows_missing(&self, content: &ItemContent<'_>) -> bool {
         let allowed = self.policy.policy.allow_missing;
         let is_allowed = match content {
             ItemContent::Finding(finding) => {
                 allowed.profiles && MISSING_PROFILE_RULES.contains(&finding.rule)
                     || allowed.shoots && finding.rule == PARTIAL_FLEET
+                    || allowed.templates
+                        && (self.template_gaps.contains(&finding.place.file)
+                            || finding.rule == unrendered_template::RULE.name)
             }
             ItemContent::Question(question) => match question.why {
                 OpenReason::MissingProfiles(_) => allowed.profiles,

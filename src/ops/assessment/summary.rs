@@ -14,6 +14,7 @@ use crate::base::source::Place;
 use crate::check::rules::change::{
     apply_order, implicit_update, rejected_on_reapply, version_drift,
 };
+use crate::ops::changed_files::ChangedFile;
 use crate::ops::diff::{ChangeState, ChangedObject, Diff, NodeTotals, OpenReason};
 
 /// The overall result, best first.
@@ -110,6 +111,12 @@ impl Summary {
     pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
         if let Some(coverage) = &mut self.coverage {
             coverage.extend([RecordedGap { kind, subject, fails: false }]);
+        }
+    }
+
+    pub(crate) fn record_changed_files(&mut self, files: &[ChangedFile]) {
+        if let Some(coverage) = &mut self.coverage {
+            coverage.add_changed_files(files);
         }
     }
 

@@ -159,6 +159,16 @@ const CODES: &[CodeDescription] = &[
         "Check that the earlier edit was not deployed, or export the objects again.",
     ),
     row(
+        "input/unread-edit",
+        "A changed file could not be read or parsed, so its effect is unknown.",
+        "Correct the file, or add it to `exclude` in .cpcap.yaml.",
+    ),
+    row(
+        "input/untraced-edit",
+        "A changed file may be an input of a template that cpcap cannot evaluate.",
+        "Use `cpcap check --rendered`, or add `templates` to `check.allow-missing` in .cpcap.yaml.",
+    ),
+    row(
         "input/unrendered-edit",
         "An edit reaches no rendered object.",
         "Render the chart with values that use the edited lines, so that they are checked.",

@@ -6,7 +6,7 @@ use crate::analysis::embedded::{MANAGED_PROFILE, extract_manifests, string_field
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
-use crate::base::source::{Source, Sources};
+use crate::base::source::{Source, Sources, Substitution};
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::repository::split_path;
 
@@ -191,15 +191,36 @@ pub(super) fn has_gardener_name(reference: &str) -> bool {
 
 /// Returns whether a file is only read by people, whatever objects it quotes.
 pub(super) fn is_documentation(path: &str) -> bool {
-    const EXTENSIONS: [&str; 17] = [
-        "adoc", "asciidoc", "diff", "example", "golden", "htm", "html", "log", "markdown", "md",
-        "mdx", "org", "patch", "rst", "sample", "snap", "txt",
-    ];
+    const EXTENSIONS: [&str; 9] =
+        ["adoc", "asciidoc", "jpg", "markdown", "md", "mdx", "png", "rst", "svg"];
     let name = split_path(path).1.to_lowercase();
+    let name = name.strip_suffix(".txt").unwrap_or(&name);
     match name.rsplit_once('.') {
         Some((_, extension)) => EXTENSIONS.contains(&extension),
-        None => ["changelog", "license", "notes", "readme"].contains(&name.as_str()),
+        None => ["changelog", "license", "notes", "readme"].contains(&name),
     }
+}
+
+/// Returns the line of the first syntax error that is not due to a placeholder.
+pub(crate) fn find_syntax_error(text: &str) -> Option<usize> {
+    let documents = yaml::read_with_placeholders(text, Substitution::Expressions, &|_| true);
+    let broken = documents.iter().find(|document| !document.readable())?;
+    let span = broken.problems.last().map_or(broken.span, |problem| problem.span);
+    Some(Source::new("", text).position(span.start).line as usize)
+}
+
+/// Returns whether a text parses as one or more Kubernetes objects, and nothing else.
+pub(super) fn has_only_kubernetes_objects(text: &str) -> bool {
+    let mut documents = parse_documents(text);
+    documents.retain(|document| !document.is_null());
+    let is_object = |document: &Value| {
+        document["apiVersion"].is_string()
+            && document["kind"].is_string()
+            && document["metadata"].is_object()
+    };
+    !documents.is_empty()
+        && documents.iter().all(is_object)
+        && yaml::read(text).iter().all(YamlDocument::readable)
 }
 
 pub(super) fn first_word(text: &str) -> &str {
@@ -212,4 +233,15 @@ pub(super) fn first_word(text: &str) -> &str {
 pub(super) fn top_level_value<'t>(text: &'t str, key: &str) -> Option<&'t str> {
     let value = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(':'))?;
     Some(value.trim().trim_matches(['"', '\'']))
+}
+
+/// Returns whether a Gardener object lacks a field that every complete object of its kind has.
+pub(super) fn is_partial_object(object: &Value) -> bool {
+    let required = match ObjectKind::from_name(string_at(object, "/kind")) {
+        Some(ObjectKind::Shoot) => "/spec/provider/type",
+        Some(ObjectKind::CloudProfile) => "/spec/type",
+        Some(ObjectKind::NamespacedCloudProfile) => "/spec/parent",
+        None => return false,
+    };
+    object.pointer(required).is_none()
 }

@@ -12,7 +12,6 @@ use crate::sources::landscapes::content::{
     parse_documents, top_level_value,
 };
 use crate::sources::landscapes::helm::GardenerChart;
-use crate::sources::landscapes::hunks::CodeLines;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::loader::{ManifestLoader, Revision, UNRENDERED};
@@ -93,20 +92,8 @@ impl ManifestLoader<'_> {
                 }
             }
         }
-        for path in inventory.foreign_templates.iter().filter(|_| search.mode != LoadMode::Plain) {
-            if self.is_unrendered(path) && !self.cache.loaded_paths.contains(path) {
-                let problem = "is a template for Gardener objects that cpcap cannot render";
-                let help =
-                    "render both revisions with your own tool, and use `cpcap check --rendered`";
-                self.add_gap(path, problem, help, self.has_changed_code(path));
-            }
-        }
-        if let Some(base) = self.base_revision()
-            && revision.is_head
-            && search.mode != LoadMode::Plain
-        {
-            let scripts = self.find_inline_objects(base, search);
-            self.find_template_input_gaps(base.tree, &scripts, search);
+        if search.mode != LoadMode::Plain {
+            self.find_template_gaps(revision, search.directory);
         }
         for checkout in &tree.nested_checkouts {
             let files = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size);
@@ -136,15 +123,6 @@ impl ManifestLoader<'_> {
         self.is_changed(path)
             && (!is_manifest_name(path)
                 || self.base.and_then(parse).is_none_or(|old| Some(old) != parse(self.head)))
-    }
-
-    /// Like `is_changed`, but ignores the comments and blank lines of a template.
-    fn has_changed_code(&self, path: &str) -> bool {
-        let read = |tree: &FileTree| CodeLines::new(&tree.read_lossy(path));
-        self.is_changed(path)
-            && self
-                .base
-                .is_none_or(|base| !read(base).significant().eq(read(self.head).significant()))
     }
 
     /// Returns the help for a manifest that the rendered kustomization beside it does not list.
@@ -246,7 +224,7 @@ impl ManifestLoader<'_> {
             return;
         }
         let help = format!(
-            "add `- helm: {{chart: {}}}` with its `values` files to the sources of a landscape (`cpcap init` proposes them)",
+            "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
             search.config_path(tree, chart.directory())
         );
         let problem =

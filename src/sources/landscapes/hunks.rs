@@ -8,6 +8,8 @@ use crate::analysis::messages::join_truncated;
 use crate::base::line_diff::diff_lines;
 use crate::sources::landscapes::content::first_word;
 
+/// Starts the code of a ytt template, which YAML takes for a comment.
+pub(super) const YTT_CODE: &str = "#@";
 const MAX_LISTED_RANGES: usize = 8;
 
 /// One revision of a file.
@@ -171,6 +173,7 @@ fn normalize_line(line: &str) -> String {
             && before.matches('\'').count() % 2 == 0
             // A template runs the actions in a YAML comment too.
             && !has_control_action(after)
+            && !after.starts_with(YTT_CODE)
     };
     let mut hashes = line.match_indices('#').map(|(index, _)| index);
     let line = line[..hashes.find(is_comment).unwrap_or(line.len())].trim_end();
@@ -183,9 +186,8 @@ fn normalize_line(line: &str) -> String {
         false => &line[..line.len() - code.len()],
     };
     let mut code = code.split_whitespace().collect::<Vec<_>>().join(" ");
-    for (spaced, plain) in
-        [("{{- ", "{{"), ("{{ ", "{{"), (" -}}", "}}"), (" }}", "}}"), (" |", "|"), ("| ", "|")]
-    {
+    // Trim markers stay, because they change the output.
+    for (spaced, plain) in [("{{ ", "{{"), (" }}", "}}"), (" |", "|"), ("| ", "|")] {
         code = code.replace(spaced, plain);
     }
     format!("{indentation}{code}")
@@ -235,4 +237,13 @@ pub(super) fn describe_lines(ranges: &[Range<usize>]) -> String {
     };
     let list = join_truncated(&parts, MAX_LISTED_RANGES, MAX_LISTED_RANGES);
     format!("{noun} {list}")
+}
+
+pub(super) fn names_file(text: &str, name: &str) -> bool {
+    list_names(text).any(|part| part == name)
+}
+
+/// Splits text into what could be file names.
+pub(super) fn list_names(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c))
 }

@@ -25,6 +25,7 @@ use crate::sources::inputs;
 use crate::sources::landscapes::content::contains_gardener_objects;
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::helm_queries::{HelmAnswers, HelmQueries};
+use crate::sources::landscapes::inline_files::InlineFiles;
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::mirrors::ListedReleases;
 use crate::sources::landscapes::outline::DocumentOutline;
@@ -136,8 +137,8 @@ pub(super) struct LoaderCache {
     pub object_inputs: HashMap<String, bool>,
     /// The plain manifests in which variables were substituted.
     pub substituted_paths: HashSet<String>,
-    /// The changed scripts with inline objects.
-    pub inline_paths: HashSet<String>,
+    /// The files with inline objects, once the repository has been searched for them.
+    pub inline_files: Option<InlineFiles>,
     /// The paths that Helm read as values, or a generator as parameters.
     pub values_paths: HashSet<String>,
     /// The paths that were read in order to follow a deployer.
@@ -434,7 +435,9 @@ impl<'a> ManifestLoader<'a> {
             false => GapEffect::MayHideUsers,
         };
         if effect > gap.effect {
-            (gap.code, gap.effect) = (code, effect);
+            gap.code = code;
+            gap.effect = effect;
+            gap.is_template = false;
             gap.message = format!("{name} {problem}");
             gap.help = match code {
                 NOT_APPLIED => help.to_owned(),
@@ -463,16 +466,21 @@ impl<'a> ManifestLoader<'a> {
     ) {
         let source = self.empty_source(self.display_name(path), path);
         let source = source.with_text("\n".repeat(line - 1));
-        self.cache.gaps.push(InputGap {
-            file: self.sources.add(source),
-            line,
-            code,
-            message,
-            help: help.to_owned(),
-            effect: GapEffect::Note,
-            is_repeated: false,
-            unreliable_paths: Vec::new(),
-        });
+        self.cache.gaps.push(InputGap::note(self.sources.add(source), line, code, message, help));
+    }
+
+    /// Records an edit whose effect is unknown. It rules out a green verdict, but does not fail.
+    pub(crate) fn note_unreached(
+        &mut self,
+        path: &str,
+        line: usize,
+        code: &'static str,
+        problem: &str,
+        help: &str,
+    ) {
+        let message = format!("{} {problem}", self.display_name(path));
+        self.add_note_at(path, line, code, message, help);
+        self.cache.unchecked.entry(path.to_owned()).or_insert_with(|| problem.to_owned());
     }
 
     pub(crate) fn has_gaps(&self) -> bool {

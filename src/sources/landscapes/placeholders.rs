@@ -5,13 +5,16 @@ use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
+use crate::base::config::baseline::is_baseline;
+use crate::base::config::file::NAME;
 use crate::base::model::object::{DocumentContent, GROUP, classify_document};
 use crate::base::source::Substitution;
 use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::content::{is_documentation, names_gardener_kind};
+use crate::sources::landscapes::hunks::names_file;
 use crate::sources::landscapes::inventory::is_text_template;
 use crate::sources::landscapes::loader::{ManifestLoader, Revision};
-use crate::sources::repository::FileTree;
+use crate::sources::repository::{FileTree, split_path};
 
 impl ManifestLoader<'_> {
     /// Records that a deployer sends `manifests` as they are, except for the variables that it may
@@ -33,7 +36,7 @@ impl ManifestLoader<'_> {
     }
 
     /// A marker such as `<NAME>` may be a value that its author forgot. It stands for an unknown value
-    /// only if the file had markers before, or if a script mentions one of them.
+    /// only if the file had markers before, or if a script mentions the file or one of them.
     pub(crate) fn classify_markers(&mut self, old: &[InputFile], new: &[InputFile]) {
         // A probe only compares texts.
         if self.cache.probe.is_some() {
@@ -45,6 +48,10 @@ impl ManifestLoader<'_> {
         let is_mentioned = |markers: &BTreeSet<&str>| {
             let mut scripts = scripts.get_or_init(|| self.read_scripts()).iter();
             scripts.any(|script| markers.iter().any(|marker| script.contains(marker)))
+        };
+        let is_named = |path: &str| {
+            let scripts = scripts.get_or_init(|| self.read_scripts());
+            scripts.iter().any(|script| names_file(script, split_path(path).1))
         };
         let (mut templates, mut moved, mut levels) = (HashSet::new(), HashSet::new(), Vec::new());
         let mut seen = HashSet::new();
@@ -70,7 +77,9 @@ impl ManifestLoader<'_> {
             }
             let is_replaced = templates.contains(source.path())
                 || evident.iter().any(|marker| moved.contains(marker))
-                || is_mentioned(&markers);
+                || source.substitution == Substitution::AmbiguousMarkers
+                || is_mentioned(&markers)
+                || !evident.is_empty() && is_named(source.path());
             levels.push((
                 *input,
                 match is_replaced {
@@ -84,7 +93,7 @@ impl ManifestLoader<'_> {
         }
     }
 
-    fn set_substitution(&mut self, input: InputFile, level: Substitution) {
+    pub(crate) fn set_substitution(&mut self, input: InputFile, level: Substitution) {
         let mut source = self.sources.get(input.file).clone();
         source.substitution = level;
         self.sources.reuse(input.file, source);
@@ -93,11 +102,14 @@ impl ManifestLoader<'_> {
     /// Reads the files that could replace a marker.
     fn read_scripts(&self) -> Vec<String> {
         let mut paths = self.head.files_in("");
-        paths.retain(|path| !is_documentation(path) && !self.cache.rendered_paths.contains(*path));
+        paths.retain(|path| {
+            !is_documentation(path)
+                && !self.cache.rendered_paths.contains(*path)
+                && split_path(path).1 != NAME
+        });
         let texts = paths.into_iter().map(|path| self.head.read_lossy(path));
         // A manifest with the same marker is no evidence: it may be the example that was copied.
-        let is_script = |text: &String| yaml::may_have_markers(text) && !names_gardener_kind(text);
-        texts.filter(is_script).collect()
+        texts.filter(|text| !names_gardener_kind(text) && !is_baseline(text)).collect()
     }
 
     /// Replaces the placeholders other than `${NAME}` for which `variables` has a value.
@@ -134,8 +146,10 @@ impl ManifestLoader<'_> {
         let inventory = self.inventory(revision, directory);
         let mut paths: Vec<&String> = inventory.foreign_templates.iter().collect();
         paths.retain(|path| !skipped.contains(*path) && self.is_plain_template(path));
-        let paths = paths.into_iter();
-        paths.filter_map(|path| self.read_or_skip(revision, path)).collect()
+        let mut manifests: Vec<InputFile> =
+            paths.into_iter().filter_map(|path| self.read_or_skip(revision, path)).collect();
+        manifests.extend(self.load_here_documents(revision, directory));
+        manifests
     }
 
     /// The answer is the same for both revisions, so that no object seems to be added or removed.

@@ -1,7 +1,6 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
-use std::fs;
 use std::path::Path;
 
 use ignore::gitignore::Gitignore;
@@ -13,9 +12,7 @@ use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::host::Io;
-use crate::sources::landscapes::content::{
-    ObjectIdentity, object_identities, parse_documents, string_at,
-};
+use crate::sources::landscapes::content::{ObjectIdentity, object_identities};
 use crate::sources::landscapes::discovery::{DeployerRoot, find_roots};
 use crate::sources::landscapes::grouping::{ProposedLandscape, group_landscapes, list_names};
 use crate::sources::landscapes::helm::GardenerChart;
@@ -25,9 +22,12 @@ use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::landscapes::proposed_exports::{
     AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
 };
+use crate::sources::landscapes::proposed_policy::{
+    has_production_export, has_production_shoot, is_production_shoot, propose_create_only,
+};
 use crate::sources::landscapes::proposed_releases::{ReleaseUse, guess_release};
 use crate::sources::landscapes::render::RenderOptions;
-use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
+use crate::sources::repository::{FileTree, is_within, split_path};
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
@@ -42,6 +42,10 @@ pub(crate) struct Proposal {
     pub inputs: String,
     /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
     pub missing: Option<&'static str>,
+    /// The templates and scripts with Gardener objects that cpcap cannot evaluate.
+    pub templates: Vec<String>,
+    /// The patterns for `check.create-only`, as YAML.
+    pub create_only: Vec<String>,
     /// Whether any Gardener object is visible, or may be once a renderer is installed.
     pub has_objects: bool,
     /// Whether a manifest or an export has a Shoot with `purpose: production`.
@@ -124,6 +128,9 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
+    let mut templates = loader.list_unread_templates("");
+    templates.append(&mut loader.list_unfilled_templates(&manifests));
+    let create_only = propose_create_only(&tree, &plain, &exports);
     group_landscapes(&mut landscapes);
     add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
     for landscape in &mut landscapes {
@@ -166,6 +173,8 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             || has_production_export(&tree),
         inputs: format_inputs(&landscapes, &stored),
         missing,
+        templates: templates.into_iter().collect(),
+        create_only: create_only.iter().map(|pattern| quote_path(pattern)).collect(),
         remarks,
         warnings,
     }
@@ -177,23 +186,6 @@ fn is_one_landscape(manifests: &[InputFile], sources: &Sources) -> bool {
     let mut seen = HashSet::new();
     let is_unique = texts.flat_map(object_identities).all(|object| seen.insert(object));
     is_unique && !seen.is_empty()
-}
-
-fn is_production_shoot(object: &Value) -> bool {
-    object["kind"] == "Shoot" && string_at(object, "/spec/purpose") == "production"
-}
-
-fn has_production_shoot(text: &str) -> bool {
-    text.contains("production") && parse_documents(text).iter().any(is_production_shoot)
-}
-
-/// Looks into the files at the top, where an export that git ignores usually is.
-fn has_production_export(tree: &FileTree) -> bool {
-    let entries = fs::read_dir(&tree.root).into_iter().flatten().flatten();
-    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
-    let ignored = names.filter(|name| is_manifest_name(name) && !tree.contains(name));
-    let mut files = ignored.filter_map(|name| tree.read_ignored(&name));
-    files.any(|bytes| has_production_shoot(&String::from_utf8_lossy(&bytes)))
 }
 
 impl Proposer<'_> {

@@ -1,100 +1,17 @@
-//! Accounts for each changed file, and finds the changes that can weaken the check.
+//! Finds the changes that can weaken the check.
 
 use std::collections::{HashMap, HashSet};
-use std::rc::Rc;
 
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
 use crate::check::suppress::{SuppressionIndex, SuppressionScope};
-use crate::ops::changed_files::{ChangedFile, FileDecision, PolicyChange};
-use crate::sources::landscapes::inventory::SourceInventory;
+use crate::ops::changed_files::PolicyChange;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader};
 use crate::sources::repository::split_path;
 
 impl ManifestLoader<'_> {
-    /// `selected` is the landscape that was loaded, if there are others.
-    pub(crate) fn account_for_files(&mut self, selected: Option<&str>) -> Vec<ChangedFile> {
-        let Some(base) = self.base_revision() else {
-            return Vec::new();
-        };
-        let inventories = Revisions {
-            new: self.inventory(self.head_revision(), ""),
-            old: self.inventory(base, ""),
-        };
-        let account = |path: &str| {
-            let (decision, reason) = self.classify_file(path, &inventories, selected);
-            let feeds = |inventory: &Rc<SourceInventory>| {
-                self.has_objects(path, inventory) || self.is_object_input(path, inventory)
-            };
-            ChangedFile {
-                feeds_objects: match decision {
-                    FileDecision::Unchecked => true,
-                    FileDecision::Checked => inventories.iter().any(feeds),
-                    FileDecision::Unrelated => false,
-                },
-                path: self.display_name(path),
-                decision,
-                reason,
-            }
-        };
-        let paths = self.head.changed_files(base.tree);
-        paths.into_iter().map(account).collect()
-    }
-
-    fn has_objects(&self, path: &str, inventory: &SourceInventory) -> bool {
-        inventory.object_files.contains(path)
-            || self.cache.loaded_paths.contains(path)
-                && inventory.foreign_templates.iter().any(|file| file == path)
-    }
-
-    /// Decides whether a changed file was checked, and gives the reason.
-    fn classify_file(
-        &self,
-        path: &str,
-        inventories: &Revisions<Rc<SourceInventory>>,
-        selected: Option<&str>,
-    ) -> (FileDecision, String) {
-        let (base, head) = (&inventories.old, &inventories.new);
-        let checked = |reason: &str| (FileDecision::Checked, reason.to_owned());
-        let unrelated = |reason: &str| (FileDecision::Unrelated, reason.to_owned());
-        let cache = &self.cache;
-        let has_objects = self.has_objects(path, head) || self.has_objects(path, base);
-        let is_needed = head.is_needed(path) || base.is_needed(path);
-        if let Some(problem) = cache.unchecked.get(path) {
-            (FileDecision::Unchecked, problem.clone())
-        } else if cache.inline_paths.contains(path) {
-            let reason = "has an inline Gardener object, and was edited outside it";
-            (FileDecision::Unchecked, reason.to_owned())
-        } else if split_path(path).1 == NAME
-            || path.ends_with(".json") && is_baseline(&self.head.read_lossy(path))
-        {
-            checked("configures the check")
-        } else if let Some(target) =
-            cache.consumers.get(path).filter(|target| *target != path || !has_objects)
-        {
-            checked(&format!("is an input of `{}`", self.display_name(target)))
-        } else if cache.deployer_paths.contains(path) && is_needed && !has_objects {
-            checked("is an input of a deployer")
-        } else if (cache.loaded_paths.contains(path) || cache.consumers.contains_key(path))
-            && has_objects
-        {
-            checked("contains Gardener objects")
-        } else if self.is_excluded(path) {
-            unrelated("is excluded, or is named on the command line")
-        } else if let Some(name) = selected {
-            unrelated(&format!("is not an input of the landscape `{name}`"))
-        } else if has_objects {
-            unrelated("belongs to no landscape")
-        } else if is_needed {
-            unrelated("changes nothing that reaches a Gardener object")
-        } else {
-            unrelated("is not an input of any Gardener object")
-        }
-    }
-
     /// Reports the changed configuration files other than those that were compared, since each one
     /// applies to the commands that run in its directory.
     pub(crate) fn find_nested_configs(

@@ -21,6 +21,7 @@ use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{
     LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
 };
+use crate::sources::landscapes::reach::{CheckScope, trace_changed_paths};
 use crate::sources::landscapes::removed::RemainingLandscape;
 use crate::sources::landscapes::render::RenderOptions;
 use crate::sources::landscapes::review::find_added_suppressions;
@@ -162,6 +163,7 @@ impl<'a> Workspace<'a> {
     pub(crate) fn review_change(
         &mut self,
         landscapes: &mut Vec<LandscapeManifests>,
+        allows_templates: bool,
     ) -> ChangeReview {
         self.loader.note_unrendered_edits(self.landscapes, &self.config_directory);
         self.loader.note_unlisted_patches();
@@ -198,10 +200,21 @@ impl<'a> Workspace<'a> {
             let added = find_added_suppressions(landscape, self.loader.sources).into_iter();
             policy_changes.extend(added.filter(|change| seen.insert(change.clone())));
         }
-        ChangeReview {
-            files: self.loader.account_for_files(selected.filter(|_| self.landscapes.len() > 1)),
-            policy_changes,
+        let scope = CheckScope {
+            directory: if self.landscapes.is_empty() { "" } else { &self.config_directory },
+            selected: selected.filter(|_| self.landscapes.len() > 1),
+            allows_templates,
+        };
+        // What the base could not load for a removed landscape is no gap of this change.
+        self.loader.take_gaps();
+        let files = trace_changed_paths(&mut self.loader, landscapes, scope);
+        landscapes[0].gaps.append(&mut self.loader.take_gaps());
+        for gap in landscapes.iter_mut().flat_map(|landscape| &mut landscape.gaps) {
+            if gap.is_template && gap.effect == GapEffect::Blocking && !allows_templates {
+                gap.help += ". To let such edits pass, add `templates` to `check.allow-missing`";
+            }
         }
+        ChangeReview { files, policy_changes }
     }
 
     fn load_removed(
@@ -233,10 +246,9 @@ impl<'a> Workspace<'a> {
             let mut manifests = landscape.new.iter().chain(&landscape.old);
             manifests.any(|input| {
                 !object_identities(self.loader.sources.get(input.file).text()).is_empty()
-            }) || landscape
-                .gaps
-                .iter()
-                .any(|gap| gap.code == EMPTY_LANDSCAPE || gap.effect == GapEffect::Blocking)
+            }) || landscape.gaps.iter().any(|gap| {
+                gap.code == EMPTY_LANDSCAPE || gap.effect == GapEffect::Blocking || gap.is_template
+            })
         };
         if !landscapes.iter().any(has_objects) {
             let message =

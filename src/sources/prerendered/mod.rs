@@ -1,24 +1,24 @@
 //! Loads two revisions that the user's own tool has rendered: `check --rendered OLD NEW`.
 
 mod arguments;
+mod listing;
 mod pairing;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use crate::base::model::object::GROUP;
-use crate::base::source::{Sources, Substitution};
+use crate::base::coverage::UNREAD_EDIT;
+use crate::base::source::{InputGap, Source, Sources, Substitution};
 use crate::host::{CliError, CliResult, Io};
-use crate::ops::changed_files::ChangeReview;
+use crate::ops::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
 use crate::sources::flags::InputArgs;
 use crate::sources::inputs;
-use crate::sources::landscapes::{
-    LandscapeManifests, find_added_suppressions, has_nested_object, has_object_document,
-};
+use crate::sources::landscapes::{LandscapeManifests, find_added_suppressions, has_nested_object};
 use crate::sources::reader::InputReader;
 use crate::sources::runner::RevisionManifests;
 
 pub(crate) use arguments::{RenderedPaths, parse_rendered_paths};
 
+use listing::OutputListing;
 use pairing::{RenderedOutput, pair_files};
 
 /// Reads the outputs. Those of the same landscape are combined.
@@ -36,10 +36,20 @@ pub(crate) fn load_rendered_outputs(
     let (sources, landscapes) = (&mut revisions.sources, &mut revisions.landscapes);
     sources.mark_as_revisions();
     for paths in outputs {
-        let old = read_output(&paths.old, reader, sources, io)?;
-        let new = read_output(&paths.new, reader, sources, io)?;
-        let paired = pair_files(&old, &new, sources);
-        review.files.extend(paired.changed);
+        let limit = reader.options().max_file_size;
+        let old_listing = OutputListing::new(&paths.old, limit, &io.cwd)?;
+        let new_listing = OutputListing::new(&paths.new, limit, &io.cwd)?;
+        let old = read_output(&paths.old, &old_listing, reader, sources, io)?;
+        let new = read_output(&paths.new, &new_listing, reader, sources, io)?;
+        let mut paired = pair_files(&old, &new, sources);
+        // A changed manifest is reported with its syntax error.
+        let is_manifest =
+            |file: &ChangedFile| matches!(file.reach, Reach::Reached(FileRole::Manifest));
+        if !new.has_readable_objects() && !paired.changed.iter().any(is_manifest) {
+            return Err(report_missing_objects(&paths.new));
+        }
+        paired.changed.extend(old_listing.list_unread_changes(&new_listing));
+        paired.changed.extend(new_listing.list_unread_changes(&old_listing));
         let known = landscapes.iter().position(|landscape| landscape.name == paths.landscape);
         let position = known.unwrap_or(landscapes.len());
         if known.is_none() {
@@ -54,6 +64,8 @@ pub(crate) fn load_rendered_outputs(
             let files = paired.new.iter().map(|input| input.file);
             landscape.deployed_together.extend(files);
         }
+        landscape.gaps.extend(paired.changed.iter().filter_map(|file| note_unread(file, sources)));
+        review.files.extend(paired.changed);
         landscape.old.extend(paired.old);
         landscape.new.extend(paired.new);
     }
@@ -67,18 +79,15 @@ pub(crate) fn load_rendered_outputs(
 /// Reads one side. All of it is deployed, so neither `exclude` nor `.gitignore` applies.
 fn read_output(
     path: &Path,
+    listing: &OutputListing,
     reader: &InputReader<'_>,
     sources: &mut Sources,
     io: &mut Io<'_>,
 ) -> CliResult<RenderedOutput> {
     let options = InputArgs { no_ignore: true, ..reader.options().clone() };
     let absolute = io.cwd.join(path);
-    let paths = match absolute.is_dir() {
-        true => list_search_paths(path, options.max_file_size, &io.cwd),
-        false => vec![path.to_owned()],
-    };
     let reader = reader.with_options(&options);
-    let (files, failures) = reader.read_context(&paths, sources, io);
+    let (files, failures) = reader.read_context(&listing.paths, sources, io);
     if let Some(failure) = failures.first() {
         return Err(CliError::input(failure.to_string()));
     }
@@ -97,38 +106,25 @@ fn read_output(
     }
     let output = RenderedOutput::new(&absolute, &files, sources);
     if !output.has_objects() {
-        return Err(CliError::input(format!(
-            "--rendered: {} has no CloudProfile, NamespacedCloudProfile or Shoot; check that it \
-             was rendered",
-            inputs::format_path(path)
-        )));
+        return Err(report_missing_objects(path));
     }
     Ok(output)
 }
 
-/// Returns the directory if it has YAML or JSON files, and its manifests with other names.
-fn list_search_paths(directory: &Path, limit: u64, cwd: &Path) -> Vec<PathBuf> {
-    let files = inputs::find_files(directory, cwd).unwrap_or_default();
-    let is_manifest = |path: &Path| {
-        let bytes = inputs::read_path(path, limit);
-        bytes.is_ok_and(|bytes| {
-            let text = String::from_utf8_lossy(&bytes);
-            // A file with another extension may be a log or a script that only quotes an object.
-            match path.extension() {
-                Some(_) => has_object_document(&text),
-                None => text.contains(GROUP),
-            }
-        })
+fn report_missing_objects(path: &Path) -> CliError {
+    CliError::input(format!(
+        "--rendered: {} has no CloudProfile, NamespacedCloudProfile or Shoot; check that it was \
+         rendered",
+        inputs::format_path(path)
+    ))
+}
+
+fn note_unread(file: &ChangedFile, sources: &mut Sources) -> Option<InputGap> {
+    let Reach::Unreached(Obstacle::Unread { line, problem }) = &file.reach else {
+        return None;
     };
-    let mut paths = Vec::new();
-    for (name, path) in &files {
-        if !inputs::has_manifest_extension(path) && path.is_file() && is_manifest(path) {
-            paths.push(PathBuf::from(name));
-        }
-    }
-    let mut found = files.iter();
-    if paths.is_empty() || found.any(|(_, path)| inputs::has_manifest_extension(path)) {
-        paths.push(directory.to_owned());
-    }
-    paths
+    let source = sources.add(Source::new(&file.path, "\n".repeat(line - 1)));
+    let message = format!("{} {problem}", file.path);
+    let help = "make your renderer write only plain manifests to its output";
+    Some(InputGap::note(source, *line, UNREAD_EDIT, message, help))
 }

@@ -8,8 +8,9 @@ use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::GROUP;
 use crate::base::source::Sources;
-use crate::ops::changed_files::{ChangedFile, FileDecision};
+use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 use crate::sources::inputs;
+use crate::sources::landscapes::find_syntax_error;
 
 /// One side of `--rendered`.
 pub(super) struct RenderedOutput {
@@ -26,6 +27,9 @@ struct OutputFile {
     objects: Vec<OwnedObjectKey>,
     /// Whether it has a Gardener object, even if that cannot be read.
     is_relevant: bool,
+    has_readable_object: bool,
+    /// The first line that is still a template, and keeps a Gardener object from being read.
+    template_line: Option<usize>,
 }
 
 impl RenderedOutput {
@@ -46,6 +50,11 @@ impl RenderedOutput {
                 suffix: suffix.to_owned(),
                 is_relevant: !objects.is_empty()
                     || parsed.iter().any(|file| !file.syntax_problems().is_empty()),
+                has_readable_object: landscape.items.iter().any(|item| item.document.readable()),
+                template_line: parsed
+                    .iter()
+                    .find_map(|file| file.template.filter(|template| template.broken))
+                    .map(|template| source.position(template.marker.span.start).line as usize),
                 objects,
             }
         };
@@ -54,6 +63,10 @@ impl RenderedOutput {
 
     pub(super) fn has_objects(&self) -> bool {
         self.files.iter().any(|file| file.is_relevant)
+    }
+
+    pub(super) fn has_readable_objects(&self) -> bool {
+        self.files.iter().any(|file| file.has_readable_object)
     }
 }
 
@@ -164,6 +177,13 @@ pub(super) fn pair_files(
             let had_objects = predecessor.is_some_and(|old| old.is_relevant);
             let change = describe_change(file, had_objects, sources);
             paired.changed.push(change);
+        } else if let Some(line) = file.template_line {
+            // Its text stays the same whatever happens to its variables.
+            let problem = format!("is still a template (line {line})");
+            paired.changed.push(ChangedFile {
+                path: sources.get(file.input.file).name().to_owned(),
+                reach: Reach::Unreached(Obstacle::Unread { line, problem }),
+            });
         }
         paired.new.push(file.input);
     }
@@ -173,15 +193,14 @@ pub(super) fn pair_files(
 }
 
 fn describe_change(file: &OutputFile, had_objects: bool, sources: &Sources) -> ChangedFile {
-    let feeds_objects = had_objects || file.is_relevant;
-    let (decision, reason) = match feeds_objects {
-        true => (FileDecision::Checked, "contains Gardener objects"),
-        false => (FileDecision::Unrelated, "has no Gardener object of its own"),
+    let source = sources.get(file.input.file);
+    let syntax_error = || find_syntax_error(source.text()).or(file.input.fault.map(|_| 1));
+    let reach = if had_objects || file.is_relevant {
+        Reach::Reached(FileRole::Manifest)
+    } else if let Some(line) = syntax_error() {
+        Reach::Unreached(Obstacle::invalid_syntax(line))
+    } else {
+        Reach::Unrelated(Evidence::OtherKinds)
     };
-    ChangedFile {
-        path: sources.get(file.input.file).name().to_owned(),
-        decision,
-        reason: reason.to_owned(),
-        feeds_objects,
-    }
+    ChangedFile { path: source.name().to_owned(), reach }
 }

@@ -55,6 +55,7 @@ pub(crate) struct ProtectedShoots {
 pub(crate) struct AllowMissing {
     pub profiles: bool,
     pub shoots: bool,
+    pub templates: bool,
 }
 
 impl Default for CheckPolicy {
@@ -172,13 +173,15 @@ impl ConfigParser<'_, '_> {
 
     fn allow_missing(&mut self, node: NodeId, field: &str) -> AllowMissing {
         let mut allowed = AllowMissing::default();
-        for half in self.strings(node, field, "`profiles` or `shoots`") {
-            match half.as_str() {
+        for part in self.strings(node, field, "`profiles`, `shoots` or `templates`") {
+            match part.as_str() {
                 "profiles" => allowed.profiles = true,
                 "shoots" => allowed.shoots = true,
+                "templates" => allowed.templates = true,
                 other => {
-                    let message = format!("expected `profiles` or `shoots`, found `{other}`");
-                    self.problem(half.span, field, message);
+                    let message =
+                        format!("expected `profiles`, `shoots` or `templates`, found `{other}`");
+                    self.problem(part.span, field, message);
                 }
             }
         }

@@ -175,12 +175,13 @@ struct ProtectedShootsSchema {
 #[schemars(rename = "ShootPurpose", extend("enum" = crate::base::model::shoot::SHOOT_PURPOSES))]
 struct PurposeSchema(String);
 
-/// A half of a landscape that a repository may lack.
+/// What the input may lack: profiles, Shoots, or the output of templates that cpcap cannot evaluate.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "MissingHalf", rename_all = "kebab-case")]
 enum MissingHalfSchema {
     Profiles,
     Shoots,
+    Templates,
 }
 
 /// All Shoots, none, or those whose `namespace/name` matches a glob.

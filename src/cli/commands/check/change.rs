@@ -12,7 +12,7 @@ use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
 use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
-use crate::ops::changed_files::{ChangeReview, ChangedFile, FileDecision};
+use crate::ops::changed_files::{ChangeReview, ChangedFile, Reach};
 use crate::ops::check::UnreadFile;
 use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
 use crate::sources::exports::ExportRequest;
@@ -99,7 +99,9 @@ impl LoadedChange {
         workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
         workspace.note_newer_commits(revision.newer_commits);
         revisions.landscapes = workspace.load_rendered(&[String::new()])?;
-        let mut review = workspace.review_change(&mut revisions.landscapes);
+        let allows_templates =
+            reader.config().is_some_and(|config| config.file.policy.allow_missing.templates);
+        let mut review = workspace.review_change(&mut revisions.landscapes, allows_templates);
         // Loading has paired the renamed landscapes, whose exports are compared too.
         let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);
         let export_change = exports.compare();
@@ -165,7 +167,7 @@ fn find_unread_files(
     let read = |file: &ChangedFile| {
         let path = tree.locate(&file.path, cwd).filter(|path| {
             let absolute = tree.root.join(path);
-            file.decision == FileDecision::Unrelated
+            matches!(file.reach, Reach::Unrelated(_))
                 && is_manifest_name(path)
                 && !loaded.contains(file.path.as_str())
                 && !matches_patterns(reader.exclude(), &absolute)

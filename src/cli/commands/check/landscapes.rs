@@ -9,9 +9,10 @@ use crate::base::config::Gates;
 use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
+use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
-use crate::ops::changed_files::Definitions;
+use crate::ops::changed_files::{ChangedFile, Definitions};
 use crate::ops::check::slips::{LandscapeFiles, LandscapeSlips, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::ops::diff::{DryRunRequest, ServerDryRun};
@@ -27,6 +28,7 @@ pub(super) struct LandscapeCheck<'a> {
     pub args: &'a CheckArgs,
     pub base_label: &'a str,
     pub base_settings: Option<&'a Configuration>,
+    pub changed_files: &'a [ChangedFile],
     pub unread_files: &'a [UnreadFile],
     pub has_json: bool,
 }
@@ -35,8 +37,6 @@ pub(super) struct CheckResult {
     pub report: CheckReport,
     pub sources: Sources,
     pub now: Time,
-    /// The absolute paths of the files with other objects that Shoots depend on, if those changed.
-    pub neighbor_paths: HashSet<PathBuf>,
 }
 
 impl LandscapeCheck<'_> {
@@ -109,8 +109,15 @@ impl LandscapeCheck<'_> {
                 return Err(failure.into());
             }
         }
+        let mut files = self.changed_files.to_vec();
+        for file in &mut files {
+            if neighbor_paths.contains(&normalize_path(&io.cwd.join(&file.path))) {
+                file.mark_as_neighbor();
+            }
+        }
+        report.add_changed_files(files);
         let sources = landscapes.swap_remove(0).sources;
-        Ok(CheckResult { report, sources, now, neighbor_paths })
+        Ok(CheckResult { report, sources, now })
     }
 
     /// Runs without warnings, and returns a result that fails. The change may repair an export that

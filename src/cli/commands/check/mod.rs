@@ -7,7 +7,6 @@ mod landscapes;
 mod output;
 
 use crate::cli::destination::resolve_destinations;
-use crate::host::paths::normalize_path;
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::ops::changed_files::PolicyChange;
 use crate::sources::runner::{InputRequest, Loader};
@@ -34,6 +33,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let check = LandscapeCheck {
         args,
         base_label: &change.base_label,
+        changed_files: &review.files,
         unread_files: &change.unread_files,
         base_settings: change.base_settings.as_ref(),
         has_json: destinations
@@ -64,13 +64,7 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         }
     }
 
-    let CheckResult { mut report, mut sources, now, neighbor_paths } = result;
-    for file in &mut review.files {
-        if neighbor_paths.contains(&normalize_path(&io.cwd.join(&file.path))) {
-            file.mark_as_neighbor();
-        }
-    }
-    report.files = review.files;
+    let CheckResult { mut report, mut sources, now } = result;
     report.rendered = change.rendered_label;
     for change in review.policy_changes {
         report.add_policy_change(&change.file, change.description, &mut sources);

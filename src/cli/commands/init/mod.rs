@@ -4,11 +4,11 @@ pub(in crate::cli) mod args;
 
 use std::io;
 
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::config::file::NAME;
 use crate::host::disk;
 use crate::host::{CliError, CliResult, Exit, Io};
-use crate::sources::landscapes::propose_landscapes;
+use crate::sources::landscapes::{Proposal, propose_landscapes};
 
 use args::InitArgs;
 
@@ -23,21 +23,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         return Err(exists());
     }
     let proposal = propose_landscapes(&io.cwd, io);
-    let mut settings = proposal.inputs;
-    if let Some(missing) = proposal.missing {
-        settings += &format!(
-            "# Only part of a landscape is here, so `cpcap check` lists what it cannot check.\n\
-             # For a complete check, name an export of the live objects instead: `stored: live.yaml`.\n\
-             check:\n  allow-missing: [{missing}]\n"
-        );
-    }
-    if proposal.has_production_shoots {
-        if proposal.missing.is_none() {
-            settings += "check:\n";
-        }
-        settings += "  # Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots.\n  \
-                     protect: {purposes: [production]}\n";
-    }
+    let settings = format!("{}{}", proposal.inputs, format_policy(&proposal));
     let mut text = TEMPLATE.to_owned();
     if !settings.is_empty() {
         text += &format!("\n# Proposed from the contents of this directory.\n{settings}");
@@ -57,7 +43,13 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         if !settings.is_empty() {
             write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
         }
-        if !proposal.has_objects {
+        if !proposal.templates.is_empty() {
+            io.complain(&format!(
+                "warning: cpcap cannot evaluate {}. To have the resulting objects checked, render \
+                 them and use `cpcap check --rendered`. If they are never deployed, use `exclude`",
+                join_truncated(&proposal.templates, MAX_REMARKS, MAX_REMARKS)
+            ));
+        } else if !proposal.has_objects {
             io.complain(
                 "warning: cpcap sees no CloudProfile, NamespacedCloudProfile or Shoot here, so `cpcap \
                  check` has nothing to validate; commit rendered manifests, or list their sources \
@@ -78,4 +70,45 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         }
     }
     Ok(Exit::Success)
+}
+
+/// Returns the `check` section, or nothing if the defaults are suitable.
+fn format_policy(proposal: &Proposal) -> String {
+    let mut lines = Vec::new();
+    let mut allowed = Vec::from_iter(proposal.missing);
+    if proposal.missing.is_some() {
+        lines.extend([
+            "# Only part of a landscape is here, so `cpcap check` lists what it cannot check.",
+            "# For a complete check, name an export of the live objects instead: `stored: live.yaml`.",
+        ]);
+    }
+    if !proposal.templates.is_empty() {
+        lines.extend([
+            "# With `templates`, an edit to a template that cpcap cannot evaluate passes with `!`.",
+            "# An edit to a file that such a template reads may go unnoticed.",
+        ]);
+        allowed.push("templates");
+    }
+    let allow_missing = format!("allow-missing: [{}]", allowed.join(", "));
+    if !allowed.is_empty() {
+        lines.push(&allow_missing);
+    }
+    let create_only = format!("create-only: [{}]", proposal.create_only.join(", "));
+    if !proposal.create_only.is_empty() {
+        lines.extend([
+            "# These look like examples or test clusters, so each edit is validated as a new Shoot.",
+            "# Remove a pattern if its Shoots keep running: a downgrade would pass.",
+            &create_only,
+        ]);
+    }
+    if proposal.has_production_shoots {
+        lines.extend([
+            "# Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots.",
+            "protect: {purposes: [production]}",
+        ]);
+    }
+    if lines.is_empty() {
+        return String::new();
+    }
+    format!("check:\n  {}\n", lines.join("\n  "))
 }

@@ -5,9 +5,9 @@ use serde::Serialize;
 
 use super::CheckReport;
 use super::dry_run::DryRunJson;
+use super::files::ChangedFileJson;
 use crate::base::source::Sources;
 use crate::ops::assessment::Verdict;
-use crate::ops::changed_files::ChangedFile;
 use crate::output::views::diff::{CoverageJson, DiffReport, EventJson, FindingJson, ReportStatus};
 
 const SCHEMA_VERSION: u32 = 1;
@@ -42,7 +42,7 @@ pub(crate) struct CheckJson<'a> {
     /// The landscapes that were checked.
     landscapes: &'a [LandscapeJson],
     /// The files that the change adds, modifies or deletes.
-    files: &'a [ChangedFile],
+    files: Vec<ChangedFileJson>,
     /// The changed profiles and Shoots, with the API server's answers. Only with `--server-dry-run`.
     #[serde(skip_serializing_if = "Option::is_none")]
     server_dry_run: Option<&'a [DryRunJson]>,
@@ -107,7 +107,7 @@ impl CheckReport {
             rendered: self.rendered.as_deref(),
             findings: self.findings.iter().map(|finding| finding.json(sources)).collect(),
             landscapes: &self.landscapes,
-            files: &self.files,
+            files: self.files.iter().map(ChangedFileJson::new).collect(),
             server_dry_run: self.dry_run.as_deref(),
         }
     }

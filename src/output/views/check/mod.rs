@@ -31,7 +31,7 @@ pub(crate) struct CheckReport {
     pub rendered: Option<String>,
     pub summary: Summary,
     /// What was done with each changed file.
-    pub files: Vec<ChangedFile>,
+    files: Vec<ChangedFile>,
     /// `None` without `--server-dry-run`.
     dry_run: Option<Vec<dry_run::DryRunJson>>,
     expand: bool,
@@ -97,6 +97,12 @@ impl CheckReport {
             diff: comparison.transpose()?.unwrap_or_default(),
         });
         Ok(())
+    }
+
+    /// Completes the coverage of the landscapes with the answer for each changed path.
+    pub(crate) fn add_changed_files(&mut self, files: Vec<ChangedFile>) {
+        self.summary.record_changed_files(&files);
+        self.files = files;
     }
 
     pub(crate) fn add_dry_run(&mut self, results: &[DryRunResult]) {

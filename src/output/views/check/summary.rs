@@ -7,6 +7,7 @@ use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::ops::assessment::{Category, Verdict};
+use crate::ops::changed_files::ChangedFile;
 use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
 
 /// The hint names up to this many Shoots.
@@ -25,7 +26,7 @@ impl CheckReport {
             summary: &self.summary,
             failures: &self.failures,
             entries: &entries,
-            touches_objects: self.files.iter().any(|file| file.feeds_objects),
+            touches_objects: self.files.iter().any(ChangedFile::feeds_objects),
         };
         let (status, headline) = (outcome.status(), outcome.describe("Passed", "Failed"));
         let mut report = ChangeReport {

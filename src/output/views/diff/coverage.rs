@@ -87,6 +87,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         CoverageGap::UnreadFile
         | CoverageGap::UnreadDocument
         | CoverageGap::UnrenderedEdit
+        | CoverageGap::UntracedEdit
         | CoverageGap::ChangedPolicy => "file",
         CoverageGap::AmbiguousObject
         | CoverageGap::NotApplied
@@ -111,6 +112,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UnreadDocument => format!("part of {subject} could not be read"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
+        CoverageGap::UntracedEdit => {
+            format!("the edit to {subject} may change the output of a template")
+        }
         CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
         CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),

@@ -5,7 +5,9 @@ use serde_json::Value;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema;
-use crate::sources::landscapes::content::{object_identities, parse_documents, string_at};
+use crate::sources::landscapes::content::{
+    is_partial_object, object_identities, parse_documents, string_at,
+};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::kustomize::Kustomization;
 use crate::sources::landscapes::loader::ManifestLoader;
@@ -52,10 +54,8 @@ impl ManifestLoader<'_> {
             if !is_relevant || !self.has_changed_data(path) {
                 continue;
             }
-            let message = format!(
-                "{} is a patch that no kustomization lists, so it changes no rendered object",
-                self.display_name(path)
-            );
+            let problem =
+                "is a patch that no kustomization lists, so it changes no rendered object";
             let help = match owner {
                 Some((owner, name)) => format!(
                     "add `- path: {name}` with a `target` to `patches` in {}",
@@ -63,7 +63,7 @@ impl ManifestLoader<'_> {
                 ),
                 None => "add it to `patches` in a kustomization".to_owned(),
             };
-            self.add_note(path, UNRENDERED_EDIT, message, &help);
+            self.note_unreached(path, 1, UNRENDERED_EDIT, problem, &help);
         }
     }
 
@@ -131,15 +131,4 @@ fn is_gardener_field(name: &str) -> bool {
     let roots = ObjectKind::ALL.iter().filter_map(|kind| schema::root(kind.as_str()));
     let mut specs = roots.filter_map(|root| root.at(&["spec"]));
     specs.any(|spec| spec.field(name).is_some())
-}
-
-/// Returns whether a Gardener object lacks a field that every complete object of its kind has.
-fn is_partial_object(object: &Value) -> bool {
-    let required = match ObjectKind::from_name(string_at(object, "/kind")) {
-        Some(ObjectKind::Shoot) => "/spec/provider/type",
-        Some(ObjectKind::CloudProfile) => "/spec/type",
-        Some(ObjectKind::NamespacedCloudProfile) => "/spec/parent",
-        None => return false,
-    };
-    object.pointer(required).is_none()
 }

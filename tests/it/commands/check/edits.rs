@@ -11,7 +11,7 @@ use crate::common::{Dir, files_below, root};
 /// A file, a text in it, and its replacement. An empty text stands for a new file.
 pub(super) type Edit<'a> = (&'a str, &'a str, &'a str);
 
-fn sample(layout: &str) -> Dir {
+pub(super) fn sample(layout: &str) -> Dir {
     let (sample, dir) = (root().join("testdata/mutation").join(layout), Dir::new());
     for file in files_below(sample.to_str().unwrap()) {
         let name = file.strip_prefix(&sample).unwrap();
@@ -64,6 +64,10 @@ fn edits_to_a_chart_are_traced_by_line() {
         (
             &[live, (TEMPLATE, "location:", "locaton:")][..],
             &["the edit to line 26 of chart/templates/shoot.yaml"][..],
+        ),
+        (
+            &[(TEMPLATE, "{{- end }}", "{{- end -}}")],
+            &["the edit to line 27 of chart/templates/shoot.yaml"],
         ),
         (
             &[(TEMPLATE, "      location: UTC\n", "")],

@@ -20,6 +20,8 @@ mod removals;
 #[cfg(unix)]
 mod renderers;
 mod sources;
+#[cfg(unix)]
+mod template_mutation;
 mod units;
 
 use std::collections::BTreeSet;

@@ -40,7 +40,7 @@ const LAYOUTS: [(&str, &[Deployment]); 5] = [
     ("argo-cd", &[ArgoCd("argocd/garden.yaml", "clusters/api/config.yaml")]),
 ];
 
-const BRANCH: [&str; 2] = ["--base", "main"];
+pub(super) const BRANCH: [&str; 2] = ["--base", "main"];
 
 /// The words in which a report describes a field instead of naming it.
 const EFFECTS: [(&str, &str); 2] =
@@ -56,7 +56,7 @@ fn parse(text: &str) -> Vec<Value> {
     values.collect()
 }
 
-fn run(directory: &Path, program: &str, args: &[&str]) -> Option<String> {
+pub(super) fn run(directory: &Path, program: &str, args: &[&str]) -> Option<String> {
     let output = Command::new(program).args(args).current_dir(directory).output().expect(program);
     output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
 }
@@ -166,7 +166,7 @@ fn render_fields(dir: &Dir, deployments: &[Deployment]) -> Option<Fields> {
 }
 
 /// Returns the line with another value of the same type, if it has a scalar in block style.
-fn mutate(line: &str) -> Option<String> {
+pub(super) fn mutate(line: &str) -> Option<String> {
     let code = line.split(" #").next()?;
     let (key, value) = code.split_once(": ").or_else(|| code.split_once("- "))?;
     if value.contains(['{', '[', '|']) && !value.starts_with("${")
@@ -189,13 +189,13 @@ fn mutate(line: &str) -> Option<String> {
     Some(format!("{}{other}", &code[..code.len() - value.len()]))
 }
 
-struct Report {
-    text: String,
-    is_green: bool,
+pub(super) struct Report {
+    pub text: String,
+    pub is_green: bool,
     has_unrendered_edit: bool,
 }
 
-fn check(dir: &Dir, input: &[&str]) -> Report {
+pub(super) fn check(dir: &Dir, input: &[&str]) -> Report {
     let output = Dir::new();
     let file = output.path().join("report.json");
     let json = format!("json={}", file.display());

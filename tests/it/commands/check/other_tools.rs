@@ -24,7 +24,9 @@ fn assert_outcomes(dir: &Dir, cases: &[(Edit<'_>, Outcome)]) {
         };
         assert_eq!(outcome, *expected, "{edit:?}: {}", report["findings"]);
         let files = report["files"].as_array().unwrap();
-        assert_eq!(files[0]["feedsObjects"], outcome != Green, "{edit:?}");
+        // A script whose here-document was read feeds an object, whatever was edited.
+        let feeds_objects = outcome != Green || edit.0 == "create.sh";
+        assert_eq!(files[0]["feedsObjects"], feeds_objects, "{edit:?}");
     }
 }
 
@@ -33,7 +35,7 @@ fn indent(text: &str, prefix: &str) -> String {
 }
 
 #[test]
-fn an_edit_to_an_inline_object_is_unknown() {
+fn an_inline_object_is_validated_or_unknown() {
     let object = shoot("${VERSION}").replace("name: web", "name: test");
     let script = format!(
         ". ./settings.sh\nMINOR=33\nVERSION=1.$MINOR.4\nkubectl apply -f - <<END\n{object}END\necho done\n"
@@ -59,15 +61,18 @@ fn an_edit_to_an_inline_object_is_unknown() {
         &dir,
         &[
             (("create.sh", "maximum: 2", "maximum: 0"), Failed),
-            (("create.sh", "MINOR=33", "MINOR=3"), Failed),
+            (("create.sh", "MINOR=33", "MINOR=3"), Incomplete),
             (("create.sh", "echo done", "echo finished"), Incomplete),
             (("create.sh", "echo done", "echo done # A comment."), Green),
-            (("settings.sh", "A=1", "A=2"), Failed),
+            (("settings.sh", "A=1", "A=2"), Incomplete),
             (("Makefile", "spec:", "sepc:"), Failed),
             ((".github/workflows/test.yml", "maximum: 2", "maximum: 0"), Failed),
             ((".github/workflows/test.yml", "@v4", "@v5"), Incomplete),
             (("create.py", "'eu'", "'us'"), Failed),
-            (("new.sh", "", &script), Failed),
+            (("create.sh", "maximum: 2", "maximum: 3"), Green),
+            (("create.sh", "maximum: 2", "maximum: $(cat size)"), Failed),
+            (("new.sh", "", &script.replace("name: test", "name: new")), Incomplete),
+            (("new.txt", "", &object), Incomplete),
             (("README.md", "maximum: 2", "maximum: 0"), Green),
             (("pod.yaml", "name: web", "name: api"), Green),
         ],
@@ -99,13 +104,13 @@ fn an_edit_to_the_variable_of_a_template_is_unknown() {
         &[
             (("role/defaults/main.yml", "}}.4", "}}.5"), Failed),
             (("role/defaults/main.yml", "minor: 33", "minor: 3"), Failed),
-            (("role/defaults/main.yml", "retries: 3", "retries: 4"), Green),
+            (("role/defaults/main.yml", "retries: 3", "retries: 4"), Incomplete),
             (("group_vars/all.yml", "api", "other"), Failed),
-            (("role/tasks/main.yml", "name: Apply", "name: Create"), Green),
+            (("role/tasks/main.yml", "name: Apply", "name: Create"), Incomplete),
             (("role/templates/shoot.yaml.j2", "spec:", "{# A comment. #}\nspec:"), Green),
             (("terraform/live.tfvars", "1.33.4", "1.3.4"), Failed),
-            (("terraform/live.tfvars", "\"a\"", "\"b\""), Green),
-            (("package.json", "1", "2"), Green),
+            (("terraform/live.tfvars", "\"a\"", "\"b\""), Incomplete),
+            (("package.json", "1", "2"), Incomplete),
         ],
     );
 }
@@ -132,4 +137,29 @@ fn a_changed_parameter_of_an_application_set_is_unknown() {
     );
     let upgrade = check_edits(&dir, &[("clusters/web.yaml", "1.33.4", "1.34.1")]);
     assert!(!fails(&upgrade));
+}
+
+#[test]
+#[cfg(unix)]
+fn rendered_output_in_another_form_gets_no_tick() {
+    let profile = super::fixture("profile.yaml");
+    let dir = Dir::with(&[("old/profile.yaml", &profile), ("new/profile.yaml", &profile)]);
+    let check = || dir.run(&["check", "--rendered", "old", "new"]);
+    dir.write("new/web.yaml.gz", [0x1f, 0x8b, 8, 0]);
+    assert!(check().stdout.starts_with("! Passed, but new/web.yaml.gz could not be"));
+    let text = format!("\u{feff}{}", shoot("1.99.0"));
+    dir.write("new/web.out", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+    assert_eq!(check().exit.code(), 1);
+    std::os::unix::fs::symlink("../old", dir.path().join("new/linked")).unwrap();
+    assert_eq!(check().exit.code(), 2);
+}
+
+#[test]
+#[cfg(unix)]
+fn a_broken_link_is_not_unrelated() {
+    let dir = repository(&[]);
+    std::os::unix::fs::symlink("missing", dir.path().join("clusters")).unwrap();
+    let report = check_edits(&dir, &[]);
+    assert_eq!(report["files"][0]["decision"], "unchecked");
+    assert_eq!(report["status"], "attention");
 }

@@ -1,16 +1,16 @@
 //! Finds changes to the variables and included files of templates that cpcap cannot render.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
-use crate::sources::landscapes::content::{is_documentation, top_level_value};
+use super::TEMPLATE_HELP;
+use super::inline::{is_template_of_other_kinds, list_object_variables};
+use super::variables::{Definition, add_indirect_variables, find_definitions, list_variables};
+use crate::base::coverage::UNTRACED_EDIT;
+use crate::sources::landscapes::content::{find_syntax_error, is_documentation, top_level_value};
 use crate::sources::landscapes::edited_inputs::has_same_data;
-use crate::sources::landscapes::gaps::GapSearch;
-use crate::sources::landscapes::hunks::{CodeLines, TextChange, words};
-use crate::sources::landscapes::inline_objects::list_object_variables;
+use crate::sources::landscapes::hunks::{CodeLines, TextChange, list_names, names_file, words};
+use crate::sources::landscapes::inline_files::InlineForm;
 use crate::sources::landscapes::loader::ManifestLoader;
-use crate::sources::landscapes::template_variables::{
-    Definition, add_indirect_variables, find_definitions, list_variables,
-};
 use crate::sources::repository::{FileTree, is_manifest_name, split_path};
 
 /// The extensions of the files that can define variables, in addition to YAML and JSON.
@@ -59,19 +59,18 @@ struct VariableFile<'t> {
 }
 
 impl ManifestLoader<'_> {
-    /// `scripts` are the files with inline objects.
-    pub(crate) fn find_template_input_gaps(
-        &mut self,
-        base: &FileTree,
-        scripts: &[String],
-        search: GapSearch<'_>,
-    ) {
-        let (head, inventory) = (self.head, self.inventory(self.head_revision(), search.directory));
+    pub(super) fn find_template_input_gaps(&mut self, base: &FileTree, directory: &str) {
+        let head = self.head;
+        let inventory = self.inventory(self.head_revision(), directory);
+        let scripts: Vec<String> = self
+            .list_inline_files(directory)
+            .into_iter()
+            .filter_map(|(path, form)| (form != InlineForm::Quotation).then_some(path))
+            .collect();
         let cache = &self.cache;
         let mut changed = head.changed_files(base);
         changed.retain(|path| {
-            !(is_documentation(path)
-                || self.is_excluded(path)
+            !(self.is_excluded(path)
                 || inventory.object_files.contains(*path)
                 || cache.rendered_paths.contains(*path)
                 || cache.deployer_paths.contains(*path)
@@ -80,7 +79,7 @@ impl ManifestLoader<'_> {
         if changed.is_empty() {
             return;
         }
-        let mut paths: Vec<&String> = inventory.foreign_templates.iter().chain(scripts).collect();
+        let mut paths: Vec<&String> = inventory.foreign_templates.iter().chain(&scripts).collect();
         paths.extend(&inventory.object_files);
         paths.retain(|path| {
             !cache.deployer_paths.contains(*path) && !cache.values_paths.contains(*path)
@@ -100,20 +99,67 @@ impl ManifestLoader<'_> {
             if change.hunks.is_empty() || has_same_data(path, &old, &new) {
                 continue;
             }
-            let mut others = templates.iter().filter(|template| template.path != path);
-            let found = others.find_map(|template| {
-                Some((template.path, template.describe_input(path, &change)?))
-            });
-            if let Some((template, relation)) = found {
+            let found = templates
+                .iter()
+                .filter(|template| template.path != path)
+                .filter_map(|template| {
+                    Some((template.path, template.describe_input(path, &change)?))
+                })
+                .min_by_key(|(template, _)| self.is_validated_manifest(template));
+            let Some((template, relation)) = found else { continue };
+            let name = self.display_name(template);
+            if self.is_validated_manifest(template) {
+                let problem = format!("{relation} {name}, and the new value was not checked");
+                self.note_unreached(path, 1, UNTRACED_EDIT, &problem, TEMPLATE_HELP);
+            } else {
                 let problem = format!(
-                    "{relation} {}, which has Gardener objects that cpcap cannot render",
-                    self.display_name(template)
+                    "{relation} {name}, which has Gardener objects that cpcap cannot render"
                 );
-                let help =
-                    "render both revisions with your own tool, and use `cpcap check --rendered`";
-                self.add_gap(path, &problem, help, true);
+                self.add_template_gap(path, &problem, true);
             }
         }
+    }
+
+    /// Returns whether a file was validated except for single values. In the file of a template
+    /// engine, an expression can stand for a whole part of the object.
+    fn is_validated_manifest(&self, path: &str) -> bool {
+        let text = self.head.read_lossy(path);
+        if self.is_unread(path) {
+            false
+        } else if is_manifest_name(path) {
+            !self.has_inline_objects(path) && find_syntax_error(&text).is_none()
+        } else {
+            !text.contains("{{")
+        }
+    }
+}
+
+/// The file names in templates and in the scripts that name them, each with one such template.
+pub(crate) struct TemplateReferences(HashMap<String, String>);
+
+impl TemplateReferences {
+    pub(crate) fn scan(loader: &ManifestLoader<'_>, templates: &BTreeSet<String>) -> Self {
+        let mut references = HashMap::new();
+        let by_name: HashMap<&str, &String> =
+            templates.iter().map(|path| (split_path(path).1, path)).collect();
+        for path in loader.head.files_in("") {
+            if templates.is_empty() || is_documentation(path) || !loader.is_unrendered(path) {
+                continue;
+            }
+            let text = loader.head.read_lossy(path);
+            let named = || list_names(&text).find_map(|name| by_name.get(name).copied());
+            if let Some(template) = templates.get(path).or_else(named) {
+                for name in list_names(&text).chain([path]) {
+                    references.entry(name.to_owned()).or_insert_with(|| template.clone());
+                }
+            }
+        }
+        Self(references)
+    }
+
+    /// Returns a template that is used together with a file.
+    pub(crate) fn find_template(&self, path: &str) -> Option<&str> {
+        self.0.get(path).or_else(|| self.0.get(split_path(path).1)).map(String::as_str)
     }
 }
 
@@ -122,7 +168,9 @@ impl<'t> ForeignTemplate<'t> {
     fn read(tree: &FileTree, path: &'t str, is_script: bool) -> Option<Self> {
         let text = tree.read_lossy(path);
         let is_manifest = is_manifest_name(path) && !is_script;
-        if is_manifest && !["{{", "{%", "${"].iter().any(|mark| text.contains(mark)) {
+        if is_manifest && !["{{", "{%", "${"].iter().any(|mark| text.contains(mark))
+            || is_template_of_other_kinds(&text)
+        {
             return None;
         }
         let lines = CodeLines::new(&text);
@@ -222,15 +270,12 @@ fn has_variable_extension(path: &str) -> bool {
 /// The fields of a Kubernetes object are not variables.
 fn can_define_variables(path: &str, lines: &CodeLines) -> bool {
     let mut lines = lines.significant();
-    has_variable_extension(path) && !lines.any(|line| top_level_value(line, "apiVersion").is_some())
+    has_variable_extension(path)
+        && !is_documentation(path)
+        && !lines.any(|line| top_level_value(line, "apiVersion").is_some())
 }
 
 fn is_variable_location(path: &str) -> bool {
     let mut parts = words(path).flat_map(|word| word.split('_'));
     parts.any(|part| VARIABLE_LOCATIONS.contains(&part))
-}
-
-fn names_file(line: &str, name: &str) -> bool {
-    let mut parts = line.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c));
-    parts.any(|part| part == name)
 }

@@ -1,0 +1,5 @@
+purpose: production
+sleepy: false
+owner: shop
+pool:
+  size: 3
