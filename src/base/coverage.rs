@@ -68,6 +68,8 @@ pub(crate) enum CoverageGap {
     /// A removed entry is used by objects that the change deletes, and that may still exist.
     PendingDeletion,
     NoDryRun,
+    /// The API server accepts an object that the simulation rejects.
+    OverruledError,
     UncheckedPromotion,
     UnanalyzedField,
     ChangedPolicy,
@@ -105,6 +107,7 @@ impl CoverageGap {
             | Self::UndeterminedValue
             | Self::Placeholder
             | Self::NoDryRun
+            | Self::OverruledError
             | Self::UncheckedPromotion
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,

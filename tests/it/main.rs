@@ -6,6 +6,7 @@ mod commands;
 mod common;
 mod compatibility;
 mod conformance;
+mod gardener_server;
 mod input;
 mod lsp;
 mod output;

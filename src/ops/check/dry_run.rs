@@ -1,9 +1,11 @@
 //! Drops the lint errors that a dry run has refuted, and says where the server has overruled cpcap.
 
-use super::LintComparison;
+use super::neighbors::NeighborChange;
+use super::{LintComparison, UnreadFile};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::ops::assessment::{Assessment, Category};
 use crate::ops::diff::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
@@ -12,10 +14,13 @@ impl LintComparison {
     /// Moves the errors of each accepted object to its result.
     pub(super) fn overrule(&mut self, results: &mut [DryRunResult]) {
         for result in results {
-            if result.outcome != DryRunOutcome::Accepted {
+            // The errors of a binding involve its Shoots, whose changes its dry run does not see.
+            let is_binding = ObjectKind::from_name(result.subject.kind()).is_none();
+            if result.outcome != DryRunOutcome::Accepted || is_binding {
                 continue;
             }
-            let (subject, overruled) = (&result.subject, &mut result.overruled);
+            let subject = &result.subject;
+            let overruled = &mut result.overruled;
             let is_refuted = |error: &mut Finding| error.subject == *subject && is_refutable(error);
             for errors in [&mut self.errors, &mut self.blockers, &mut self.existing] {
                 for error in errors.extract_if(.., is_refuted) {
@@ -28,6 +33,24 @@ impl LintComparison {
             }
         }
     }
+}
+
+impl Assessment<'_> {
+    /// Names the changed bindings and ConfigMaps that a dry run misses, because no landscape has them.
+    pub(crate) fn add_unsent_files(&mut self, files: &[UnreadFile]) {
+        for file in files {
+            self.summary.record_gap(CoverageGap::NoDryRun, file.name.clone());
+        }
+    }
+}
+
+/// Counts the changed objects that neither the comparison nor `neighbors` has.
+pub(super) fn count_other_objects(results: &[DryRunResult], neighbors: &[NeighborChange]) -> usize {
+    results
+        .iter()
+        .filter(|result| ObjectKind::from_name(result.subject.kind()).is_none())
+        .filter(|result| !neighbors.iter().any(|edit| edit.finding.subject == result.subject))
+        .count()
 }
 
 /// Passes on the warnings of the API server. They change no verdict, because it repeats them for
@@ -46,14 +69,15 @@ pub(super) fn add_server_warnings(
 }
 
 fn build_note(result: &DryRunResult, message: String) -> Finding {
-    let (code, place) = (DRY_RUN_ACCEPTED, result.place);
+    let place = result.place;
     Finding {
         subject: result.subject.clone(),
-        ..Finding::without_rule(code, Severity::Note, Origin::Change, place, message)
+        ..Finding::without_rule(DRY_RUN_ACCEPTED, Severity::Note, Origin::Change, place, message)
     }
 }
 
-/// Says so if the server accepts what cpcap expected it to reject.
+/// Reports that the server accepts what cpcap expected it to reject. The verdict is not green then,
+/// because cpcap's model of the object is wrong.
 pub(super) fn add_disagreement(
     assessment: &mut Assessment<'_>,
     result: &DryRunResult,
@@ -73,9 +97,9 @@ pub(super) fn add_disagreement(
         ..build_note(result, message.to_owned())
     };
     SourceMap::new(sources).relocate(&mut note);
+    let name = format!("{} {}", result.subject.kind(), result.subject.qualified());
+    assessment.summary.record_gap(CoverageGap::OverruledError, name);
     if result.lacks_forecast {
-        let name = format!("the change to Shoot {}", result.subject.qualified());
-        assessment.summary.record_gap(CoverageGap::UnanalyzedField, name);
         note.help = Some(
             "the forecast for this Shoot rests on the same error, so its risks are unknown"
                 .to_owned(),

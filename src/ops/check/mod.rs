@@ -75,7 +75,11 @@ impl ChangeFindings {
         let errors = comparison.diff.refused.iter().chain(&self.lint.errors);
         let failing: BTreeSet<_> = errors.map(|error| error.subject.clone()).collect();
         let mut assessment = self.lint.assess(comparison, sources, policy);
-        assessment.summary.changed_objects += self.neighbor_edits.len();
+        assessment.summary.changed_objects += self.neighbor_edits.len()
+            + dry_run::count_other_objects(
+                self.dry_run.as_deref().unwrap_or_default(),
+                &self.neighbor_edits,
+            );
         for edit in self.neighbor_edits {
             let is_failing = failing.contains(&edit.finding.subject);
             edit.add_to(&mut assessment, is_failing);

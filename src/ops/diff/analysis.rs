@@ -1,5 +1,6 @@
 //! Applies the paired objects to the simulated API server, and computes the impacts of the change.
 
+use super::dry_run::IsolatedSimulation;
 use super::findings::{self, ComparisonExtent};
 use super::missing_profiles::sort_missing_profiles;
 use super::objects::{self, ComparedRevisions, MatcherPair, ObjectComparison, ObjectPair};
@@ -118,6 +119,7 @@ pub(super) fn analyze_pairs<'a>(
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
     if let Some(dry_run) = dry_run {
         dry_run.drop_refuted_risks(&objects, &mut details);
+        gaps.unknown.extend(dry_run.list_failures());
     }
 
     gaps.append(paired.pairing_gaps);
@@ -190,7 +192,8 @@ fn simulate_change<'a>(
     let by_neighbors = neighbors::find_rejections(paired, settings);
     findings.extend_from_slice(&by_neighbors);
     if let Some(dry_run) = dry_run {
-        dry_run.review(paired, &changes, exports, settings, &by_neighbors, &mut findings);
+        let isolated = IsolatedSimulation::new(paired, &changes, exports, settings);
+        dry_run.review(paired, &isolated, &by_neighbors, &mut findings);
     }
     SimulatedChange {
         findings,

@@ -45,7 +45,7 @@ use crate::base::finding::Finding;
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use dry_run::{
-    DRY_RUN_ACCEPTED, DryRunAnswer, DryRunFailure, DryRunOutcome, DryRunRequest, DryRunResult,
+    DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
 };
 pub(crate) use edited_value::FieldEdit;

@@ -3,8 +3,10 @@
 
 pub mod apply;
 pub mod bastion;
+pub mod cluster;
 pub mod diff;
 pub mod errors;
+pub mod garden_changes;
 pub mod maintenance;
 pub mod namespaced;
 pub mod nodes;

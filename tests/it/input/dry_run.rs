@@ -7,7 +7,9 @@ use std::fs;
 use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
-use super::live::{Cluster, definition, install_kubectl, permissions};
+use super::live::{definition, install_kubectl, permissions};
+use crate::common::cluster::Cluster;
+use crate::common::garden_changes::GardenChange;
 use crate::common::{Dir, Ran, formats, git, golden, root};
 
 const CHECK: [&str; 4] = ["check", "--base=main", "--live", "--server-dry-run"];
@@ -47,6 +49,15 @@ fn shoot(name: &str) -> Value {
                 "workers": [{"name": "main", "minimum": 1, "maximum": 2, "zones": ["north-a"], "machine": machine}],
             },
         },
+    })
+}
+
+fn binding(name: &str) -> Value {
+    json!({
+        "apiVersion": "security.gardener.cloud/v1alpha1",
+        "kind": "CredentialsBinding",
+        "metadata": {"name": name, "namespace": "garden-shop"},
+        "provider": {"type": "demo"},
     })
 }
 
@@ -137,11 +148,13 @@ fn each_apply_mode_has_its_request() {
 }
 
 #[test]
-fn only_changed_and_complete_objects_of_the_three_kinds_are_sent() {
+fn secrets_and_incomplete_objects_are_not_sent() {
     let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}});
     let list = json!({"apiVersion": "v1", "kind": "List", "items": [secret, shoot("api")]});
     let dir = branch(&[
         ("list.yaml", list),
+        ("wrapper.yaml", edit(binding("wrapper"), "/items", json!([secret]))),
+        ("variable.yaml", edit(binding("variable"), "/provider/type", "${TYPE}")),
         ("items.yaml", edit(shoot("items"), "/items", json!([secret]))),
         ("unknown.yaml", edit(shoot("unknown"), "/spec/purpose", "${PURPOSE}")),
         ("unplaced.yaml", edit(shoot("unplaced"), "/metadata", json!({"name": "unplaced"}))),
@@ -155,7 +168,7 @@ fn only_changed_and_complete_objects_of_the_three_kinds_are_sent() {
     let mut names: Vec<_> =
         not_sent.map(|result| result["object"]["name"].as_str().unwrap()).collect();
     names.sort_unstable();
-    assert_eq!(names, ["items", "unknown", "unplaced", "web"]);
+    assert_eq!(names, ["items", "unknown", "unplaced", "variable", "web", "wrapper"]);
 }
 
 #[test]
@@ -184,12 +197,6 @@ fn the_report_weighs_the_answers() {
         let versions = json!([{"version": "1.35.4"}]);
         ("profile.yaml", edit(profile(&["small"]), "/spec/kubernetes/versions", versions))
     };
-    let binding = json!({
-        "apiVersion": "security.gardener.cloud/v1alpha1",
-        "kind": "CredentialsBinding",
-        "metadata": {"name": "other", "namespace": "garden-shop"},
-        "provider": {"type": "demo"},
-    });
     let namespace =
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "garden-new"}});
     let no_role =
@@ -202,7 +209,11 @@ fn the_report_weighs_the_answers() {
         ("Only the server rejects", vec![production()], forbidden("quota exceeded")),
         ("Both reject", vec![big()], fail_with(invalid)),
         ("Only the simulation rejects", vec![big()], "true".to_owned()),
-        ("An entry and its use", vec![new_type(), big()], only("Shoot", forbidden("unknown type"))),
+        (
+            "An entry and its use",
+            vec![new_type(), big()],
+            only("Shoot", forbidden("unknown type big")),
+        ),
         (
             "An entry that is not used",
             vec![new_type(), production()],
@@ -231,10 +242,10 @@ fn the_report_weighs_the_answers() {
         (
             "A binding and its use",
             vec![
-                ("binding.yaml", binding),
+                ("binding.yaml", binding("other")),
                 ("web.yaml", web("/spec/credentialsBindingName", "other")),
             ],
-            forbidden("no such binding"),
+            only("Shoot", forbidden("credentialsbindings \"other\" not found")),
         ),
         (
             "A namespace and its first Shoot",
@@ -262,7 +273,16 @@ fn the_report_weighs_the_answers() {
             vec![production()],
             "echo 'Warning: the pool is too small for production' >&2".to_owned(),
         ),
-        ("No server", vec![production()], fail_with("Unable to connect to the server: EOF")),
+        (
+            "No permission for a binding",
+            vec![("binding.yaml", binding("other"))],
+            forbidden(&no_role.replace("shoots", "credentialsbindings")),
+        ),
+        (
+            "No server",
+            vec![new_type(), production()],
+            fail_with("Unable to connect to the server: EOF"),
+        ),
         (
             "No webhook",
             vec![production()],
@@ -277,74 +297,110 @@ fn the_report_weighs_the_answers() {
     golden(root().join("testdata/golden/dry-run.txt"), &transcript);
 }
 
-#[test]
-fn a_rejection_is_set_aside_only_for_an_object_that_it_can_concern() {
-    let binding = |field: &str, value: Value| {
-        let binding = json!({
-            "apiVersion": "security.gardener.cloud/v1alpha1",
-            "kind": "CredentialsBinding",
-            "metadata": {"name": "cloud", "namespace": "garden-shop"},
-            "provider": {"type": "demo"},
-        });
-        ("binding.yaml", edit(binding, field, value))
-    };
-    let labeled = || binding("/metadata/labels", json!({"team": "shop"}));
-    let redirected = || binding("/credentialsRef", json!({"name": "other"}));
-    let with_quota = || binding("/quotas", json!([{"name": "large"}]));
-    let secret = || {
-        let metadata = json!({"name": "cloud", "namespace": "garden-shop"});
-        ("secret.yaml", json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}))
-    };
-    let selector = || {
-        let selector = json!({"matchLabels": {"tier": "a"}});
-        ("profile.yaml", edit(profile(&["small"]), "/spec/seedSelector", selector))
-    };
-    let forbidden = |reason: &str| {
-        format!(
-            "Error from server (Forbidden): shoots.core.gardener.cloud \"web\" is forbidden: {reason}"
-        )
-    };
-    let (quota, missing) = ("quota limits exceeded", "secrets \"other\" not found");
-    let both = format!(
-        "The Shoot \"web\" is invalid: \n* {missing}\n* spec.provider.workers[0].maximum: too many"
-    );
-    for ((name, other), answer, outcome) in [
-        (labeled(), forbidden(quota), "rejected"),
-        (labeled(), forbidden(missing), "rejected"),
-        (redirected(), forbidden(quota), "rejected"),
-        (redirected(), forbidden(missing), "inconclusive"),
-        (redirected(), both, "rejected"),
-        (with_quota(), forbidden(quota), "inconclusive"),
-        (secret(), forbidden(quota), "rejected"),
-        (secret(), forbidden("\"cloud\" not found"), "inconclusive"),
-        (selector(), forbidden(quota), "rejected"),
-        (selector(), forbidden("no Seed matches"), "inconclusive"),
-    ] {
-        let dir = branch(&[binding("/quotas", json!([]))]);
-        git(dir.path(), &["add", "-A"]);
-        git(dir.path(), &["commit", "-qm", "Add a binding"]);
-        let other = match name {
-            "binding.yaml" if other.get("quotas").is_none() => edit(other, "/quotas", json!([])),
-            _ => other,
-        };
-        for (name, object) in [(name, other), ("web.yaml", web("/spec/purpose", "production"))] {
-            dir.write(name, cpcap::base::yaml::write(&object).unwrap());
-        }
-        let script = format!("case $object in *workers*) {};; esac", fail_with(&answer));
-        let (ran, _) = run_with_answer(&dir, &script, &["--format=json"]);
-        let report: Value = ran.stdout.parse().unwrap();
-        let mut results = report["serverDryRun"].as_array().unwrap().iter();
-        let shoot = results.find(|result| result["object"]["name"] == "web");
-        assert_eq!(shoot.unwrap()["outcome"], outcome, "{name}: {answer}");
-        assert_eq!(ran.exit == Exit::Findings, outcome == "rejected", "{name}: {answer}");
+/// Serves the base of a change, and rejects the objects that it has an answer for.
+fn install_garden(change: &GardenChange) -> Dir {
+    let mut script = "case $1 in get) request=${2%%.*} ;; *) request=$(cat) ;; esac\n".to_owned();
+    script += "case $request in\n";
+    for kind in
+        ["CloudProfile", "CredentialsBinding", "NamespacedCloudProfile", "ResourceQuota", "Shoot"]
+    {
+        let items: Vec<_> = change.old.values().filter(|object| object["kind"] == kind).collect();
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+        writeln!(script, "{}s) echo '{list}' ;;", kind.to_lowercase()).unwrap();
     }
+    for (key, answer) in change.entry["answers"].as_object().unwrap() {
+        let failure = fail_with(answer.as_str().unwrap());
+        writeln!(script, "'{}') {failure} ;;", change.new[key]).unwrap();
+    }
+    install_kubectl(&(script + "esac"))
+}
+
+#[test]
+fn a_rejection_counts_unless_it_names_what_the_change_provides() {
+    let mut transcript = String::new();
+    let mut wrong = Vec::new();
+    for file in ["single-object.yaml", "multi-object.yaml"] {
+        let changes = GardenChange::read_all(file, |_| "shop".to_owned());
+        for change in changes.iter().filter(|change| change.entry["answers"].is_object()) {
+            let tools = install_garden(change);
+            let path = format!("{}:{}", tools.path().display(), std::env::var("PATH").unwrap());
+            let args = [&CHECK[..], &["--apply-mode", change.mode()]].concat();
+            let ran = change.create_repository().run_with(&args, "", &[("PATH", &path)]);
+            let title = &change.title;
+            writeln!(transcript, "# {title}: {:?}\n{}{}", ran.exit, ran.stdout, ran.stderr)
+                .unwrap();
+            if !ran.stdout.starts_with(change.allowed_verdicts()) {
+                wrong.push(title.clone());
+            }
+        }
+    }
+    golden(root().join("testdata/golden/dry-run-changes.txt"), &transcript);
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn flux_waits_only_for_an_object_of_another_unit() {
+    let answer =
+        fail_with("Error from server (Forbidden): credentialsbindings \"other\" not found");
+    let answer = format!("case $object in *workers*) {answer};; esac");
+    for (file, exit) in
+        [("fleet/shoots/binding.yaml", Exit::Findings), ("profiles/binding.yaml", Exit::Success)]
+    {
+        let dir = flux_repository();
+        dir.write(file, binding("other").to_string());
+        dir.write(
+            "fleet/shoots/web.yaml",
+            web("/spec/credentialsBindingName", "other").to_string(),
+        );
+        let (ran, _) = run_with_answer(&dir, &answer, &[]);
+        assert_eq!(ran.exit, exit, "{file}\n{}{}", ran.stdout, ran.stderr);
+        assert_eq!(ran.stdout.contains("change/dry-run-order"), exit == Exit::Findings);
+    }
+}
+
+#[test]
+fn a_binding_in_a_unit_without_profiles_and_shoots_is_unconfirmed() {
+    let dir = flux_repository();
+    dir.write("accounts/other.yaml", cpcap::base::yaml::write(&binding("other")).unwrap());
+    let (ran, _) = run_with_answer(&dir, "true", &["--format=json"]);
+    let gap = "the API server has not confirmed accounts/other.yaml";
+    assert!(ran.stdout.contains(gap), "{}{}", ran.stdout, ran.stderr);
+}
+
+fn flux_repository() -> Dir {
+    let dir = branch(&[
+        ("profile.yaml", Value::Null),
+        ("web.yaml", Value::Null),
+        ("accounts/cloud.yaml", binding("cloud")),
+        ("fleet/shoots/web.yaml", shoot("web")),
+        ("flux/accounts.yaml", flux_unit("accounts")),
+        ("profiles/demo.yaml", profile(&["small"])),
+        ("flux/profiles.yaml", flux_unit("profiles")),
+        ("flux/fleet.yaml", flux_unit("fleet")),
+        (".cpcap.yaml", json!({"landscapes": [{"name": "live", "sources": [{"flux": "flux"}]}]})),
+    ]);
+    git(dir.path(), &["add", "-A"]);
+    git(dir.path(), &["commit", "-qm", "Deploy with Flux"]);
+    dir
+}
+
+fn flux_unit(name: &str) -> Value {
+    json!({
+        "apiVersion": "kustomize.toolkit.fluxcd.io/v1",
+        "kind": "Kustomization",
+        "metadata": {"name": name, "namespace": "flux-system"},
+        "spec": {"path": name, "prune": true, "sourceRef": {"kind": "GitRepository", "name": "flux-system"}},
+    })
 }
 
 #[test]
 fn a_server_that_does_not_answer_is_given_up() {
     let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
-    let (ran, _) = run_with_answer(&dir, "exec sleep 600", &["--live-timeout=5"]);
-    assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
+    let (ran, _) = run_with_answer(&dir, "exec sleep 600", &["--live-timeout=5", "--format=json"]);
+    assert_eq!(ran.exit, Exit::Failure);
+    let report: Value = ran.stdout.parse().unwrap();
+    assert_eq!(report["exitCode"], 2);
+    assert_eq!(report["serverDryRun"][0]["outcome"], "failed");
     assert!(ran.stderr.contains("did not finish within 5s"), "{}", ran.stderr);
 }
 
@@ -444,8 +500,9 @@ fn asks_a_real_api_server_and_writes_nothing() {
     // The owner may only list objects, and may not read `gardener-info`.
     for mode in ["client", "server"] {
         let ran = run(&valid[1..2], &["--context=owner", "--apply-mode", mode]);
-        assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""));
-        let start = "cpcap: --server-dry-run: you may not write Shoot garden-shop/web";
+        assert_eq!(ran.exit, Exit::Failure);
+        assert!(ran.stdout.contains("Server dry run: 1 failed\n"), "{}", ran.stdout);
+        let start = "cpcap: --server-dry-run: Shoot garden-shop/web: a dry run requires permission";
         assert!(ran.stderr.starts_with(start), "{}", ran.stderr);
     }
     assert_eq!(cluster.kubectl(&export, "").unwrap(), before);

@@ -2,19 +2,17 @@
 #![cfg(unix)]
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::Write as _;
-use std::net::TcpListener;
+use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
-use std::time::{Duration, Instant};
+use std::process::Command;
 
 use cpcap::base::model::time::Time;
 use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
 use super::exports::shoot;
+use crate::common::cluster::Cluster;
 use crate::common::{Dir, Ran, root};
 
 const EMPTY_LIST: &str = r#"{"apiVersion": "v1", "items": [], "kind": "List"}"#;
@@ -278,102 +276,6 @@ fn other_messages_of_kubectl_precede_its_failure() {
         ran.stderr,
         "kubectl: The token has expired\ncpcap: --live: kubectl failed with the message above\n"
     );
-}
-
-/// A server process that is stopped when the test ends.
-struct Server(Child);
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        drop(self.0.kill());
-        drop(self.0.wait());
-    }
-}
-
-/// A kube-apiserver with etcd. Its kubeconfig has the contexts `admin`, `owner` and `stranger`.
-pub(super) struct Cluster {
-    _servers: [Server; 2],
-    dir: Dir,
-}
-
-impl Cluster {
-    pub(super) fn start() -> Self {
-        let listeners = [(); 3].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-        let [client, peer, port] = listeners.map(|listener| listener.local_addr().unwrap().port());
-        let users = ["admin", "owner", "stranger"];
-        let kubeconfig = json!({
-            "apiVersion": "v1",
-            "kind": "Config",
-            "current-context": "admin",
-            "clusters": [{"name": "test", "cluster": {"server": format!("https://127.0.0.1:{port}"), "insecure-skip-tls-verify": true}}],
-            "users": users.map(|name| json!({"name": name, "user": {"token": name}})),
-            "contexts": users.map(|name| json!({"name": name, "context": {"cluster": "test", "user": name, "namespace": "garden-shop"}})),
-        });
-        let dir = Dir::with(&[
-            ("kubeconfig", &kubeconfig.to_string()),
-            ("tokens.csv", "admin,admin,1,system:masters\nowner,owner,2\nstranger,stranger,3\n"),
-        ]);
-        let start = |program: &str, args: &str| {
-            let log = File::create(dir.path().join(format!("{program}.log"))).unwrap();
-            let mut command = Command::new(program);
-            command.args(args.split(' ')).current_dir(dir.path());
-            Server(command.stdout(Stdio::null()).stderr(log).spawn().expect(program))
-        };
-        let [client, peer] = [client, peer].map(|port| format!("http://127.0.0.1:{port}"));
-        let etcd = format!(
-            "--data-dir=etcd --listen-client-urls={client} --advertise-client-urls={client} \
-             --listen-peer-urls={peer} --initial-advertise-peer-urls={peer} --initial-cluster=default={peer}"
-        );
-        // The generated serving key also signs service account tokens, which no test uses.
-        let api_server = format!(
-            "--etcd-servers={client} --bind-address=127.0.0.1 --advertise-address=127.0.0.1 \
-             --secure-port={port} --endpoint-reconciler-type=none --cert-dir=certs \
-             --token-auth-file=tokens.csv --authorization-mode=RBAC \
-             --service-account-issuer=https://127.0.0.1 --service-account-key-file=certs/apiserver.key \
-             --service-account-signing-key-file=certs/apiserver.key --service-cluster-ip-range=10.0.0.0/24 \
-             --disable-admission-plugins=NamespaceLifecycle --enable-priority-and-fairness=false"
-        );
-        let cluster =
-            Self { _servers: [start("kube-apiserver", &api_server), start("etcd", &etcd)], dir };
-        cluster.wait_for(&["get", "--raw=/readyz"]);
-        cluster
-    }
-
-    fn env(&self) -> [(&'static str, String); 2] {
-        let path = |name: &str| self.dir.path().join(name).to_str().unwrap().to_owned();
-        [("KUBECONFIG", path("kubeconfig")), ("HOME", path("home"))]
-    }
-
-    pub(super) fn kubectl(&self, args: &[&str], input: &str) -> Result<String, String> {
-        let mut command = Command::new("kubectl");
-        command.args(args).envs(self.env()).stdin(Stdio::piped());
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-        let output = child.wait_with_output().unwrap();
-        match output.status.success() {
-            true => Ok(String::from_utf8(output.stdout).unwrap()),
-            false => Err(String::from_utf8(output.stderr).unwrap()),
-        }
-    }
-
-    pub(super) fn wait_for(&self, args: &[&str]) {
-        let started = Instant::now();
-        while let Err(error) = self.kubectl(args, "") {
-            let log = || fs::read_to_string(self.dir.path().join("kube-apiserver.log")).unwrap();
-            assert!(started.elapsed() < Duration::from_secs(180), "{error}\n{}", log());
-            std::thread::sleep(Duration::from_secs(1));
-        }
-    }
-
-    pub(super) fn create(&self, items: &[Value]) {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
-        self.kubectl(&["create", "--validate=false", "--filename=-"], &list.to_string()).unwrap();
-    }
-
-    pub(super) fn run(&self, dir: &Dir, args: &[&str]) -> Ran {
-        let env = self.env();
-        dir.run_with(args, "", &env.each_ref().map(|(name, value)| (*name, value.as_str())))
-    }
 }
 
 /// A CustomResourceDefinition that stands in for one of Gardener's kinds.

@@ -36,7 +36,7 @@ pub(in crate::cli) struct CheckArgs {
     pub input: InputArgs,
     /// Send changed objects to the API server as dry runs.
     ///
-    /// Sends only profiles and Shoots. Needs --live, and write permission although nothing is stored. Such
+    /// Sends only profiles, Shoots and bindings. Needs --live, and write permission although nothing is stored. Such
     /// credentials are unsafe in a CI job that an untrusted pull request can modify. Where the
     /// server and cpcap disagree about an object, the server wins, unless the object depends on
     /// another one in the change.

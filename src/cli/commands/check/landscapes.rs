@@ -15,7 +15,7 @@ use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::{ChangedFile, Definitions};
 use crate::ops::check::slips::{LandscapeFiles, LandscapeSlips, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
-use crate::ops::diff::{DryRunRequest, ServerDryRun};
+use crate::ops::diff::ServerDryRun;
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
 use crate::sources::reader::InputReader;
@@ -75,8 +75,7 @@ impl LandscapeCheck<'_> {
         let slips = find_slips(&landscapes, policy);
         let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
-        let send = |request: &DryRunRequest| client.send(request);
-        let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&send));
+        let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&client));
         for ((loaded, duplicates), slips) in landscapes.iter_mut().zip(duplicates).zip(slips) {
             // What a rejected copy would do to the original is only a consequence of that error.
             loaded.primary.retain(|input| !duplicates.is_rejected(input.file));
@@ -102,12 +101,12 @@ impl LandscapeCheck<'_> {
             let files = findings.list_neighbor_files();
             neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
             let mut assessment = findings.assess(&comparison, sources, policy);
+            if dry_run.is_some() {
+                assessment.add_unsent_files(self.unread_files);
+            }
             assessment.add_duplicates(duplicates);
             slips.add_to(&mut assessment, request);
             report.add_landscape(&assessment, sources)?;
-            if let Some(failure) = dry_run.as_ref().and_then(ServerDryRun::take_failure) {
-                return Err(failure.into());
-            }
         }
         let mut files = self.changed_files.to_vec();
         for file in &mut files {

@@ -70,5 +70,9 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         report.add_policy_change(&change.file, change.description, &mut sources);
     }
     output::write_report(args, &destinations, (&report, &sources), now, io)?;
+    if let Some(message) = report.describe_dry_run_failure() {
+        io.complain(&message);
+        return Ok(Exit::Failure);
+    }
     Ok(Exit::from_findings(report.summary.exit_code() != 0))
 }

@@ -1,221 +1,182 @@
-//! Finds the other objects of a change that an object depends on. A dry run sees only what is stored.
+//! Finds the other part of a change that resolves a rejection. A dry run sees only what is stored.
+//!
+//! The reason must name the object, value or field that the other part adds or frees.
 
-use std::cell::OnceCell;
-use std::collections::{HashMap, HashSet};
-
-use super::topics::{PROVIDER_CONFIG_TOPICS, Reason, list_topics};
+use super::edits::{ObjectEdit, list_strings};
+use super::location::{is_about_field, resolve_path};
+use super::quotas::{QUOTA, Quotas, RESOURCE_QUOTA};
+use super::reason::{MissingObject, Reason};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::neighbors::object::{InputObject, PROJECT, list_objects};
+use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT};
 use crate::analysis::neighbors::references::{
     is_registration, list_registered_types, list_required_types,
 };
-use crate::base::config::Settings;
 use crate::base::finding::Finding;
-use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Place;
-use crate::check::apply::{ObjectChange, Store, is_rejection, simulate_changes};
-use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::pairing::PairedRevisions;
 
-/// The kinds that a Shoot refers to by name.
-const NAMED_KINDS: [&str; 8] = [
-    "ConfigMap",
-    "CredentialsBinding",
-    "ExposureClass",
-    "ExtensionProfile",
-    "Secret",
-    "SecretBinding",
-    "Seed",
-    "WorkloadIdentity",
-];
-/// The fields of a profile that admission reads in ways which the simulation may not know, each with
-/// the words of such a rejection.
-const UNMODELED_FIELDS: [(&str, &[&str]); 2] =
-    [("providerConfig", PROVIDER_CONFIG_TOPICS), ("seedSelector", &["seed"])];
+pub(super) const NAMESPACE: &str = "Namespace";
+pub(super) const SECRET: &str = "Secret";
 
-/// Identifies a rejection in both simulations.
-pub(super) type RejectionKey = (&'static str, Place);
-
-pub(super) fn identify_rejection(finding: &Finding) -> RejectionKey {
-    (finding.rule, finding.place)
-}
-
-/// An added or modified object of another kind.
-struct OtherChange<'a> {
-    object: InputObject<'a>,
-    /// `None` if it is added.
-    old: Option<InputObject<'a>>,
-}
-
-impl OtherChange<'_> {
-    fn may_explain(&self, reason: &Reason<'_>) -> bool {
-        let object = self.object;
-        let changes_quotas =
-            |old: InputObject<'_>| !old.get("quotas").same_as(object.get("quotas"));
-        reason.mentions(list_topics(object.kind))
-            || reason.quotes(object.name)
-            || self.old.is_some_and(changes_quotas) && reason.mentions(list_topics("Quota"))
-    }
-}
-
+/// The possible dependencies of one rejected object.
 pub(super) struct Dependencies<'d, 'a> {
-    paired: &'d PairedRevisions<'a>,
-    changes: &'d [ObjectChange<'a>],
-    exports: &'a [DecodedObject<'a>],
-    settings: &'a Settings,
-    others: Vec<OtherChange<'a>>,
-    /// For each kind, the rejections of its objects if only that kind changes.
-    alone: [OnceCell<HashMap<usize, HashSet<RejectionKey>>>; 3],
+    pub rejected: &'d ObjectEdit<'a>,
+    /// The errors that the simulation predicts for the object alone, but not for the whole change.
+    pub resolved: Vec<&'d Finding>,
+    pub edits: &'d [ObjectEdit<'a>],
+    pub paired: &'d PairedRevisions<'a>,
+    pub quotas: &'d Quotas<'d, 'a>,
 }
 
 impl<'d, 'a> Dependencies<'d, 'a> {
-    pub(super) fn new(
-        paired: &'d PairedRevisions<'a>,
-        changes: &'d [ObjectChange<'a>],
-        exports: &'a [DecodedObject<'a>],
-        settings: &'a Settings,
-    ) -> Self {
-        let key = |object: InputObject<'a>| (object.kind, object.namespace, object.name);
-        let old = paired.old.files.iter().flat_map(list_objects);
-        let old: HashMap<_, _> = old.map(|object| (key(object), object)).collect();
-        let new = paired.new.files.iter().flat_map(list_objects);
-        let others = new.filter_map(|object| {
-            let old = old.get(&key(object)).copied();
-            // The labels of other kinds, such as Seeds, may take part in admission.
-            let is_changed = old.is_none_or(|old| match object.is_neighbor {
-                true => !object.list_effective_edits(old).is_empty(),
-                false => !old.has_same_content(object),
-            });
-            (is_changed && ObjectKind::from_name(object.kind).is_none())
-                .then_some(OtherChange { object, old })
-        });
-        Self {
-            paired,
-            changes,
-            exports,
-            settings,
-            others: others.collect(),
-            alone: Default::default(),
-        }
-    }
-
-    /// The rejections of a changed object if the objects of other kinds stay as they are stored.
-    pub(super) fn reject_alone(&self, id: usize, kind: ObjectKind) -> HashSet<RejectionKey> {
-        let rejections = self.alone[kind as usize].get_or_init(|| {
-            let keep_kind = |change: &ObjectChange<'a>| match change.new.or(change.old) {
-                Some(item) if item.object.kind == kind => *change,
-                _ => ObjectChange { new: change.old, is_changed: false, ..*change },
-            };
-            let changes: Vec<_> = self.changes.iter().map(keep_kind).collect();
-            let store = Store::new(self.paired.sources, self.settings)
-                .with_projects(&[self.paired.old.objects, self.paired.old.context]);
-            let results = simulate_changes(store, &changes, self.exports, false).objects;
-            let results = results.iter().map(|result| {
-                let rejections = result.findings.iter().filter(|error| is_rejection(error));
-                (result.request.id, rejections.map(identify_rejection).collect())
-            });
-            results.collect()
-        });
-        rejections.get(&id).cloned().unwrap_or_default()
-    }
-
-    /// Names the Namespace or Project that the change adds for an object.
-    pub(super) fn find_added_namespace(&self, item: &DecodedObject<'_>) -> Option<String> {
-        let namespace = item.object.namespace();
-        let mut added = self.others.iter().filter(|other| other.old.is_none());
-        let added = added.find(|other| other.object.provides_namespace(namespace))?;
-        Some(name_object(added.object))
-    }
-
-    /// Names a changed object that a rejection can be about, and whose effect on admission the
-    /// simulation does not model.
-    pub(super) fn find_unmodeled(
-        &self,
-        item: &'a DecodedObject<'a>,
-        message: &str,
-    ) -> Option<String> {
+    /// Returns the edits that resolve a reason, or `None` if the reason counts.
+    pub(super) fn find(&self, message: &str) -> Option<Vec<&'d ObjectEdit<'a>>> {
         let reason = Reason::new(message);
-        let may_explain = |pair: &ObjectPair<'a>| match (pair.old, pair.new) {
-            (Some(old), Some(new)) => UNMODELED_FIELDS.iter().any(|(name, topics)| {
-                let [old, new] = [old, new].map(|item| item.cursor().field("spec").field(name));
-                !old.same_as(new) && reason.mentions(topics)
-            }),
-            (None, Some(new)) => {
-                reason.mentions(list_topics(new.object.kind.as_str()))
-                    || reason.quotes(new.object.meta.name.value)
-            }
-            (_, None) => false,
-        };
-        let profile = self.list_profiles(item).into_iter().find(may_explain);
-        let profile = profile.and_then(|pair| pair.item()).map(name_object);
-        let namespace =
-            || self.find_added_namespace(item).filter(|_| reason.mentions(list_topics(PROJECT)));
-        profile.or_else(namespace).or_else(|| self.find_other_kind(item, &reason))
-    }
-
-    /// Names a changed profile that an object uses, or a changed user of a profile.
-    pub(super) fn find_related(&self, item: &'a DecodedObject<'a>) -> Option<String> {
-        let profiles = self.list_profiles(item);
-        let uses_item = |pair: &&ObjectPair<'a>| {
-            let mut forms = pair.old.into_iter().chain(pair.new);
-            forms.any(|user| self.list_profile_keys(user).contains(&item.key()))
-        };
-        let related = profiles.first().or_else(|| self.changed().find(uses_item));
-        related.and_then(ObjectPair::item).map(name_object)
-    }
-
-    fn changed(&self) -> impl Iterator<Item = &ObjectPair<'a>> {
-        let pairs = self.paired.pairs.iter();
-        pairs.filter(|pair| pair.is_selected_change())
-    }
-
-    /// The changed ones among the profile of an object and the parent of that.
-    fn list_profiles(&self, item: &'a DecodedObject<'a>) -> Vec<ObjectPair<'a>> {
-        let keys = self.list_profile_keys(item);
-        let is_used =
-            |pair: &&ObjectPair<'a>| pair.item().is_some_and(|item| keys.contains(&item.key()));
-        self.changed().filter(is_used).copied().collect()
-    }
-
-    fn list_profile_keys(
-        &self,
-        item: &'a DecodedObject<'a>,
-    ) -> Vec<(ObjectKind, &'a str, &'a str)> {
-        let Some(profile) = find_profile_key(item) else {
-            return Vec::new();
-        };
-        let is_child = profile.0 == ObjectKind::NamespacedCloudProfile;
-        let child = is_child.then(|| self.paired.new.items().find(|item| item.key() == profile));
-        let child = child.flatten();
-        let parent = child.and_then(find_profile_key);
-        [profile].into_iter().chain(parent).collect()
-    }
-
-    fn find_other_kind(&self, item: &'a DecodedObject<'a>, reason: &Reason<'_>) -> Option<String> {
-        if !item.is_shoot() {
-            return None;
+        let missing = reason.list_missing_objects();
+        if !missing.is_empty() {
+            return missing.iter().map(|object| self.find_missing(object, &reason)).collect();
         }
-        let shoot = InputObject::from(item);
-        let mut names = HashSet::new();
-        collect_strings(shoot.get("spec"), &mut names);
-        let required = list_required_types(shoot);
-        let is_used = |other: &InputObject<'a>| match other.kind {
-            PROJECT => other.provides_namespace(shoot.namespace),
-            // The Shoot's binding may name any Quota.
-            "Quota" => true,
-            _ if other.is_neighbor && is_registration(*other) => list_registered_types(*other)
-                .iter()
-                .any(|registered| required.iter().any(|used| used.required == *registered)),
-            kind => {
-                NAMED_KINDS.contains(&kind)
-                    && ["", shoot.namespace].contains(&other.namespace)
-                    && names.contains(other.name)
+        let users = self.list_named_users(&reason);
+        if !users.is_empty() {
+            return users.into_iter().map(|user| self.find_former_user(user)).collect();
+        }
+        let edit = self.edits.iter().find(|other| self.resolves(other, &reason))?;
+        Some(vec![edit])
+    }
+
+    fn find_missing(
+        &self,
+        missing: &MissingObject<'_>,
+        reason: &Reason<'_>,
+    ) -> Option<&'d ObjectEdit<'a>> {
+        self.edits.iter().filter(|other| !other.is_removed).find(|other| {
+            let object = other.object;
+            let is_named = missing.has_kind(object.kind) && missing.name == object.name;
+            match object.kind {
+                // A Project creates its namespace, and the server looks it up by namespace.
+                NAMESPACE | PROJECT => {
+                    object.provides_namespace(self.rejected.object.namespace)
+                        && (missing.has_kind(NAMESPACE) || missing.has_kind(object.kind))
+                }
+                _ if other.simulated.is_none() => is_named && self.rejected.refers_to(object),
+                // An extension can report an entry of a profile in the same form.
+                _ => {
+                    self.uses_profile(self.rejected, other)
+                        && (is_named
+                            || reason.field().is_some()
+                                && self.list_added_entries(other).contains(&missing.name))
+                }
             }
+        })
+    }
+
+    /// Lists the users that keep a profile from being changed.
+    fn list_named_users<'r>(&self, reason: &Reason<'r>) -> Vec<(ObjectKind, &'r str, &'r str)> {
+        let kinds: &[ObjectKind] = match ObjectKind::from_name(self.rejected.object.kind) {
+            Some(ObjectKind::CloudProfile) => {
+                &[ObjectKind::NamespacedCloudProfile, ObjectKind::Shoot]
+            }
+            Some(ObjectKind::NamespacedCloudProfile) => &[ObjectKind::Shoot],
+            Some(ObjectKind::Shoot) | None => &[],
         };
-        let others = self.others.iter().filter(|other| other.may_explain(reason));
-        let mut others = others.map(|other| other.object);
-        others.find(is_used).map(name_object)
+        let mut users = Vec::new();
+        for kind in kinds {
+            for (namespace, name) in reason.list_objects(kind.as_str()) {
+                users.push((*kind, namespace, name));
+            }
+        }
+        users
+    }
+
+    fn find_former_user(&self, key: (ObjectKind, &str, &str)) -> Option<&'d ObjectEdit<'a>> {
+        self.edits
+            .iter()
+            .find(|other| other.simulated.is_some_and(|user| user.item.key() == key))
+            .filter(|_| !self.resolved.is_empty())
+    }
+
+    fn resolves(&self, other: &ObjectEdit<'a>, reason: &Reason<'_>) -> bool {
+        if self.uses_profile(other, self.rejected) {
+            return !self.resolved.is_empty()
+                && other.list_freed_values("spec").iter().any(|value| reason.names(value));
+        }
+        if other.is_removed {
+            return false;
+        }
+        let rejected = self.rejected.object;
+        let object = other.object;
+        match object.kind {
+            CONFIG_MAP | SECRET => {
+                reason.names_kind(object.kind)
+                    && reason.names(object.name)
+                    && self.rejected.refers_to(object)
+                    && other.old.is_some()
+                    && other.is_effective()
+            }
+            PROJECT => allows_toleration(other, rejected, reason),
+            QUOTA => {
+                reason.names_kind(QUOTA)
+                    && raises_limits(other, "spec.metrics", reason)
+                    && self
+                        .quotas
+                        .list_for(rejected)
+                        .is_ok_and(|quotas| quotas.contains(&object.qualified()))
+            }
+            RESOURCE_QUOTA => {
+                object.namespace == rejected.namespace
+                    && reason.names(object.name)
+                    && raises_limits(other, "spec.hard", reason)
+            }
+            _ if is_registration(object) => registers_type(other, rejected, reason),
+            _ => self.uses_profile(self.rejected, other) && self.adds_entry(other, reason),
+        }
+    }
+
+    fn adds_entry(&self, profile: &ObjectEdit<'a>, reason: &Reason<'_>) -> bool {
+        // Gardener names only the kind of a missing parent, and of a volume type under a quota.
+        if profile.simulated.is_some_and(|profile| profile.stored.is_none()) {
+            return reason.field().is_none() && reason.names_kind(profile.object.kind);
+        }
+        let needs_volume_type =
+            |error: &&Finding| error.field.to_string().ends_with(".volume.type");
+        if reason.names_kind("VolumeType") && self.resolved.iter().any(needs_volume_type) {
+            return true;
+        }
+        let is_resolved = |path| {
+            self.resolved.iter().any(|error| is_about_field(error, self.rejected.object, path))
+        };
+        reason.field().is_some_and(is_resolved)
+            || self.list_added_entries(profile).iter().any(|value| reason.names(value))
+    }
+
+    /// Lists the values that a modified profile gains, and that the rejected object may need.
+    fn list_added_entries(&self, profile: &ObjectEdit<'a>) -> Vec<&'a str> {
+        if profile.old.is_none() {
+            return Vec::new();
+        }
+        // The simulation knows how Gardener reads a profile, but not how every extension does.
+        let path = if self.resolved.is_empty() { "spec.providerConfig" } else { "spec" };
+        let used = list_strings(self.rejected.object.get("spec"));
+        let mut values = profile.list_added_values(path);
+        values.retain(|value| used.contains(value));
+        values
+    }
+
+    /// Whether either revision of `user` refers to a profile, directly or through a child.
+    fn uses_profile(&self, user: &ObjectEdit<'a>, profile: &ObjectEdit<'a>) -> bool {
+        let Some((user, profile)) = user.simulated.zip(profile.simulated) else {
+            return false;
+        };
+        let wanted = profile.item.key();
+        let find_parent = |key: (ObjectKind, &'a str, &'a str)| {
+            find_profile_key(self.paired.new.items().find(|item| item.key() == key)?)
+        };
+        user.old.into_iter().chain([user.item]).filter_map(find_profile_key).any(|key| {
+            key == wanted
+                || key.0 == ObjectKind::NamespacedCloudProfile
+                    && wanted.0 == ObjectKind::CloudProfile
+                    && find_parent(key) == Some(wanted)
+        })
     }
 }
 
@@ -229,15 +190,54 @@ fn find_profile_key<'a>(item: &'a DecodedObject<'a>) -> Option<(ObjectKind, &'a 
     Some((kind, namespace.unwrap_or_default(), name))
 }
 
-fn collect_strings<'t>(field: Cursor<'t>, out: &mut HashSet<&'t str>) {
-    out.extend(*field.optional_string());
-    let values = field.map(|_, value| value).value;
-    for child in values.into_iter().chain(field.list(|item| item).value) {
-        collect_strings(child, out);
-    }
+/// Whether the Shoot's Project newly allows the rejected toleration.
+fn allows_toleration(
+    project: &ObjectEdit<'_>,
+    shoot: InputObject<'_>,
+    reason: &Reason<'_>,
+) -> bool {
+    let Some(path) = reason.field().filter(|path| path.starts_with("spec.tolerations[")) else {
+        return false;
+    };
+    let toleration = resolve_path(shoot.cursor(), path);
+    let is_allowed = |project: InputObject<'_>| {
+        project.get("spec.tolerations.whitelist").list(|entry| entry).iter().any(|entry| {
+            let value = entry.field("value");
+            entry.field("key").same_as(toleration.field("key"))
+                && (!value.is_set() || value.same_as(toleration.field("value")))
+        })
+    };
+    project.object.provides_namespace(shoot.namespace)
+        && is_allowed(project.object)
+        && !project.old.is_some_and(is_allowed)
 }
 
-fn name_object<'a>(object: impl Into<InputObject<'a>>) -> String {
-    let object = object.into();
-    format!("{} {}", object.kind, object.qualified())
+/// Whether a quota raises or drops every limit that a reason names.
+fn raises_limits(quota: &ObjectEdit<'_>, path: &str, reason: &Reason<'_>) -> bool {
+    let Some(old) = quota.old else {
+        return false;
+    };
+    let mut limits = old.get(path).map(|name, limit| (name.value, limit)).value;
+    limits.retain(|(name, _)| reason.names(name));
+    !limits.is_empty()
+        && limits.iter().all(|(name, old)| {
+            let new = quota.object.get(path).field(name);
+            !new.is_set() || new.quantity().value > old.quantity().value
+        })
+}
+
+/// Whether a registration gains the rejected extension type.
+fn registers_type<'a>(
+    registration: &ObjectEdit<'a>,
+    shoot: InputObject<'a>,
+    reason: &Reason<'_>,
+) -> bool {
+    let old = registration.old.map(list_registered_types).unwrap_or_default();
+    let new = list_registered_types(registration.object);
+    list_required_types(shoot).iter().any(|used| {
+        new.contains(&used.required)
+            && !old.contains(&used.required)
+            && reason.names(used.required.name)
+            && reason.field().is_none_or(|path| used.path == path)
+    })
 }

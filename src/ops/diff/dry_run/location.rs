@@ -1,6 +1,9 @@
 //! Finds the line of a manifest that a message of the API server is about.
 
+use crate::analysis::neighbors::object::InputObject;
+use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 
@@ -15,21 +18,36 @@ pub(super) fn find_field_path(message: &str) -> Option<&str> {
     })
 }
 
+/// Whether an error of the simulation is about a field that the server names.
+pub(super) fn is_about_field(error: &Finding, object: InputObject<'_>, path: &str) -> bool {
+    let named = resolve_path(object.cursor(), path);
+    error.field.below(&object.prefix()).is_some_and(|field| FieldPath::of(field) == path)
+        || named.is_set()
+            && [locate(named), named.at()].map(|span| object.place(span)).contains(&error.place)
+}
+
 /// Returns the field, or the nearest enclosing one that the manifest has.
 pub(super) fn locate_path(manifest: Cursor<'_>, path: &str) -> Span {
-    let (mut field, mut rest) = (manifest, path);
+    locate(resolve_path(manifest, path))
+}
+
+pub(super) fn resolve_path<'t>(manifest: Cursor<'t>, path: &str) -> Cursor<'t> {
+    let mut field = manifest;
+    let mut rest = path;
     while !rest.is_empty() {
         if let Some(selector) = rest.strip_prefix('[') {
             let (selector, tail) = selector.split_once(']').unwrap_or((selector, ""));
             let entry = select_entry(field, selector);
-            (field, rest) = (entry.unwrap_or(field), entry.map_or("", |_| tail));
+            field = entry.unwrap_or(field);
+            rest = entry.map_or("", |_| tail);
         } else {
             let end = rest.find(['.', '[']).unwrap_or(rest.len());
-            (field, rest) = (field.field(&rest[..end]), &rest[end..]);
+            field = field.field(&rest[..end]);
+            rest = &rest[end..];
         }
         rest = rest.trim_start_matches('.');
     }
-    locate(field)
+    field
 }
 
 /// `selector` is an index, the key of a map, or `name="value"`.

@@ -2,16 +2,25 @@
 
 use serde_json::Value as Json;
 
+use super::dependencies::SECRET;
+use super::edits::{ObjectEdit, list_strings, to_json};
+use super::quotas::RESOURCE_QUOTA;
+use super::stored::StoredObjects;
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
 use crate::base::deployment::ApplyMode;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::object::API_VERSION;
 use crate::base::source::Sources;
+use crate::base::yaml;
 use crate::gardener::apply::find_applier;
 
 /// kubectl would take an object with `items` for a List, and send whatever is in it.
 const TOP_LEVEL_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "status"];
+const BINDING_FIELDS: [&str; 7] =
+    ["apiVersion", "credentialsRef", "kind", "metadata", "provider", "quotas", "secretRef"];
 
-/// One CloudProfile, NamespacedCloudProfile or Shoot.
+/// One profile, Shoot or binding.
 pub(crate) struct DryRunRequest {
     pub manifest: Json,
     pub verb: DryRunVerb,
@@ -38,6 +47,9 @@ pub(super) enum SkipReason {
     StoredCreateOnly,
     NotApplied,
     KeptFields,
+    OtherKind,
+    UnreadableBinding,
+    EarlierFailure,
 }
 
 impl SkipReason {
@@ -50,12 +62,70 @@ impl SkipReason {
             Self::StoredCreateOnly => "it is created anew, but the stored Shoot still exists",
             Self::NotApplied => "its deployer does not apply the change",
             Self::KeptFields => "its deployer keeps the stored values of some fields",
+            Self::OtherKind => "only profiles, Shoots and bindings are sent",
+            Self::UnreadableBinding => "the stored bindings could not be listed",
+            Self::EarlierFailure => "an earlier dry run failed",
         }
     }
 }
 
-/// `stored` is the object in the cluster.
+/// Whether a green verdict requires an answer of the API server about this edit.
+pub(super) fn needs_confirmation(edit: &ObjectEdit<'_>, edits: &[ObjectEdit<'_>]) -> bool {
+    let is_sendable = |edit: &ObjectEdit<'_>| edit.simulated.is_some() || edit.is_binding();
+    let object = edit.object;
+    let mut sent = edits.iter().filter(|other| is_sendable(other) && !other.is_removed);
+    match object.kind {
+        _ if is_sendable(edit) => true,
+        _ if !edit.is_effective() => false,
+        // The dry runs of the other objects still see these as they are stored.
+        CONFIG_MAP | SECRET => edit.old.is_some() && sent.any(|user| user.refers_to(object)),
+        RESOURCE_QUOTA => sent.any(|user| user.object.namespace == object.namespace),
+        _ => object.get("apiVersion").string().contains(".gardener.cloud/"),
+    }
+}
+
 pub(super) fn build_request(
+    edit: &ObjectEdit<'_>,
+    stored: &StoredObjects<'_>,
+    sources: &Sources,
+) -> Result<DryRunRequest, SkipReason> {
+    match edit.simulated {
+        _ if edit.is_removed => Err(SkipReason::Removed),
+        Some(object) => build_simulated_request(object.item, object.stored, sources),
+        None if edit.is_binding() => build_binding_request(edit.object, edit.mode, stored),
+        None => Err(SkipReason::OtherKind),
+    }
+}
+
+fn build_binding_request(
+    binding: InputObject<'_>,
+    mode: ApplyMode,
+    stored: &StoredObjects<'_>,
+) -> Result<DryRunRequest, SkipReason> {
+    let root = binding.cursor();
+    let has_type = root.field("apiVersion").is_set() && root.field("kind").is_set();
+    let is_templated = list_strings(root).iter().any(|text| has_placeholder(root, text));
+    if !binding.is_readable || !has_type || is_templated {
+        return Err(SkipReason::UnknownValues);
+    } else if root.has_others(&BINDING_FIELDS) {
+        return Err(SkipReason::UnknownTopLevelField);
+    } else if binding.namespace.is_empty() {
+        return Err(SkipReason::NoNamespace);
+    }
+    let text = stored
+        .find_binding(binding.kind, binding.namespace, binding.name)
+        .map_err(|_| SkipReason::UnreadableBinding)?
+        .map(|stored| stored.to_string())
+        .unwrap_or_default();
+    let documents = yaml::read(&text);
+    let stored = documents
+        .first()
+        .and_then(|document| Some(Cursor::new(&document.tree, &text, document.tree.root()?)));
+    Ok(DryRunRequest { manifest: to_json(binding), verb: select_verb(mode, stored) })
+}
+
+/// `stored` is the object in the cluster.
+fn build_simulated_request(
     manifest: &DecodedObject<'_>,
     stored: Option<&DecodedObject<'_>>,
     sources: &Sources,
@@ -68,21 +138,14 @@ pub(super) fn build_request(
     } else if object.kind.namespaced() && object.namespace().is_empty() {
         return Err(SkipReason::NoNamespace);
     }
-    let verb = match (select_mode(manifest, stored.is_some(), sources)?, stored) {
-        (_, Some(_)) if manifest.is_create_only(sources) => {
-            return Err(SkipReason::StoredCreateOnly);
-        }
-        _ if object.meta.name.is_empty() => DryRunVerb::Create,
-        (ApplyMode::Replace, None) => DryRunVerb::Create,
-        (ApplyMode::Replace, Some(_)) => DryRunVerb::Replace,
-        (ApplyMode::Client, _) => DryRunVerb::ClientSideApply,
-        (mode @ (ApplyMode::Server | ApplyMode::ServerForce | ApplyMode::Flux), _) => {
-            let manager = stored.and_then(|stored| find_applier(stored.cursor()));
-            DryRunVerb::ServerSideApply {
-                forces_conflicts: mode != ApplyMode::Server,
-                manager: manager.map(str::to_owned),
-            }
-        }
+    let mode = select_mode(manifest, stored.is_some(), sources)?;
+    if stored.is_some() && manifest.is_create_only(sources) {
+        return Err(SkipReason::StoredCreateOnly);
+    }
+    let verb = if object.meta.name.is_empty() {
+        DryRunVerb::Create
+    } else {
+        select_verb(mode, stored.map(DecodedObject::cursor))
     };
     let Json::Object(mut fields) = manifest.document.tree.to_json(object.node) else {
         return Err(SkipReason::UnknownValues);
@@ -91,6 +154,20 @@ pub(super) fn build_request(
     fields.insert("apiVersion".to_owned(), API_VERSION.into());
     fields.insert("kind".to_owned(), object.kind.as_str().into());
     Ok(DryRunRequest { manifest: Json::Object(fields), verb })
+}
+
+fn select_verb(mode: ApplyMode, stored: Option<Cursor<'_>>) -> DryRunVerb {
+    match mode {
+        ApplyMode::Replace if stored.is_none() => DryRunVerb::Create,
+        ApplyMode::Replace => DryRunVerb::Replace,
+        ApplyMode::Client => DryRunVerb::ClientSideApply,
+        ApplyMode::Server | ApplyMode::ServerForce | ApplyMode::Flux => {
+            DryRunVerb::ServerSideApply {
+                forces_conflicts: mode != ApplyMode::Server,
+                manager: stored.and_then(find_applier).map(str::to_owned),
+            }
+        }
+    }
 }
 
 fn select_mode(

@@ -3,7 +3,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::CheckReport;
 use crate::base::finding::Subject;
+use crate::base::sanitize::escape_prose;
 use crate::ops::diff::{DryRunOutcome, DryRunResult};
 
 /// The result of `--server-dry-run` for one changed object.
@@ -16,6 +18,9 @@ pub(super) struct DryRunJson {
     outcome: DryRunOutcome,
     /// The rules whose errors do not count, because the API server accepts the object.
     overruled: Vec<&'static str>,
+    /// Why there is no answer. Present only if the outcome is `failed`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<String>,
 }
 
 impl DryRunJson {
@@ -24,7 +29,21 @@ impl DryRunJson {
             object: Subject::clone(&result.subject),
             outcome: result.outcome,
             overruled: result.overruled.iter().map(|error| error.rule).collect(),
+            error: result.failure.as_ref().map(|failure| failure.message.clone()),
         }
+    }
+}
+
+impl CheckReport {
+    /// Describes the first failed dry run. The command exits with 2 if there is one.
+    pub(crate) fn describe_dry_run_failure(&self) -> Option<String> {
+        self.dry_run.iter().flatten().find_map(|result| {
+            let object = &result.object;
+            let error = result.error.as_ref()?;
+            let message =
+                format!("--server-dry-run: {} {}: {error}", object.kind(), object.qualified());
+            Some(escape_prose(&message).into_owned())
+        })
     }
 }
 
@@ -44,6 +63,7 @@ pub(super) fn describe_dry_run(results: &[DryRunJson]) -> String {
         count(DryRunOutcome::Rejected, "rejected"),
         count(DryRunOutcome::Inconclusive, "inconclusive"),
         count(DryRunOutcome::NotSent, "not sent"),
+        count(DryRunOutcome::Failed, "failed"),
     ];
     let counts: Vec<String> = counts.into_iter().flatten().collect();
     match counts.is_empty() {

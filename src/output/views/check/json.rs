@@ -19,7 +19,7 @@ const SCHEMA_VERSION: u32 = 1;
 pub(crate) struct CheckJson<'a> {
     /// The version of this format. Fields may be added without changing it.
     schema_version: u32,
-    /// The exit code: 0 if the check passed, otherwise 1.
+    /// The exit code: 0 if the check passed, 2 if a dry run got no answer, otherwise 1.
     exit_code: u8,
     /// The overall result.
     verdict: CheckVerdict,
@@ -89,7 +89,7 @@ impl CheckReport {
         let report = self.change_report();
         CheckJson {
             schema_version: SCHEMA_VERSION,
-            exit_code: self.summary.exit_code(),
+            exit_code: self.describe_dry_run_failure().map_or(self.summary.exit_code(), |_| 2),
             verdict: match self.summary.verdict() {
                 Verdict::Passed(_) | Verdict::Risky | Verdict::Unknown => CheckVerdict::Passed,
                 Verdict::Incomplete => CheckVerdict::NotKnown,

@@ -96,6 +96,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UndeterminedValue
         | CoverageGap::Placeholder
         | CoverageGap::NoDryRun
+        | CoverageGap::OverruledError
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
@@ -132,6 +133,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("the users of {subject} must be deleted first")
         }
         CoverageGap::NoDryRun => format!("the API server has not confirmed {subject}"),
+        CoverageGap::OverruledError => format!("the API server overruled an error in {subject}"),
         CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
         CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
         CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),

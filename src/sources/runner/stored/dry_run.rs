@@ -1,14 +1,16 @@
-//! Implements `--server-dry-run`. Every request has `--dry-run=server`, so nothing is stored.
+//! Implements `--server-dry-run`. Every write has `--dry-run=server`, so nothing is stored.
 
 use std::io::{self, Read as _, Write as _};
 use std::thread;
 use std::time::Instant;
 
-use super::live::KubectlOptions;
+use serde_json::Value as Json;
+
+use super::live::{KubectlOptions, Scope, list_get_arguments, reports_absence};
 use super::rejection::{classify_failure, list_warnings, shorten_message};
+use crate::host::Io;
 use crate::host::process::{ProcessError, stream_output};
-use crate::host::{CliError, Io};
-use crate::ops::diff::{DryRunAnswer, DryRunFailure, DryRunRequest, DryRunVerb};
+use crate::ops::diff::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
 use crate::sources::flags::StoredArgs;
 
 /// A flag on the command line overrides its default in a `kuberc` file.
@@ -17,7 +19,7 @@ const COMMON_FLAGS: [&str; 4] =
 const APPLY_FLAGS: [&str; 3] = ["--prune=false", "--selector=", "--force=false"];
 /// An error message may quote the whole object twice.
 const MAX_STDERR: usize = 16 << 20;
-const MAX_STDOUT: u64 = 1 << 20;
+const MAX_STDOUT: u64 = 64 << 20;
 
 /// Sends objects through the user's kubectl.
 pub(crate) struct DryRunClient(KubectlOptions);
@@ -27,38 +29,71 @@ impl DryRunClient {
         Self(KubectlOptions::new(args, io))
     }
 
-    pub(crate) fn send(&self, request: &DryRunRequest) -> DryRunAnswer {
-        let mut stderr = Vec::new();
-        let result = self.run(request, &mut stderr);
-        let stderr = String::from_utf8_lossy(&stderr);
-        match result {
-            Ok(()) => DryRunAnswer::Accepted { warnings: list_warnings(&stderr) },
-            Err(ProcessError::Failed(_)) => classify_failure(&stderr),
-            Err(error @ ProcessError::TimedOut(_)) => DryRunAnswer::Failed(format!(
-                "kubectl {error}; raise the limit with --live-timeout"
-            )),
-            Err(error) => DryRunAnswer::Failed(shorten_message(&format!("kubectl {error}"))),
-        }
-    }
-
-    fn run(&self, request: &DryRunRequest, stderr: &mut Vec<u8>) -> Result<(), ProcessError> {
-        let mut command = self.0.build_command(list_arguments(&request.verb));
+    /// Returns the standard output of kubectl.
+    fn run(
+        &self,
+        arguments: Vec<String>,
+        input: String,
+        stderr: &mut Vec<u8>,
+    ) -> Result<Vec<u8>, ProcessError> {
+        let mut command = self.0.build_command(arguments);
         let (reader, mut writer) = io::pipe()?;
         command.stdin(reader);
-        let manifest = request.manifest.to_string();
         // A program that stops reading explains why on standard error.
-        thread::Builder::new().spawn(move || drop(writer.write_all(manifest.as_bytes())))?;
+        thread::Builder::new().spawn(move || drop(writer.write_all(input.as_bytes())))?;
         let mut collect = |text: &[u8]| {
             if stderr.len() < MAX_STDERR {
                 stderr.extend_from_slice(text);
             }
         };
         let limit = (Instant::now(), self.0.timeout);
-        let result = stream_output(&mut command, limit, &mut collect, |output| {
-            io::copy(&mut output.take(MAX_STDOUT), &mut io::sink())
-        });
-        result??;
-        Ok(())
+        let mut stdout = Vec::new();
+        stream_output(&mut command, limit, &mut collect, |output| {
+            output.take(MAX_STDOUT).read_to_end(&mut stdout)
+        })??;
+        Ok(stdout)
+    }
+}
+
+impl DryRunServer for DryRunClient {
+    fn send(&self, request: &DryRunRequest) -> DryRunAnswer {
+        let mut stderr = Vec::new();
+        let result =
+            self.run(list_arguments(&request.verb), request.manifest.to_string(), &mut stderr);
+        let stderr = String::from_utf8_lossy(&stderr);
+        match result {
+            Ok(_) => DryRunAnswer::Accepted { warnings: list_warnings(&stderr) },
+            Err(ProcessError::Failed(_)) => classify_failure(&stderr),
+            Err(error) => DryRunAnswer::Failed(describe_error(&error)),
+        }
+    }
+
+    fn list(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String> {
+        let arguments = list_get_arguments(&[resource], Scope::Namespace(namespace));
+        let mut stderr = Vec::new();
+        let result = self.run(arguments, String::new(), &mut stderr);
+        let stderr = String::from_utf8_lossy(&stderr);
+        match result {
+            Ok(stdout) => {
+                let list: Json = serde_json::from_slice(&stdout).unwrap_or_default();
+                list["items"]
+                    .as_array()
+                    .cloned()
+                    .ok_or_else(|| "kubectl printed no list".to_owned())
+            }
+            Err(ProcessError::Failed(_)) if reports_absence(&stderr) => Ok(Vec::new()),
+            Err(ProcessError::Failed(_)) => Err(shorten_message(&stderr)),
+            Err(error) => Err(describe_error(&error)),
+        }
+    }
+}
+
+fn describe_error(error: &ProcessError) -> String {
+    match error {
+        ProcessError::TimedOut(_) => {
+            format!("kubectl {error}; raise the limit with --live-timeout")
+        }
+        _ => shorten_message(&format!("kubectl {error}")),
     }
 }
 
@@ -85,17 +120,4 @@ fn list_arguments(verb: &DryRunVerb) -> Vec<String> {
         }
     }
     arguments
-}
-
-impl From<DryRunFailure> for CliError {
-    fn from(failure: DryRunFailure) -> Self {
-        let subject = &failure.subject;
-        let object = format!("{} {}", subject.kind(), subject.qualified());
-        let problem = match failure.is_forbidden {
-            true => format!("you may not write {object}, which a dry run requires too"),
-            false => format!("there is no answer for {object}"),
-        };
-        let message = format!("--server-dry-run: {problem}: {}", failure.message);
-        Self::operation(io::Error::other(shorten_message(&message)))
-    }
 }

@@ -52,13 +52,16 @@ impl LiveError {
     /// Whether the object or its kind does not exist.
     fn is_absent(&self) -> bool {
         match self {
-            Self::Kubectl { error: ProcessError::Failed(stderr), .. } => {
-                stderr.contains("(NotFound)") || stderr.contains("have a resource type")
-            }
+            Self::Kubectl { error: ProcessError::Failed(stderr), .. } => reports_absence(stderr),
             Self::Output(ExportError::OnlyOtherKinds | ExportError::Empty) => true,
             _ => false,
         }
     }
+}
+
+/// Whether kubectl failed because an object or its kind does not exist.
+pub(super) fn reports_absence(stderr: &str) -> bool {
+    stderr.contains("(NotFound)") || stderr.contains("have a resource type")
 }
 
 /// How to run the user's kubectl.
@@ -129,7 +132,7 @@ pub(super) struct LiveQuery<'a> {
 }
 
 #[derive(Clone, Copy)]
-enum Scope<'a> {
+pub(super) enum Scope<'a> {
     /// The namespace of the kubeconfig context, or none for a cluster-scoped kind.
     Default,
     Namespace(&'a str),
@@ -303,7 +306,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
     }
 }
 
-fn list_get_arguments(objects: &[&str], scope: Scope<'_>) -> Vec<String> {
+pub(super) fn list_get_arguments(objects: &[&str], scope: Scope<'_>) -> Vec<String> {
     let scope = match scope {
         Scope::Default => None,
         Scope::Namespace(namespace) => Some(format!("--namespace={namespace}")),

@@ -3,6 +3,7 @@
 mod dry_run;
 mod identity;
 mod live;
+mod reasons;
 mod rejection;
 mod relay;
 mod source;

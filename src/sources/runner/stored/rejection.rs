@@ -1,9 +1,10 @@
 //! Tells from kubectl's error message whether the API server rejected an object, or did not answer.
 
+use super::reasons::split_reasons;
 use crate::base::sanitize::escape_prose;
 use crate::ops::diff::DryRunAnswer;
 
-const MAX_REASONS: usize = 10;
+const MAX_WARNINGS: usize = 10;
 const MAX_MESSAGE_CHARS: usize = 1000;
 const SERVER_ERROR: &str = "Error from server";
 const CONFLICT: &str = "error: Apply failed with ";
@@ -35,13 +36,16 @@ const OUTAGES: [&str; 9] = [
     "the server is currently unable",
 ];
 
-/// Makes text from the server one printable line of limited length.
+/// Makes text from the server one printable line of limited length. Its cause is often at the end.
 pub(super) fn shorten_message(text: &str) -> String {
     let text = text.trim();
-    match text.char_indices().nth(MAX_MESSAGE_CHARS) {
-        Some((end, _)) => format!("{}…", escape_prose(&text[..end])),
-        None => escape_prose(text).into_owned(),
+    let length = text.chars().count();
+    if length <= MAX_MESSAGE_CHARS {
+        return escape_prose(text).into_owned();
     }
+    let start: String = text.chars().take(MAX_MESSAGE_CHARS / 2).collect();
+    let end: String = text.chars().skip(length - MAX_MESSAGE_CHARS / 2).collect();
+    format!("{}…{}", escape_prose(&start), escape_prose(&end))
 }
 
 /// Returns the server's warnings in what a successful kubectl has printed.
@@ -49,7 +53,7 @@ pub(super) fn list_warnings(stderr: &str) -> Vec<String> {
     let warnings = stderr.lines().filter_map(|line| line.strip_prefix("Warning: "));
     // That one is kubectl's own, and not about the manifest.
     let warnings = warnings.filter(|warning| !warning.contains("last-applied-configuration"));
-    warnings.take(MAX_REASONS).map(shorten_message).collect()
+    warnings.take(MAX_WARNINGS).map(shorten_message).collect()
 }
 
 /// `stderr` is what a failed kubectl has printed.
@@ -84,9 +88,12 @@ pub(super) fn classify_failure(stderr: &str) -> DryRunAnswer {
             error => shorten_message(error),
         });
     };
-    let reasons = reasons.iter().map(|reason| shorten_message(reason));
-    let reasons = reasons.filter(|reason| !reason.is_empty());
-    let mut reasons: Vec<_> = reasons.take(MAX_REASONS).collect();
+    let mut reasons: Vec<_> = reasons
+        .iter()
+        .flat_map(|message| split_reasons(message))
+        .map(|reason| shorten_message(&reason))
+        .filter(|reason| !reason.is_empty())
+        .collect();
     if reasons.is_empty() {
         reasons.push(shorten_message(error));
     }
