@@ -29,6 +29,14 @@ impl DecodedSection {
         Some(Self { path: FieldPath::ROOT, schema: schema::root(kind.as_str())?, extension: None })
     }
 
+    /// Names the component and the version whose fields cpcap knows.
+    pub(crate) fn describe_version(&self) -> String {
+        self.extension.map_or_else(
+            || format!("Gardener {}", GardenerRelease::NEWEST),
+            schema::extensions::describe_version,
+        )
+    }
+
     /// Returns the field if `problem`, whose path starts at the object, is an unknown one.
     pub(crate) fn to_unknown_field(&self, problem: &ShapeProblem) -> Option<UnknownField> {
         let ShapeKind::UnknownField { owner, crowd, .. } = problem.kind else {
@@ -158,12 +166,22 @@ impl FieldClassifier<'_> {
             FieldStanding::Confirmed
         } else if self.is_mistake(field) {
             FieldStanding::Rejected
-        } else if self.release.is_newer_than_known() && !self.is_misplaced(field) {
+        } else if self.may_be_newer(field) && !self.is_misplaced(field) {
             FieldStanding::MaybeNewer
         } else if self.evidence.is_in_base(&identity) {
             FieldStanding::InBase
         } else {
             FieldStanding::Rejected
+        }
+    }
+
+    /// Whether the component that decodes a field may be newer than cpcap's tables.
+    fn may_be_newer(&self, field: &UnknownField) -> bool {
+        match field.section.extension {
+            Some(name) if schema::extensions::known_version(name).is_none() => {
+                self.release.is_newer_than_snapshots()
+            }
+            _ => self.release.is_newer_than_known(),
         }
     }
 
@@ -181,7 +199,7 @@ impl FieldClassifier<'_> {
 
     /// Explains how to get a rejected field accepted, unless it is evidently a mistake.
     pub(crate) fn describe_workaround(&self, field: &UnknownField) -> Option<String> {
-        let is_newer = self.release.is_newer_than_known();
+        let is_newer = self.may_be_newer(field);
         let is_declarable = field.has_plausible_name()
             && ["spec", "status"]
                 .into_iter()

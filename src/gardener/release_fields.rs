@@ -1,5 +1,5 @@
-//! Strict decoding for older releases. The schema describes the newest release, so its results are
-//! corrected for the fields that were added or removed since.
+//! Strict decoding for a selected release. The schema has the fields of all releases since 1.150, so
+//! its results are corrected for the fields that were added or removed.
 
 use std::collections::HashSet;
 
@@ -65,14 +65,14 @@ pub(crate) fn find_field_change(kind: &str, path: &FieldPath) -> Option<&'static
     })
 }
 
-/// Turns the decoding problems of the newest release into those of `release`.
+/// Turns the decoding problems of the schema into those of `release`.
 pub(crate) fn adjust_problems(
     release: GardenerRelease,
     kind: &str,
     object: Cursor<'_>,
     problems: &mut Vec<ShapeProblem>,
 ) {
-    if release.has_all_field_changes() {
+    if release.is_assumed() {
         return;
     }
     for change in CHANGES {
@@ -95,6 +95,7 @@ pub(crate) fn adjust_problems(
             let steps = problem.field.steps();
             steps.len() < depth
                 || exists && steps.len() > depth
+                || exists && !matches!(problem.kind, ShapeKind::UnknownField { .. })
                 || !paths.contains(&FieldPath::of(&steps[..depth]).to_string())
         });
         if exists {

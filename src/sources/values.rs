@@ -368,7 +368,7 @@ impl ImageSelector {
 
 /// Parses `1.35` or `v1.35.2` into the minor version.
 pub(crate) fn parse_kubernetes_target(text: &str) -> Result<u64, ValueError> {
-    let supported = GardenerRelease::LAST_DESCRIBED.kubernetes_minors();
+    let supported = GardenerRelease::ASSUMED.kubernetes_minors();
     let newest = supported.map_or(0, |minors| *minors.end());
     config::gardener_minor(text).ok().filter(|minor| *minor <= newest).ok_or_else(|| {
         ValueError::Rejected(format!("expected a Kubernetes version up to 1.{newest}"))

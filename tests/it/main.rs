@@ -16,3 +16,4 @@ mod rules;
 #[path = "../support/mod.rs"]
 mod support;
 mod system;
+mod upstream;

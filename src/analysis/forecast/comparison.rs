@@ -30,7 +30,7 @@ pub(crate) fn compare_forecasts<'a>(
     let checks_state = is_affected(&Cluster::new(new.shoot));
     // If nothing is worse than the best that could have happened, the old Shoot is not validated.
     // Nor is a later window that the old revision has too: if it fails, it fails in both.
-    let best = old_forecaster.forecast_optimistically(old.shoot);
+    let best = old_forecaster.forecast_optimistically(old);
     let has_skipped = Cell::new(false);
     let is_unchanged = |window: &SimulatedWindow<'a>| {
         let is_known =
@@ -77,7 +77,7 @@ pub(crate) fn find_update_changes<'a>(
     subject: ForecastSubject<'_, 'a>,
     edits: &ProfileEdits<'_>,
 ) -> Vec<UpdateChange<'a>> {
-    let cluster = Cluster::new(subject.shoot);
+    let cluster = subject.cluster();
     let Revisions { old, new } =
         forecasters.map(|forecaster| forecaster.plan_window(cluster.clone(), None));
     if forecasters.new.is_equivalent(&old, &new) && !edits.affects_window(subject.shoot, &new) {

@@ -26,6 +26,7 @@ use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::provider::lookup::architectures::ArchitectureUse;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 use crate::gardener::shoot::{
     ImageLookupCache, ProfileCatalog, Rejection, find_disallowed_values, find_unavailable_entries,
 };
@@ -52,7 +53,18 @@ pub(crate) struct ForecastSubject<'s, 'a> {
     pub shoot: &'s Shoot<'a>,
 }
 
-impl ForecastSubject<'_, '_> {
+impl<'a> ForecastSubject<'_, 'a> {
+    /// The versions that the controller maintains.
+    pub(crate) fn cluster(self) -> Cluster<'a> {
+        let mut cluster = Cluster::new(self.shoot);
+        if !ImagePolicy::of(self.item.cursor(), self.item.release()).is_managed() {
+            for pool in &mut cluster.pools {
+                pool.image = None;
+            }
+        }
+        cluster
+    }
+
     /// The controller skips a Shoot that is being deleted, so it has no forecast.
     pub(crate) fn is_maintained(self) -> bool {
         !self.item.object.meta.is_deleted()
@@ -140,8 +152,8 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         let check = |window: &SimulatedWindow<'a>| {
             if is_admitted(window) { Vec::new() } else { simulator.check_window(window) }
         };
-        let windows = self.admit_schedule(self.plan_schedule(Cluster::new(subject.shoot)), &check);
-        let mut forecast = self.select_images(subject.shoot, windows);
+        let windows = self.admit_schedule(self.plan_schedule(subject.cluster()), &check);
+        let mut forecast = self.select_images(subject, windows);
         if checks_state {
             forecast.blockers = simulator.check_unrelated_update();
             forecast.unavailable = find_unavailable_entries(subject.shoot, self.catalog);
@@ -154,19 +166,24 @@ impl<'p, 'a> Forecaster<'p, 'a> {
     }
 
     /// A forecast in which every update is admitted. It is much cheaper than the real one.
-    fn forecast_optimistically(&self, shoot: &Shoot<'a>) -> Forecast<'a> {
-        self.select_images(shoot, self.plan_schedule(Cluster::new(shoot)))
+    fn forecast_optimistically(&self, subject: ForecastSubject<'_, 'a>) -> Forecast<'a> {
+        self.select_images(subject, self.plan_schedule(subject.cluster()))
     }
 
-    fn select_images(&self, shoot: &Shoot<'a>, windows: Arc<[ForecastWindow<'a>]>) -> Forecast<'a> {
-        let cluster = Cluster::new(shoot);
+    fn select_images(
+        &self,
+        subject: ForecastSubject<'_, 'a>,
+        windows: Arc<[ForecastWindow<'a>]>,
+    ) -> Forecast<'a> {
+        let cluster = subject.cluster();
         let mut images = vec![Vec::new(); cluster.pools.len()];
         for ((index, pool), selected) in cluster.pools.iter().enumerate().zip(&mut images) {
             let Some(image) = pool.image else { continue };
             let targets = windows
                 .iter()
                 .filter_map(|window| UpdateStep::find(window, Component::Image(index))?.target());
-            let select = |version| self.select_image(pool, (image.name, version), *shoot.region);
+            let select =
+                |version| self.select_image(pool, (image.name, version), *subject.shoot.region);
             selected.extend(std::iter::once(image.version).chain(targets).map(select));
         }
         Forecast { cluster, blockers: Vec::new(), unavailable: Vec::new(), images, windows }

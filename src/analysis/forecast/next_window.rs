@@ -59,7 +59,7 @@ impl<'a> Forecaster<'_, 'a> {
         subject: ForecastSubject<'_, 'a>,
     ) -> Option<NextWindow<'_, 'a>> {
         subject.is_maintained().then(|| {
-            let simulated = self.plan_window(Cluster::new(subject.shoot), None);
+            let simulated = self.plan_window(subject.cluster(), None);
             NextWindow {
                 forecaster: self,
                 window: ForecastWindow {

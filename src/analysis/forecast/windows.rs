@@ -71,7 +71,7 @@ pub(crate) fn plan_for_lint<'a>(
     subject: ForecastSubject<'_, 'a>,
 ) -> Option<(Cluster<'a>, Arc<MaintenancePlan<'a>>)> {
     subject.is_maintained().then(|| {
-        let cluster = Cluster::new(subject.shoot);
+        let cluster = subject.cluster();
         let plan = plans.of(&cluster);
         (cluster, plan)
     })
@@ -116,7 +116,7 @@ impl<'a> Forecaster<'_, 'a> {
         if !subject.is_maintained() {
             return Arc::new([]);
         }
-        let schedule = self.plan_schedule(Cluster::new(subject.shoot));
+        let schedule = self.plan_schedule(subject.cluster());
         let simulator = UpdateSimulator::new(self, subject);
         self.admit_schedule(schedule, &|window| simulator.check_window(window))
     }
@@ -147,7 +147,7 @@ impl<'a> Forecaster<'_, 'a> {
             return Arc::new([]);
         }
         let simulator = UpdateSimulator::new(self, subject);
-        let cluster = Cluster::new(subject.shoot);
+        let cluster = subject.cluster();
         let timeline = self.maintenance.timeline(&cluster, self.start, self.until);
         let admit = |simulated| ForecastWindow {
             rejections: simulator.check_window(&simulated),

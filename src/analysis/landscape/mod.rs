@@ -50,6 +50,7 @@ use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
 use crate::gardener::field_standing::DecodedSection;
 use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
+use crate::gardener::shoot::unmanaged::read_shoot;
 
 pub use templates::UnrenderedTemplate;
 
@@ -231,7 +232,7 @@ impl<'t> DecodedObject<'t> {
     /// Decodes the Shoot fields that depend on the profile. The result is not cached.
     #[must_use]
     pub fn shoot(&self) -> Option<Shoot<'t>> {
-        (self.object.kind == ObjectKind::Shoot).then(|| Shoot::read(self.cursor()))
+        (self.object.kind == ObjectKind::Shoot).then(|| read_shoot(self.cursor(), self.release()))
     }
 
     /// A cursor at the root of the object.

@@ -25,7 +25,7 @@ impl<'t> DecodedObject<'t> {
     /// Lists the unknown fields that are not rejected, including those in extension configurations.
     pub(crate) fn unchecked_fields(&self, preview: Preview) -> Vec<(UnknownField, FieldStanding)> {
         let classifier = self.field_classifier();
-        if classifier.evidence.is_empty() && !classifier.release.is_newer_than_known() {
+        if classifier.evidence.is_empty() && !classifier.release.is_newer_than_snapshots() {
             return Vec::new();
         }
         find_unknown_fields(classifier.kind, classifier.object, classifier.release, preview)

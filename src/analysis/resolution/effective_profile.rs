@@ -215,7 +215,7 @@ impl<'a> EffectiveProfile<'a> {
                     ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
                 let own =
                     ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
-                merge::overlay(&parent.written, &own).profile
+                merge::overlay_in(item.release(), &parent.written, &own).profile
             }
             ObjectSpec::Shoot(_) => self.profile.clone(),
         }

@@ -268,7 +268,7 @@ impl<'a> MergedChild<'a> {
     pub fn new(child: &CloudProfile<'a>, parent: &ParentProfile<'a>) -> Self {
         let mut uniform = child.clone();
         merge::convert_to_parent_format(&mut uniform, &parent.vocabulary);
-        let merged = merge::merge(&parent.profile, &uniform);
+        let merged = merge::merge_in(parent.item.release(), &parent.profile, &uniform);
         Self { uniform, merged }
     }
 }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::parents::as_namespaced;
+use crate::analysis::resolution::parents::{MergedChild, ParentProfile, as_namespaced};
 use crate::analysis::uses::version_prefixes::{
     ResolvedPrefixes, is_completed, is_malformed_version,
 };
@@ -152,6 +152,52 @@ pub fn namespaced_profile_conflicts<'a>(
     conflicts
 }
 
+/// The Shoots and pools whose version becomes unavailable through an update of their
+/// NamespacedCloudProfile. `new` must not have the versions that the API server drops.
+pub(crate) fn unavailable_version_conflicts<'a>(
+    (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
+    parent: &ParentProfile<'a>,
+    uses: &ProfileUses<'a>,
+    prefixes: &ResolvedPrefixes<'a>,
+    now: Time,
+) -> Vec<UsageConflict<'a>> {
+    let old = MergedChild::new(old, parent).merged.profile;
+    let new = MergedChild::new(new, parent).merged.profile;
+    let (old_kubernetes, old_images) = index_versions(&old);
+    let (kubernetes, images) = index_versions(&new);
+    let changes = EntryChanges {
+        kubernetes: locate_withdrawn(&old_kubernetes, kubernetes, now),
+        versions: locate_withdrawn(&old_images, images, now),
+        ..EntryChanges::default()
+    };
+    // Older releases accept this for the child's own versions.
+    let checks_own = uses.item.release().has(Behavior::UnavailableVersionsInUse);
+    let (_, inherited) = index_versions(&parent.profile);
+    let filter = RemovalFilter {
+        kubernetes: &|_| true,
+        image: &|image, version| checks_own || inherited.contains_key(&(image, version)),
+        machine_type: &|_, _| false,
+    };
+    let mut conflicts = Vec::new();
+    changes.find_shoot_conflicts(&uses.shoots, prefixes, &filter, &mut conflicts);
+    for (&version, &at) in &changes.kubernetes {
+        for user in &uses.shoots {
+            for worker in user.item.shoot().iter().flat_map(|shoot| shoot.workers.iter()) {
+                if let Some(pinned) =
+                    worker.kubernetes_version().filter(|pinned| **pinned == version)
+                {
+                    let change = ConflictingChange::KubernetesVersion(version);
+                    conflicts.push(UsageConflict {
+                        pool: Some(*worker.name),
+                        ..UsageConflict::new(change, at, user.item, pinned.span)
+                    });
+                }
+            }
+        }
+    }
+    conflicts
+}
+
 /// Whether an update must be checked against Shoots: it removes a version, changes the node limit,
 /// or removes a machine type from a profile with capability definitions.
 #[must_use]
@@ -280,6 +326,7 @@ pub fn has_full_versions(shoot: &Shoot<'_>) -> bool {
 }
 
 /// The removed and the added entries.
+#[derive(Default)]
 struct EntryChanges<'a> {
     kubernetes: BTreeMap<&'a str, Span>,
     images: BTreeMap<&'a str, Span>,
@@ -471,6 +518,23 @@ fn index_versions<'p, 'a>(
         versions.map(|entry| ((*image.name, *entry.version()), &entry.expirable))
     });
     (kubernetes.collect(), images.collect())
+}
+
+/// Locates the lifecycles in `new` that make a version of `old` unavailable.
+fn locate_withdrawn<K: Ord>(
+    old: &VersionIndex<'_, '_, K>,
+    new: VersionIndex<'_, '_, K>,
+    now: Time,
+) -> BTreeMap<K, Span> {
+    let is_unavailable = |version: &ExpirableVersion<'_>| {
+        version.classification_at(now) == Classification::Unavailable
+    };
+    new.into_iter()
+        .filter(|(key, entry)| {
+            is_unavailable(entry) && old.get(key).is_some_and(|old| !is_unavailable(old))
+        })
+        .map(|(key, entry)| (key, entry.because()))
+        .collect()
 }
 
 /// Locates the versions that only `old` has.

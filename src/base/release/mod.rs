@@ -11,7 +11,7 @@ use std::ops::RangeInclusive;
 pub use table::{Behavior, CHANGES};
 pub(crate) use table::{NEWER_KINDS, SHOOT_FEATURE_GATES};
 
-/// A Gardener 1.x release. Defaults to [`Self::NEWEST`].
+/// A Gardener 1.x release. The default is [`Self::NEWEST`] without the restrictions added after 1.150.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct GardenerRelease {
     minor: u64,
@@ -30,7 +30,7 @@ pub struct ReleaseChange {
     pub backports: &'static [GardenerRelease],
     /// What changed.
     pub effect: ReleaseEffect,
-    /// Whether the change rejects something that [`GardenerRelease::NEWEST`] accepts.
+    /// Whether the change rejects something that 1.150 accepts.
     is_stricter: bool,
 }
 
@@ -40,9 +40,15 @@ pub(crate) struct ShootFeatureGate {
     pub name: &'static str,
     /// The behaviour that turns it on by default, if any.
     enabled_by: Option<Behavior>,
+    /// The behaviour that locks it to its default, if any.
+    locked_by: Option<Behavior>,
 }
 
 impl ShootFeatureGate {
+    pub(crate) fn is_locked(&self, release: GardenerRelease) -> bool {
+        self.locked_by.is_some_and(|behavior| release.has(behavior))
+    }
+
     pub(crate) fn is_on_by_default(&self, release: GardenerRelease) -> bool {
         self.enabled_by.is_some_and(|behavior| release.has(behavior))
     }
@@ -68,24 +74,15 @@ impl GardenerRelease {
     /// The oldest release whose behaviour is known.
     pub const OLDEST: Self = Self::new(134, 0);
     /// The newest release whose behaviour was recorded. [`CHANGES`] also has later releases, as far
-    /// as their documentation and source describe them.
+    /// as the documentation describes them.
     pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
+    /// The release of the first recordings, and of the extensions that cpcap knows without a version.
+    const SNAPSHOT: Self = Self::new(150, 0);
     /// The newest release in the table.
     pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
-    /// Stands for [`Self::NEWEST`] or any later release, if the user selects none. It accepts what
-    /// one of them accepts.
+    /// Stands for 1.150 or any later release, if the user selects none. It accepts what one of them
+    /// accepts.
     pub(crate) const ASSUMED: Self = Self { is_assumed: true, ..Self::NEWEST };
-    /// The last release that added or removed an API field.
-    const LAST_FIELD_CHANGE: Self = {
-        let mut index = CHANGES.len() - 1;
-        while !matches!(
-            CHANGES[index].effect,
-            ReleaseEffect::AddsField(..) | ReleaseEffect::RemovesField(..)
-        ) {
-            index -= 1;
-        }
-        CHANGES[index].release
-    };
 
     /// Returns release 1.`minor`.`patch`.
     #[must_use]
@@ -105,14 +102,11 @@ impl GardenerRelease {
         self.includes(behavior.change())
     }
 
-    /// Whether the release has exactly the fields of the schema.
-    pub(crate) fn has_all_field_changes(self) -> bool {
-        self >= Self::LAST_FIELD_CHANGE
-    }
-
     pub(crate) fn includes(self, change: &ReleaseChange) -> bool {
+        if self.is_assumed {
+            return !change.is_stricter;
+        }
         self >= change.release
-            || self.is_assumed && !change.is_stricter
             || change
                 .backports
                 .iter()
@@ -123,6 +117,16 @@ impl GardenerRelease {
     #[must_use]
     pub fn is_newer_than_known(self) -> bool {
         self.minor > Self::NEWEST.minor
+    }
+
+    /// Whether the release is newer than the extensions that cpcap knows without a version.
+    pub(crate) fn is_newer_than_snapshots(self) -> bool {
+        self.earliest().minor > Self::SNAPSHOT.minor
+    }
+
+    /// The oldest release that this one stands for.
+    pub(crate) fn earliest(self) -> Self {
+        if self.is_assumed { Self::SNAPSHOT } else { self }
     }
 
     pub(crate) fn is_assumed(self) -> bool {
@@ -150,7 +154,7 @@ impl GardenerRelease {
         if self.is_newer_than_described() {
             Some(format!(
                 "Gardener {self} is not supported yet; validating against {}",
-                Self::LAST_DESCRIBED
+                Self::NEWEST
             ))
         } else {
             (self < Self::OLDEST).then(|| {
@@ -165,7 +169,7 @@ impl GardenerRelease {
 
 impl Default for GardenerRelease {
     fn default() -> Self {
-        Self::NEWEST
+        Self::ASSUMED
     }
 }
 
@@ -229,6 +233,9 @@ impl Behavior {
 
 impl ReleaseChange {
     pub(crate) fn requirement(&self) -> String {
+        if self.release.is_newer_than_known() {
+            return format!("requires a Gardener release after {}", GardenerRelease::NEWEST);
+        }
         let requirement = format!("requires Gardener {} or later", self.release);
         let backports: Vec<String> = self.backports.iter().map(ToString::to_string).collect();
         if backports.is_empty() {

@@ -41,17 +41,38 @@ pub enum Behavior {
     MutableDomainsGate,
     UnmanagedUpdateStrategy,
     WholeResourceAmounts,
+    ControlPlaneSystemComponents,
+    IndexedOwnerReferences,
+    Kubernetes132Cleanup,
+    RelaxedVolumeTypeNames,
+    NoIpv6MaskDefault,
+    SelfHostedPrimaryProvider,
+    StricterProviderNetworks,
+    NginxIngressGateLocked,
+    LifecycleOverrides,
+    StaticOverrideValidation,
+    UnavailableVersionsInUse,
+    SelfHostedMinimum,
+    NoInternalSecretCredentials,
+    ClientFeatureGates,
+    PreservedMachinesWarning,
 }
 
-/// The newest release whose responses were recorded. Later rows come from documentation and source.
-pub(super) const RECORDED_MINOR: u64 = 150;
+/// The newest release whose responses were recorded.
+pub(super) const RECORDED_MINOR: u64 = 155;
+
+/// The release of the changes that are known only from documentation.
+const UNRELEASED: u64 = RECORDED_MINOR + 1;
 
 /// The kinds that `core.gardener.cloud/v1beta1` has gained since that release. They are skipped.
 pub(crate) const NEWER_KINDS: &[&str] = &["ExtensionProfile"];
 
 /// The feature gates that affect only Shoots. Those for profiles are `config::GATES`.
 pub(crate) const SHOOT_FEATURE_GATES: &[ShootFeatureGate] = &[
-    gate("DisableNginxIngressInShoot", Some(NginxIngressOffByDefault)),
+    ShootFeatureGate {
+        locked_by: Some(NginxIngressGateLocked),
+        ..gate("DisableNginxIngressInShoot", Some(NginxIngressOffByDefault))
+    },
     gate("LiveControlPlaneMigration", None),
     gate("MutableShootDomains", None),
     gate("StrictAuditPolicyValidation", None),
@@ -158,35 +179,70 @@ pub const CHANGES: &[ReleaseChange] = &[
     row(149, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.preloadedImagesVerificationAllowlist")),
     row(150, AddsField(CLOUD_PROFILE, "spec.controlPlane")),
     row(150, AddsField(SHOOT, "spec.controlPlane.zones")),
-    row(150, AddsField(SHOOT, "spec.extensions[].autoUpdate")),
-    row(150, AddsField(SHOOT, "spec.extensions[].components")),
-    row(150, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage")),
-    row(150, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount")),
-    row(150, AddsField(SHOOT, "spec.provider.workers[].controlPlane.backup.bucketName")),
-    row(150, AddsField(SHOOT, "spec.provider.workers[].controlPlane.loadBalancerServices")),
-    row(150, AddsField(SHOOT, "spec.provider.workersSettings.sysctls")),
     row(150, AddsField(SHOOT, "status.inPlaceUpdates.workerPoolToHashMap")),
-    row(150, AddsField(SHOOT, "status.lastMaintenance.lastUpdateTime")),
     row(150, Introduces(UnmanagedImageVersions,
-        "A self-hosted Shoot without a binding may omit or lower the image version of a pool.")),
+        "The images of a self-hosted Shoot without a binding need no version, and are neither looked up nor maintained.")),
     row(150, Introduces(RenewalOperations,
         "Adds the operations `renew-garden-access-secrets` and `renew-workload-identity-tokens`.")),
     row(152, SupportsKubernetes(32, 37)),
+    stricter(153, Introduces(UnmanagedUpdateStrategy,
+        "The pools of a self-hosted Shoot without a binding default to `AutoInPlaceUpdate`, allow nothing else, and get no default image.")),
+    stricter(153, Introduces(WholeResourceAmounts,
+        "`minAllowed` and `maxAllowed` must be whole millicores and bytes.")),
+    stricter(153, Introduces(ControlPlaneSystemComponents,
+        "The control plane pool must allow system components.")),
+    stricter(153, Introduces(IndexedOwnerReferences,
+        "An error in an owner reference has its index, and an empty field is Required instead of Invalid.")),
+    row(153, NotSimulated(
+        "A Shoot cannot move to the Seed that it hosts. Maintenance retries more failed Shoots.")),
+    stricter(154, SupportsKubernetes(33, 37)),
+    stricter(154, RemovesField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxEmptyBulkDelete", None)),
+    stricter(154, RemovesField(SHOOT, "spec.kubernetes.kubeControllerManager.podEvictionTimeout", None)),
+    row(154, AddsField(SHOOT, "spec.provider.workers[].controlPlane.loadBalancerServices")),
+    stricter(154, Introduces(Kubernetes132Cleanup,
+        "`cloudProfileName` is deprecated in every Kubernetes version, and `structuredAuthorization` ignores its feature gate.")),
+    row(154, Introduces(RelaxedVolumeTypeNames,
+        "A volume type name may start or end with `-`, `_` or `.`.")),
+    stricter(154, Introduces(NoIpv6MaskDefault,
+        "IPv6 node masks get no default, and cannot be added to a Shoot that already has IPv6.")),
     stricter(154, Introduces(NginxIngressOffByDefault,
         "`DisableNginxIngressInShoot` is on by default.")),
-    row(155, Introduces(MutableDomainsGate,
+    row(154, Introduces(SelfHostedPrimaryProvider,
+        "A self-hosted Shoot with a binding may have a primary DNS provider on a default domain.")),
+    stricter(154, Introduces(StricterProviderNetworks,
+        "The extensions built on this release require a range in each alicloud zone, and check an OpenStack Shoot's `subnetID` and IPv6 `podCIDR`.")),
+    row(155, AddsField(SHOOT, "spec.provider.workersSettings.sysctls")),
+    row(155, AddsField(SHOOT, "status.lastMaintenance.lastUpdateTime")),
+    stricter(155, Introduces(NginxIngressGateLocked,
+        "`DisableNginxIngressInShoot` cannot be turned off.")),
+    row(155, Introduces(LifecycleOverrides,
+        "A NamespacedCloudProfile may replace a version's `lifecycle`, or end it with an `expirationDate`.")),
+    stricter(155, Introduces(StaticOverrideValidation,
+        "The classifications and lifecycles of a NamespacedCloudProfile's images are validated before the merge.")),
+    stricter(155, Introduces(UnavailableVersionsInUse,
+        "Neither a NamespacedCloudProfile nor a switch of profiles may make a Shoot's version unavailable.")),
+    stricter(155, Introduces(SelfHostedMinimum,
+        "The pool minimums of a self-hosted Shoot must add up to at least 2.")),
+    stricter(155, Introduces(NoInternalSecretCredentials,
+        "DNS and backup credentials cannot be an InternalSecret.")),
+    row(155, Introduces(ClientFeatureGates,
+        "The feature gates of the Kubernetes client library, such as `AtomicFIFO`, are known.")),
+    stricter(155, Introduces(PreservedMachinesWarning,
+        "Warns if `autoPreserveFailedMachineMax` is below the number of zones.")),
+    row(UNRELEASED, AddsField(SHOOT, "spec.extensions[].autoUpdate")),
+    row(UNRELEASED, AddsField(SHOOT, "spec.extensions[].components")),
+    row(UNRELEASED, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage")),
+    row(UNRELEASED, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount")),
+    row(UNRELEASED, AddsField(SHOOT, "spec.provider.workers[].controlPlane.backup.bucketName")),
+    row(UNRELEASED, Introduces(MutableDomainsGate,
         "Adds the `MutableShootDomains` feature gate.")),
-    stricter(156, Introduces(UnmanagedUpdateStrategy,
-        "A self-hosted Shoot without a binding allows only the `updateStrategy` `AutoInPlaceUpdate`. Unconfirmed, so a warning.")),
-    stricter(156, Introduces(WholeResourceAmounts,
-        "`minAllowed` and `maxAllowed` must be whole millicores and bytes. Unconfirmed, so a warning.")),
 ];
 
 const fn gate(name: &'static str, enabled_by: Option<Behavior>) -> ShootFeatureGate {
-    ShootFeatureGate { name, enabled_by }
+    ShootFeatureGate { name, enabled_by, locked_by: None }
 }
 
-/// A row after [`RECORDED_MINOR`] that rejects more. It applies only if the user selects a release.
+/// A row after 1.150 that rejects more. It applies only if the user selects a release.
 const fn stricter(minor: u64, effect: ReleaseEffect) -> ReleaseChange {
     ReleaseChange { is_stricter: true, ..row(minor, effect) }
 }

@@ -95,6 +95,8 @@ fn match_start(rest: &str, previous: Option<u8>) -> Option<(usize, Substitution)
         ("%", "%"),
     ];
     match rest.as_bytes().first()? {
+        // This is the name of OpenStack's default volume type.
+        b'_' if rest.starts_with("__DEFAULT__") => None,
         b'_' if !is_in_word => match_delimited(rest, "__", "__"),
         b'A'..=b'Z' if !is_in_word => match_word(rest),
         b'$' if !rest.starts_with("$(") && !is_in_word && previous != Some(b'$') => {

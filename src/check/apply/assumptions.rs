@@ -52,7 +52,11 @@ pub(super) fn assume_stored_shoots<'a>(
                 match dependency {
                     StoredDependency::AdoptedValue(field)
                         if matches!(field.populator, Populator::SeedRange(_))
-                            && field.is_default(new.cursor(), field.value_in(new.cursor())) =>
+                            && field.is_default(
+                                new.cursor(),
+                                field.value_in(new.cursor()),
+                                new.release(),
+                            ) =>
                     {
                         let range = field.value_in(new.cursor()).string();
                         assumed_default::report(new, field, *range, &mut new_findings);

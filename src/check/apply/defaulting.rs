@@ -20,6 +20,7 @@ use crate::gardener::apply::{
     FieldOverlay, add_profile_defaults, add_shoot_defaults, remove_dropped_versions,
 };
 use crate::gardener::merge::{DroppedVersions, PreviousState};
+use crate::gardener::shoot::unmanaged::{ImagePolicy, read_shoot};
 use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
 
 impl<'a> Store<'a> {
@@ -50,13 +51,19 @@ impl<'a> Store<'a> {
             } else if let Some(catalog) =
                 readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
             {
-                let sent = Shoot::read(item.cursor());
-                let stored = match &request.previous {
+                let sent = read_shoot(item.cursor(), item.release());
+                let mut stored = match &request.previous {
                     Some(previous) if needs_previous(&sent) => {
                         default_update(&sent, &Shoot::read(previous.cursor()), catalog, settings)
                     }
                     _ => shoot::default_shoot(&sent, ProfileAvailability::Offer(catalog)).shoot,
                 };
+                let images = ImagePolicy::of(item.cursor(), item.release());
+                for (pool, written) in stored.workers.value.iter_mut().zip(sent.workers.iter()) {
+                    if !images.defaults_image_of(written) {
+                        pool.image = written.image;
+                    }
+                }
                 add_shoot_defaults(&mut overlay, &sent, &stored, catalog);
             }
             let overlay = overlays.get(&overlay).cloned().unwrap_or_else(|| {

@@ -119,7 +119,7 @@ fn repopulate_fields(
             continue;
         }
         let knows_owners = field_at(stored, "metadata.managedFields").is_set();
-        match (field.populator, field.is_default(manifest.cursor(), value)) {
+        match (field.populator, field.is_default(manifest.cursor(), value, manifest.release())) {
             (Populator::Scheduler, _) if mode.is_server_side() && !knows_owners => {
                 let dependency = StoredDependency::SeedOwner;
                 report_dependency(manifest, dependency, written.at(), &mut findings);

@@ -5,14 +5,19 @@ use std::collections::{BTreeMap, HashSet};
 use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::uses::in_use::{UsageConflict, depends_on_shoots, may_conflict};
+use crate::analysis::resolution::parents::{DefaultedChild, as_namespaced};
+use crate::analysis::uses::in_use::{
+    UsageConflict, depends_on_shoots, may_conflict, unavailable_version_conflicts,
+};
 use crate::analysis::uses::required_fields::is_fully_readable;
 use crate::analysis::uses::{ProfileUses, unchecked};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::release::Behavior;
 use crate::check::lint::{UnreadableUser, describe_uncertainty};
+use crate::check::rules::change::made_unavailable;
 use crate::check::rules::{self, ReferencesView, RuleCheck};
 
 /// The conflicts of all updated profiles.
@@ -20,6 +25,7 @@ use crate::check::rules::{self, ReferencesView, RuleCheck};
 pub(super) struct UpdateConflicts<'a> {
     in_use: ConflictsByProfile<'a>,
     pinned_pools: ConflictsByProfile<'a>,
+    unavailable: ConflictsByProfile<'a>,
     /// The Shoots that may use a removed entry through a missing profile or a partial version.
     pub(super) possible_users: Vec<UnreadableUser>,
 }
@@ -31,10 +37,15 @@ impl<'a> UpdateConflicts<'a> {
         pairs: &StoredObjects<'a>,
         settings: &Settings,
     ) -> Self {
+        let may_override_lifecycles = |item: &DecodedObject<'_>| {
+            settings.gates.lifecycle
+                && as_namespaced(item).is_some()
+                && item.release().has(Behavior::LifecycleOverrides)
+        };
         let may_have_conflicts = |item: &'a DecodedObject<'a>| {
             item.body.profile().is_some_and(|new| {
                 let old = pairs.of(item).and_then(|old| old.body.profile());
-                old.is_some_and(|old| may_conflict(old, new))
+                old.is_some_and(|old| may_conflict(old, new) || may_override_lifecycles(item))
             })
         };
         let (input, context): (&'a Landscape<'a>, &'a Landscape<'a>) =
@@ -46,6 +57,7 @@ impl<'a> UpdateConflicts<'a> {
             Snapshot::new(stored, snapshot.context, snapshot.sources, &settings.provider_rules);
         let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
         let (mut conflicts_by_profile, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
+        let mut unavailable = BTreeMap::new();
         let mut possible_users = Vec::new();
         for uses in snapshot.uses_as_written().profiles.iter().filter(|uses| uses.asked) {
             let Some(old) = pairs.of(uses.item) else {
@@ -55,6 +67,20 @@ impl<'a> UpdateConflicts<'a> {
             let conflicts =
                 snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
             if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
+                if may_override_lifecycles(uses.item)
+                    && let Ok(parent) = snapshot.parent_of(uses.item)
+                {
+                    let (new, _) =
+                        DefaultedChild::for_run(specs.1.clone(), Some(specs.0), settings);
+                    let users = unavailable_version_conflicts(
+                        (specs.0, &new.profile),
+                        parent,
+                        uses,
+                        &versions,
+                        settings.now,
+                    );
+                    unavailable.insert(uses.item.object_id(), (old, users));
+                }
                 let pools = unchecked::find_pinned_pools(
                     specs.0,
                     specs.1,
@@ -79,11 +105,15 @@ impl<'a> UpdateConflicts<'a> {
         if !ambiguities.all.is_empty() {
             keep_certain(&mut conflicts_by_profile, ambiguities);
             keep_certain(&mut pinned_pools, ambiguities);
+            keep_certain(&mut unavailable, ambiguities);
         }
-        Self { in_use: conflicts_by_profile, pinned_pools, possible_users }
+        Self { in_use: conflicts_by_profile, pinned_pools, unavailable, possible_users }
     }
 
     pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
+        if let Some((_, users)) = self.unavailable.get(&item.object_id()) {
+            made_unavailable::report_users(item, users, out);
+        }
         let [conflicts, pools] =
             [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {

@@ -10,9 +10,11 @@ use crate::analysis::resolution::projects::read_project_name;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::release::Behavior;
 use crate::base::sort::StableSort as _;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::shoot::{conflicting_settings, domain_in_use};
+use crate::gardener::shoot::unmanaged;
 
 const DOMAIN: &str = "spec.dns.domain";
 const PROVIDERS: &str = "spec.dns.providers";
@@ -168,6 +170,12 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
         let Some(index) = primary.filter(|_| !providers.iter().copied().any(is_unmanaged)) else {
             continue;
         };
+        if item.release().has(Behavior::SelfHostedPrimaryProvider)
+            && unmanaged::is_self_hosted(item.cursor())
+            && !unmanaged::is_unmanaged(item.cursor())
+        {
+            continue;
+        }
         let (written, previous) = (shoot.get(DOMAIN), neighbors.previous(shoot));
         let is_certain = match previous.filter(|previous| previous.get(DOMAIN).is_set()) {
             // A changed domain is an error of its own.

@@ -8,6 +8,7 @@ use crate::base::model::cloudprofile::{
     MachineType, VolumeType,
 };
 use crate::base::model::path::Path;
+use crate::base::release::{Behavior, GardenerRelease};
 use crate::check::rules::{ProfileView, ValidatedPart, messages, paths};
 use crate::gardener::capability::Definition;
 
@@ -39,17 +40,18 @@ impl VersionOwner<'_> {
 pub(super) struct VisitScope<'a, 't> {
     profile: &'a CloudProfile<'t>,
     part: ValidatedPart<'a>,
+    release: GardenerRelease,
 }
 
 impl<'a, 't> From<&'a CloudProfile<'t>> for VisitScope<'a, 't> {
     fn from(profile: &'a CloudProfile<'t>) -> Self {
-        Self { profile, part: ValidatedPart::CloudProfile }
+        Self { profile, part: ValidatedPart::CloudProfile, release: GardenerRelease::default() }
     }
 }
 
 impl<'a> From<&ProfileView<'a>> for VisitScope<'a, 'a> {
     fn from(view: &ProfileView<'a>) -> Self {
-        Self { profile: view.profile, part: view.part }
+        Self { profile: view.profile, part: view.part, release: view.item.release() }
     }
 }
 
@@ -58,7 +60,7 @@ pub(super) fn version_lists<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, VersionOwner<'t>, &[&'a ExpirableVersion<'t>]),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     let spec = part.root();
     if part.is_whole() {
         let versions: Vec<_> = profile.kubernetes_versions.iter().collect();
@@ -82,9 +84,14 @@ pub(super) fn expirable_versions<'a, 't: 'a>(
     kubernetes_versions(scope, |path, version| {
         visit(path, VersionOwner::Kubernetes, version);
     });
-    additional_image_versions(scope, |path, image, version| {
+    let visit_image = |path: &Path<'_>, image, version: &'a MachineImageVersion<'t>| {
         visit(path, VersionOwner::Image(image), &version.expirable);
-    });
+    };
+    if scope.release.has(Behavior::StaticOverrideValidation) {
+        image_versions(scope, visit_image);
+    } else {
+        additional_image_versions(scope, visit_image);
+    }
 }
 
 /// Visits each Kubernetes version.
@@ -92,7 +99,7 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a ExpirableVersion<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -109,7 +116,7 @@ pub(super) fn machine_images<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineImage<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     let spec = part.root();
     let images = spec.field("machineImages");
     for (i, image) in
@@ -124,7 +131,7 @@ pub(super) fn image_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     visit_versions(profile, part, |i, j| part.validates_version(i, j), visit);
 }
 
@@ -134,7 +141,7 @@ pub(super) fn additional_image_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     visit_versions(profile, part, |i, _| part.validates_additional(i), visit);
 }
 
@@ -172,7 +179,7 @@ pub(super) fn machine_types<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     if !part.has_all_lists() {
         return;
     }
@@ -202,7 +209,7 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
     mut visit: impl FnMut(&Path<'_>, &'a VolumeType<'t>),
 ) {
-    let VisitScope { profile, part } = scope.into();
+    let VisitScope { profile, part, .. } = scope.into();
     if !part.has_all_lists() {
         return;
     }

@@ -2,6 +2,7 @@
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::release::{Behavior, GardenerRelease};
 use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
@@ -51,7 +52,12 @@ impl PopulatedField {
     }
 
     /// Whether `shoot` would get `value` without the field. Only the node mask is certain.
-    pub(crate) fn is_default(&self, shoot: Cursor<'_>, value: Cursor<'_>) -> bool {
+    pub(crate) fn is_default(
+        &self,
+        shoot: Cursor<'_>,
+        value: Cursor<'_>,
+        release: GardenerRelease,
+    ) -> bool {
         match self.populator {
             Populator::Scheduler => false,
             Populator::SeedRange(range) => *value.string() == range,
@@ -61,7 +67,7 @@ impl PopulatedField {
                 let project = namespace.strip_prefix("garden-").unwrap_or(namespace);
                 value.string().starts_with(&format!("{name}.{project}."))
             }
-            Populator::NodeMask => *value.integer() == Some(default_mask_size(shoot)),
+            Populator::NodeMask => *value.integer() == default_mask_size(shoot, release),
         }
     }
 
@@ -243,8 +249,12 @@ fn mask_size_for(max_pods: i64) -> i64 {
     32 - i64::from(addresses.checked_ilog2().map_or(0, |bits| bits + 1))
 }
 
-fn default_mask_size(shoot: Cursor<'_>) -> i64 {
-    if ip_families(shoot) == ["IPv6"] { 64 } else { mask_size_for(largest_max_pods(shoot).0) }
+fn default_mask_size(shoot: Cursor<'_>, release: GardenerRelease) -> Option<i64> {
+    if ip_families(shoot) == ["IPv6"] {
+        (!release.has(Behavior::NoIpv6MaskDefault)).then_some(64)
+    } else {
+        Some(mask_size_for(largest_max_pods(shoot).0))
+    }
 }
 
 fn fits_mask(max_pods: i64, size: i64) -> bool {

@@ -2,9 +2,11 @@
 
 use std::collections::{HashMap, HashSet};
 
+use super::lifecycle::override_version;
 use crate::base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion,
 };
+use crate::base::release::GardenerRelease;
 
 /// The origin of a merged entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,17 +116,21 @@ pub(crate) fn keep_last_duplicates<'t, T>(list: &mut Vec<T>, key: impl Fn(&T) ->
 pub(super) fn merge_lists<'t>(
     profile: &mut CloudProfile<'t>,
     child: Option<&CloudProfile<'t>>,
+    release: GardenerRelease,
 ) -> MergeProvenance {
     let kubernetes = &mut profile.kubernetes_versions.value;
     MergeProvenance {
         kubernetes: match child.filter(|child| child.has_kubernetes) {
-            Some(child) => merge_kubernetes_versions(kubernetes, &child.kubernetes_versions),
+            Some(child) => {
+                merge_kubernetes_versions(kubernetes, &child.kubernetes_versions, release)
+            }
             // The parent's list is unchanged, including duplicates.
             None => vec![MergedEntry::new(EntryProvenance::Parent); kubernetes.len()],
         },
         machine_images: merge_images(
             &mut profile.machine_images.value,
             child.map_or(&[][..], |child| &child.machine_images),
+            release,
         ),
         machine_types: replace_by_name(
             &mut profile.machine_types.value,
@@ -139,10 +145,11 @@ pub(super) fn merge_lists<'t>(
     }
 }
 
-/// Overrides expiration dates. Versions that the parent lacks are ignored.
+/// Overrides expiration dates and lifecycles. Versions that the parent lacks are ignored.
 fn merge_kubernetes_versions<'t>(
     list: &mut Vec<ExpirableVersion<'t>>,
     child: &[ExpirableVersion<'t>],
+    release: GardenerRelease,
 ) -> Vec<MergedEntry> {
     let key = |version: &ExpirableVersion<'t>| *version.version;
     let in_parent: HashSet<&str> = list.iter().map(key).collect();
@@ -152,7 +159,7 @@ fn merge_kubernetes_versions<'t>(
         key,
         |_, source| MergedEntry::new(source),
         |merged, provenance, version| {
-            merged.expiration_date = version.expiration_date;
+            override_version(merged, version, release);
             provenance.source.adjust();
         },
     )
@@ -161,24 +168,34 @@ fn merge_kubernetes_versions<'t>(
 fn merge_images<'t>(
     list: &mut Vec<MachineImage<'t>>,
     child: &[MachineImage<'t>],
+    release: GardenerRelease,
 ) -> Vec<ImageEntry> {
     let new_provenance = |image: &MachineImage<'t>, source| ImageEntry {
         source,
         versions: vec![MergedEntry::new(source); image.versions.len()],
     };
-    merge_by_key(list, child, |image| *image.name, new_provenance, merge_image)
+    merge_by_key(
+        list,
+        child,
+        |image| *image.name,
+        new_provenance,
+        |merged, provenance, image| {
+            merge_image(merged, provenance, image, release);
+        },
+    )
 }
 
 fn merge_image<'t>(
     merged: &mut MachineImage<'t>,
     provenance: &mut ImageEntry,
     image: &MachineImage<'t>,
+    release: GardenerRelease,
 ) {
     provenance.source.adjust();
     if image.update_strategy.is_some() {
         merged.update_strategy = image.update_strategy;
     }
-    let mut versions = merge_image_versions(&mut merged.versions.value, &image.versions);
+    let mut versions = merge_image_versions(&mut merged.versions.value, &image.versions, release);
     if provenance.source == EntryProvenance::Child {
         versions.fill(MergedEntry::new(EntryProvenance::Child));
     }
@@ -194,6 +211,7 @@ fn merge_image<'t>(
 fn merge_image_versions<'t>(
     list: &mut Vec<MachineImageVersion<'t>>,
     child: &[MachineImageVersion<'t>],
+    release: GardenerRelease,
 ) -> Vec<MergedEntry> {
     merge_by_key(
         list,
@@ -205,7 +223,7 @@ fn merge_image_versions<'t>(
                 *merged = version.clone();
                 provenance.source.replace();
             } else {
-                merged.expirable.expiration_date = version.expirable.expiration_date;
+                override_version(&mut merged.expirable, &version.expirable, release);
                 provenance.source.adjust();
             }
         },

@@ -7,6 +7,7 @@
 
 mod changes;
 mod convert;
+mod lifecycle;
 mod list;
 mod prepare;
 mod render;
@@ -18,6 +19,7 @@ pub use changes::{
 };
 pub use convert::convert_to_parent_format;
 pub(crate) use convert::{architecture_flavor, architecture_only, versions_mut};
+pub(crate) use lifecycle::{find_expiration, find_replaced_expiration, is_complete_override};
 pub(crate) use list::keep_last_duplicates;
 pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_more_than_a_date};
 pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
@@ -28,6 +30,7 @@ pub use verbs::{Verb, verbs};
 
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
+use crate::base::release::GardenerRelease;
 use crate::gardener::capability::{Vocabulary, architecture};
 
 /// The architecture used when none is specified.
@@ -46,7 +49,15 @@ pub struct MergeResult<'t> {
 /// already be in the parent's format (see [`convert_to_parent_format()`]).
 #[must_use]
 pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
-    let mut merged = overlay(parent, child);
+    merge_in(GardenerRelease::default(), parent, child)
+}
+
+pub(crate) fn merge_in<'t>(
+    release: GardenerRelease,
+    parent: &CloudProfile<'t>,
+    child: &CloudProfile<'t>,
+) -> MergeResult<'t> {
+    let mut merged = overlay_in(release, parent, child);
     fill_architectures(&mut merged.profile, &mut merged.sources);
     merged
 }
@@ -54,8 +65,16 @@ pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeRe
 /// Merges the profiles without applying defaults.
 #[must_use]
 pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
+    overlay_in(GardenerRelease::default(), parent, child)
+}
+
+pub(crate) fn overlay_in<'t>(
+    release: GardenerRelease,
+    parent: &CloudProfile<'t>,
+    child: &CloudProfile<'t>,
+) -> MergeResult<'t> {
     let mut profile = parent.clone();
-    let sources = list::merge_lists(&mut profile, Some(child));
+    let sources = list::merge_lists(&mut profile, Some(child), release);
     if child.max_nodes_total.is_some_and(|limit| limit > 0) {
         profile.max_nodes_total = child.max_nodes_total;
     }
@@ -66,7 +85,7 @@ pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> Merge
 #[must_use]
 pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
     let mut profile = parent.clone();
-    let mut sources = list::merge_lists(&mut profile, None);
+    let mut sources = list::merge_lists(&mut profile, None, GardenerRelease::default());
     fill_architectures(&mut profile, &mut sources);
     MergeResult { profile, sources }
 }

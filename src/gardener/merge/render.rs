@@ -4,7 +4,8 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{
-    CloudProfile, ExpirableVersion, MachineImage, MachineImageVersion, MachineType, VolumeType,
+    CloudProfile, ExpirableVersion, LifecycleStage, MachineImage, MachineImageVersion, MachineType,
+    VolumeType,
 };
 use crate::base::model::schema::{self, Shape, Type};
 use crate::base::source::Span;
@@ -117,6 +118,14 @@ fn set_or_remove(map: &mut Map<String, Json>, name: &str, value: Option<Json>) {
     }
 }
 
+fn render_stage(stage: &LifecycleStage<'_>) -> Json {
+    let mut rendered = json!({"classification": *stage.classification});
+    if let Some(start) = stage.start_time.time() {
+        rendered["startTime"] = start.to_string().into();
+    }
+    rendered
+}
+
 struct SpecRenderer<'a> {
     parent: RawObject<'a>,
     child: RawObject<'a>,
@@ -161,6 +170,14 @@ impl SpecRenderer<'_> {
         let date = version.expiration_date.time();
         let date = date.map(|time| Json::from(time.to_string()));
         set_or_remove(&mut map, "expirationDate", date);
+        if version.classification.is_none() {
+            map.remove("classification");
+        }
+        set_or_remove(
+            &mut map,
+            "lifecycle",
+            non_empty_array(version.stages().iter().map(render_stage)),
+        );
         map
     }
 

@@ -250,7 +250,6 @@ fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -
 
 pub(super) fn aws_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     config_values(config, &[], |value| {
-        remove_field(value, "/cpuOptions", "amdSevSnp");
         for interface in entries_mut(value, "networkInterfaces") {
             interface.remove("description");
             interface.entry("type").or_insert("interface".into());

@@ -17,7 +17,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "alicloud",
     title: "Alibaba Cloud",
     api_version: "alicloud.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::ALICLOUD_CLOUDPROFILECONFIG),
+    config: Some(&schema::alicloud::CLOUD_PROFILE_CONFIG),
     others: &[
         ("WorkerStatus", &worker_status::ALICLOUD),
         ("InfrastructureConfig", &OTHER_KIND),

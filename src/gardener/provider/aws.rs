@@ -19,9 +19,9 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "aws",
     title: "AWS",
     api_version: "aws.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::AWS_CLOUDPROFILECONFIG),
+    config: Some(&schema::aws::CLOUD_PROFILE_CONFIG),
     others: &[
-        ("WorkerConfig", &schema::AWS_WORKERCONFIG),
+        ("WorkerConfig", &schema::aws::WORKER_CONFIG),
         ("WorkerStatus", &worker_status::AWS),
         ("InfrastructureConfig", &OTHER_KIND),
         ("InfrastructureStatus", &OTHER_KIND),

@@ -33,9 +33,9 @@ pub static PROVIDER: Provider = Provider {
     name: "azure",
     title: "Azure",
     api_version: "azure.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::AZURE_CLOUDPROFILECONFIG),
+    config: Some(&schema::azure::CLOUD_PROFILE_CONFIG),
     others: &[
-        ("WorkerConfig", &schema::AZURE_WORKERCONFIG),
+        ("WorkerConfig", &schema::azure::WORKER_CONFIG),
         ("WorkerStatus", &worker_status::AZURE),
         ("InfrastructureConfig", &OTHER_KIND),
         ("InfrastructureStatus", &OTHER_KIND),

@@ -15,7 +15,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "equinixmetal",
     title: "Equinix Metal",
     api_version: "equinixmetal.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::EQUINIXMETAL_CLOUDPROFILECONFIG),
+    config: Some(&schema::equinixmetal::CLOUD_PROFILE_CONFIG),
     fields: ProviderFieldNames::for_global_images(&["id", "ipxeScriptUrl"]),
     checks: ProviderChecks {
         judge: ValidatingComponent::Nobody,

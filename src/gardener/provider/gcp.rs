@@ -22,9 +22,9 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "gcp",
     title: "GCP",
     api_version: "gcp.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::GCP_CLOUDPROFILECONFIG),
+    config: Some(&schema::gcp::CLOUD_PROFILE_CONFIG),
     others: &[
-        ("WorkerConfig", &schema::GCP_WORKERCONFIG),
+        ("WorkerConfig", &schema::gcp::WORKER_CONFIG),
         ("WorkerStatus", &worker_status::GCP),
         ("InfrastructureConfig", &OTHER_KIND),
         ("InfrastructureStatus", &OTHER_KIND),

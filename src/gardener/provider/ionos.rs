@@ -8,7 +8,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "ionos",
     title: "IONOS",
     api_version: "ionos.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::IONOS_CLOUDPROFILECONFIG),
+    config: Some(&schema::ionos::CLOUD_PROFILE_CONFIG),
     checks: ProviderChecks { needs_config: false, ..ProviderChecks::WEBHOOK },
     ..Provider::BASE
 };

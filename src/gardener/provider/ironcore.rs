@@ -23,7 +23,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "ironcore",
     title: "IronCore",
     api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::IRONCORE_CLOUDPROFILECONFIG),
+    config: Some(&schema::ironcore::CLOUD_PROFILE_CONFIG),
     fields: ProviderFieldNames {
         references: &["image"],
         in_region: None,

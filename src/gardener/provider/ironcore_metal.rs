@@ -12,9 +12,9 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "ironcore-metal",
     title: "IronCore Metal",
     api_version: "ironcore-metal.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::IRONCORE_METAL_CLOUDPROFILECONFIG),
+    config: Some(&schema::ironcore_metal::CLOUD_PROFILE_CONFIG),
     others: &[
-        ("WorkerConfig", &schema::IRONCORE_METAL_WORKERCONFIG),
+        ("WorkerConfig", &schema::ironcore_metal::WORKER_CONFIG),
         ("InfrastructureConfig", &OTHER_KIND),
         ("ControlPlaneConfig", &OTHER_KIND),
     ],

@@ -13,7 +13,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "kubevirt",
     title: "KubeVirt",
     api_version: "kubevirt.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::KUBEVIRT_CLOUDPROFILECONFIG),
+    config: Some(&schema::kubevirt::CLOUD_PROFILE_CONFIG),
     fields: ProviderFieldNames::for_global_images(&["sourceURL"]),
     checks: ProviderChecks {
         decoding: Decoding::Lenient,

@@ -21,7 +21,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "local",
     title: "local",
     api_version: "local.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::LOCAL_CLOUDPROFILECONFIG),
+    config: Some(&schema::local::CLOUD_PROFILE_CONFIG),
     others: &[("WorkerStatus", &worker_status::LOCAL)],
     fields: ProviderFieldNames::for_global_images(&["image"]),
     checks: ProviderChecks {

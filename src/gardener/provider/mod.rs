@@ -29,15 +29,13 @@ mod ionos;
 mod ironcore;
 mod ironcore_metal;
 mod kubevirt;
+mod legacy_only;
 mod local;
 pub(super) mod metal;
 pub(super) mod openstack;
 mod regional;
-mod value_formats;
-#[rustfmt::skip]
-pub(super) mod schema;
-mod legacy_only;
 mod stackit;
+mod value_formats;
 mod vsphere;
 mod worker_status;
 
@@ -49,7 +47,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
-use crate::base::model::schema::Type;
+use crate::base::model::schema::{Type, extensions as schema};
 use crate::gardener::capability::Vocabulary;
 use checks::{ProviderChecks, ValidatingComponent};
 use child::NamespacedProfileConfig;

@@ -17,7 +17,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "stackit",
     title: "STACKIT",
     api_version: "stackit.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::STACKIT_CLOUDPROFILECONFIG),
+    config: Some(&schema::stackit::CLOUD_PROFILE_CONFIG),
     others: &[
         ("WorkerConfig", &OTHER_KIND),
         ("InfrastructureConfig", &OTHER_KIND),
@@ -29,7 +29,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate_child: Some(|child, errors| {
         openstack::allow_only_images(
             child,
-            &schema::STACKIT_CLOUDPROFILECONFIG,
+            &schema::stackit::CLOUD_PROFILE_CONFIG,
             &[ENDPOINTS],
             errors,
         );
@@ -69,7 +69,7 @@ fn merge_endpoints(
         canonical::value_to_json(
             endpoints.tree(),
             node,
-            &schema::STACKIT_CLOUDPROFILECONFIG.field(ENDPOINTS)?.shape,
+            &schema::stackit::CLOUD_PROFILE_CONFIG.field(ENDPOINTS)?.shape,
             SerializationPurpose::Print,
         )
     });

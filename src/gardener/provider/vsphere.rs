@@ -26,7 +26,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "vsphere",
     title: "vSphere",
     api_version: "vsphere.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::VSPHERE_CLOUDPROFILECONFIG),
+    config: Some(&schema::vsphere::CLOUD_PROFILE_CONFIG),
     fields: FIELDS,
     adjust: Some(read_regional_images),
     // The schema is incomplete, so unknown fields are not reported.

@@ -46,7 +46,7 @@ pub struct CatalogIdentity<'a> {
 impl<'a> ProfileCatalog<'a> {
     #[must_use]
     pub fn new(matcher: &'a Matcher<'a, 'a>, identity: CatalogIdentity<'a>, now: Time) -> Self {
-        Self::for_release(GardenerRelease::NEWEST, matcher, identity, now)
+        Self::for_release(GardenerRelease::ASSUMED, matcher, identity, now)
     }
 
     /// Like [`Self::new`], for admission by a given Gardener release.

@@ -8,12 +8,11 @@ use crate::base::config::{Deployment, Gates};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
-use crate::base::release::Behavior;
 use crate::gardener::shoot::artifact::{ImageLookupCache, check_image_references};
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason};
-use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_shoot};
+use crate::gardener::shoot::pipeline::{AdmittedShoot, admit_with_policy};
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest};
-use crate::gardener::shoot::unmanaged::{allow_any_image_version, is_unmanaged};
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 use crate::gardener::shoot::validation::{
     Hazard, ProfileCheck, ShootEnvironment, ShootRevision, UncertainViolation, UnknownValues,
     ValidationOutcome, ValidationRequest, validate_in_environment,
@@ -85,7 +84,8 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         PreviousShoot::Identical => (Some(new), None),
         PreviousShoot::Replaced(old) => (Some(old), Some(old)),
     };
-    let mut admitted = admit_shoot(
+    let images = ImagePolicy::of(new.manifest, request.deployment.release);
+    let mut admitted = admit_with_policy(
         new.shoot,
         ShootRequest {
             profile: new.profile,
@@ -93,11 +93,8 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
             create: request.is_create,
             gates: request.gates,
         },
+        images,
     );
-    let release = request.deployment.release;
-    if is_unmanaged(new.manifest) && release.has(Behavior::UnmanagedImageVersions) {
-        allow_any_image_version(new.shoot, &mut admitted);
-    }
     let mut extension_errors = Vec::new();
     if let Some(images) = extension.images {
         extension_errors = check_image_references(&admitted, images);

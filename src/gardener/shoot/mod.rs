@@ -18,7 +18,7 @@ mod reference;
 mod rejection;
 mod request;
 mod statics;
-mod unmanaged;
+pub(crate) mod unmanaged;
 pub mod validation;
 mod webhook;
 

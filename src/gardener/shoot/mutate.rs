@@ -16,6 +16,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{ShootError, ShootErrorReason, ShootErrors};
 use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
 use crate::gardener::shoot::request::StoredShoot;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 
 /// Used when the machine type's architecture cannot be determined.
 const DEFAULT_ARCHITECTURE: &str = "amd64";
@@ -26,6 +27,7 @@ pub(super) fn apply_profile_defaults<'a>(
     shoot: &mut Shoot<'a>,
     old: Option<&StoredShoot<'a>>,
     catalog: &ProfileCatalog<'a>,
+    images: ImagePolicy,
     errors: &mut ShootErrors<'a>,
 ) -> Vec<ShootError<'a>> {
     let later = default_kubernetes_versions(shoot, catalog, errors);
@@ -42,6 +44,9 @@ pub(super) fn apply_profile_defaults<'a>(
     }
     let provider_type = *shoot.provider.provider_type;
     for (index, worker) in shoot.workers.value.iter_mut().enumerate() {
+        if !images.defaults_image_of(worker) {
+            continue;
+        }
         errors.worker = Some(index);
         let requirements = WorkerRequirements::of(worker, provider_type);
         default_pool_image(worker, requirements, old, catalog, &WORKERS.index(index), errors);

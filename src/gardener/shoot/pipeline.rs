@@ -9,6 +9,7 @@ use crate::gardener::shoot::error::{PoolSkipReason, ShootError, ShootErrorReason
 use crate::gardener::shoot::fields::WORKERS;
 use crate::gardener::shoot::request::{ProfileAvailability, ShootRequest, StoredShoot};
 use crate::gardener::shoot::statics;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 use crate::gardener::shoot::{apply_defaults, mutate, profile_switch, reference};
 
 /// A defaulted Shoot and its errors, by stage.
@@ -77,9 +78,17 @@ impl<'a> AdmittedShoot<'a> {
 /// Defaults a Shoot and validates its profile reference, versions and worker pools.
 #[must_use]
 pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> AdmittedShoot<'a> {
+    admit_with_policy(written, request, ImagePolicy::Managed)
+}
+
+pub(super) fn admit_with_policy<'a>(
+    written: &Shoot<'a>,
+    request: ShootRequest<'_, 'a>,
+    images: ImagePolicy,
+) -> AdmittedShoot<'a> {
     let mut shoot = written.clone();
     apply_defaults(&mut shoot);
-    let stored = request.old.map(|(old, profile)| default_shoot(old, profile));
+    let stored = request.old.map(|(old, profile)| default_with_policy(old, profile, images));
     let old = stored.as_ref();
     // A caller passes an exported Shoot as its own old object, which is not an update.
     let is_update = request.old.is_some_and(|(old, _)| !std::ptr::eq(old, written));
@@ -94,7 +103,7 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
     // The mutator applies no defaults after the errors above.
     let catalog = request.profile.catalog().filter(|_| mutation.list.is_empty());
     let afterwards = catalog.map_or_else(Vec::new, |catalog| {
-        mutate::apply_profile_defaults(&mut shoot, old, catalog, &mut mutation)
+        mutate::apply_profile_defaults(&mut shoot, old, catalog, images, &mut mutation)
     });
     let skipped = Some(PoolSkipReason::Mutator).filter(|_| !mutation.list.is_empty());
     let mut admitted = AdmittedShoot {
@@ -107,14 +116,15 @@ pub fn admit_shoot<'a>(written: &Shoot<'a>, request: ShootRequest<'_, 'a>) -> Ad
         unjudged: skipped,
     };
     if admitted.mutation.is_empty() {
-        let errors = validate_defaulted(&mut admitted.shoot, old, request, is_update);
+        let errors = validate_defaulted(&mut admitted.shoot, old, request, is_update, images);
         admitted.statics = errors.statics;
         admitted.admission = errors.admission;
         admitted.unjudged = errors.skipped;
         admitted.add_deferred(errors.deferred);
     } else if catalog.is_some() {
         // The mutator ends the request, so all errors in the partly defaulted Shoot are deferred.
-        let errors = validate_defaulted(&mut admitted.shoot.clone(), old, request, is_update);
+        let errors =
+            validate_defaulted(&mut admitted.shoot.clone(), old, request, is_update, images);
         admitted.unjudged = if admitted.mutation.iter().any(is_control_plane_version_error) {
             Some(PoolSkipReason::KubernetesVersion)
         } else {
@@ -142,6 +152,7 @@ fn validate_defaulted<'a>(
     old: Option<&StoredShoot<'a>>,
     request: ShootRequest<'_, 'a>,
     is_update: bool,
+    images: ImagePolicy,
 ) -> StageErrors<'a> {
     reference::synchronize_fields(shoot, old.map(|old| &old.shoot));
     let catalog = request.profile.catalog();
@@ -149,8 +160,9 @@ fn validate_defaulted<'a>(
         old,
         is_update,
         gates: request.gates,
+        images,
         // The checks that depend on the release also need the profile.
-        release: catalog.map_or(GardenerRelease::NEWEST, |catalog| catalog.release),
+        release: catalog.map_or(GardenerRelease::ASSUMED, |catalog| catalog.release),
         is_defaulted: !matches!(request.profile, ProfileAvailability::Absent { .. }),
     };
     let mut static_errors = ShootErrors::default();
@@ -164,7 +176,7 @@ fn validate_defaulted<'a>(
             &mut errors,
         );
     }
-    let context = catalog.map(|catalog| admission::AdmissionContext { catalog, old });
+    let context = catalog.map(|catalog| admission::AdmissionContext { catalog, old, images });
     let skipped = match context {
         _ if !errors.list.is_empty() => Some(PoolSkipReason::Move),
         Some(context) => admission::validate(shoot, context, &mut errors).err(),
@@ -232,12 +244,20 @@ pub fn default_shoot<'a>(
     written: &Shoot<'a>,
     profile: ProfileAvailability<'_, 'a>,
 ) -> StoredShoot<'a> {
+    default_with_policy(written, profile, ImagePolicy::Managed)
+}
+
+fn default_with_policy<'a>(
+    written: &Shoot<'a>,
+    profile: ProfileAvailability<'_, 'a>,
+    images: ImagePolicy,
+) -> StoredShoot<'a> {
     let mut shoot = written.clone();
     apply_defaults(&mut shoot);
     let mut errors = ShootErrors::default();
     reference::check_resolvable(&shoot, false, &mut errors);
     if let ProfileAvailability::Offer(catalog) = profile {
-        mutate::apply_profile_defaults(&mut shoot, None, catalog, &mut errors);
+        mutate::apply_profile_defaults(&mut shoot, None, catalog, images, &mut errors);
     }
     reference::synchronize_fields(&mut shoot, None);
     let admitted = errors.list.is_empty() && !matches!(profile, ProfileAvailability::Absent { .. });

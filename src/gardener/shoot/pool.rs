@@ -9,6 +9,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{ShootError, ShootErrors};
 use crate::gardener::shoot::fields::WORKERS;
 use crate::gardener::shoot::request::StoredShoot;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 
 /// A worker pool with its effective kubelet settings.
 #[derive(Clone, Copy, Debug)]
@@ -89,7 +90,7 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
             worker: self.worker,
             old: unchanged.then_some(self.worker),
             kubelet: self.kubelet,
-            context: AdmissionContext { catalog, old },
+            context: AdmissionContext { catalog, old, images: ImagePolicy::Managed },
         };
         pool.validate(&WORKERS, &mut errors);
         errors.list

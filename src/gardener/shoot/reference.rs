@@ -59,7 +59,7 @@ pub(super) fn synchronize_fields<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'
         };
         if !is_cloud_profile(&profile) {
             shoot.cloud_profile_name.value = None;
-        } else if below(33) || by_name.is_some_and(|name| name != *profile.name) {
+        } else if below(33) || name.is_some_and(|name| name != *profile.name) {
             shoot.cloud_profile_name = Spanned::new(Some(*profile.name), by_name.span);
         }
     } else if by_name.is_some() && old.is_some_and(|old| *old.cloud_profile_name == *by_name) {
@@ -74,8 +74,8 @@ pub(super) fn synchronize_fields<'a>(shoot: &mut Shoot<'a>, old: Option<&Shoot<'
 
 /// Static validation of the reference. On update, the API server reports each error twice.
 pub(super) fn validate<'a>(shoot: &Shoot<'a>, update: bool, errors: &mut ShootErrors<'a>) {
-    let by_name =
-        read_if_set(shoot.cloud_profile_name).filter(|_| major_minor(shoot) >= Some((1, 34)));
+    let by_name = read_if_set(shoot.cloud_profile_name)
+        .filter(|name| !name.is_empty() && major_minor(shoot) >= Some((1, 34)));
     for _ in 0..=usize::from(update) {
         if shoot.profile().is_none_or(|profile| profile.name.is_empty()) {
             let span = shoot

@@ -14,6 +14,7 @@ use crate::gardener::shoot::decision::AdmissionDecision;
 use crate::gardener::shoot::error::{
     ImageCause, MachineTypeCause, ShootError, ShootErrorReason, ShootErrors,
 };
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 use crate::gardener::shoot::validation::{
     MAINTENANCE_OPERATION, ValidationPhase, Violation, ViolationKind,
 };
@@ -106,7 +107,7 @@ pub(crate) fn find_unavailable_entries<'a>(
     shoot: &Shoot<'a>,
     catalog: &ProfileCatalog<'a>,
 ) -> Vec<Rejection<'a>> {
-    let context = AdmissionContext { catalog, old: None };
+    let context = AdmissionContext { catalog, old: None, images: ImagePolicy::Managed };
     let mut errors = ShootErrors::default();
     if admission::validate(shoot, context, &mut errors).is_err() {
         admission::validate_pools(shoot, context, &mut errors);

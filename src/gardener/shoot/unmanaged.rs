@@ -2,44 +2,58 @@
 //! choose their image versions either.
 
 use crate::base::model::cursor::Cursor;
-use crate::base::model::shoot::Shoot;
-use crate::gardener::matching::DefaultFault;
-use crate::gardener::shoot::error::{MissingShootField, ShootError, ShootErrorReason};
-use crate::gardener::shoot::pipeline::AdmittedShoot;
+use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
+use crate::base::release::{Behavior, GardenerRelease};
 
-pub(super) fn is_unmanaged(manifest: Cursor<'_>) -> bool {
-    let spec = manifest.field("spec");
-    let has_control_plane = || {
-        let pools = spec.field("provider").field("workers");
-        pools.list(|pool| pool.field("controlPlane").is_set()).contains(&true)
-    };
-    !spec.field("credentialsBindingName").is_set()
-        && !spec.field("secretBindingName").is_set()
-        && has_control_plane()
+/// How Gardener treats the machine images of a Shoot's pools.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ImagePolicy {
+    /// They are defaulted from the profile, validated against it, and maintained.
+    Managed,
+    /// Only an omitted image is defaulted.
+    Unchecked,
+    AsWritten,
 }
 
-/// Drops the errors about an image version that `written` omits or lowers.
-pub(super) fn allow_any_image_version(written: &Shoot<'_>, admitted: &mut AdmittedShoot<'_>) {
-    let omits_version = |error: &ShootError<'_>| {
-        let pool = error.worker.and_then(|index| written.workers.get(index));
-        pool.and_then(|pool| pool.image)
-            .is_some_and(|image| image.version.unwrap_or_default().is_empty())
-    };
-    let applies = |error: &ShootError<'_>| match error.reason {
-        ShootErrorReason::ImageStep { .. } => false,
-        ShootErrorReason::NoImage(DefaultFault::NoSuchImage) => true,
-        ShootErrorReason::NoImage(_)
-        | ShootErrorReason::Missing(MissingShootField::ImageVersion)
-        | ShootErrorReason::ImageStepUnreadable { .. }
-        | ShootErrorReason::UnknownImage { known: true, .. } => !omits_version(error),
-        _ => true,
-    };
-    admitted.mutation.retain(applies);
-    admitted.statics.retain(applies);
-    admitted.admission.retain(applies);
-    admitted.afterwards.retain(applies);
-    if admitted.mutation.is_empty() && admitted.statics.is_empty() && admitted.admission.is_empty()
-    {
-        admitted.admission = std::mem::take(&mut admitted.afterwards);
+impl ImagePolicy {
+    pub(crate) fn of(manifest: Cursor<'_>, release: GardenerRelease) -> Self {
+        if !is_unmanaged(manifest) || !release.has(Behavior::UnmanagedImageVersions) {
+            Self::Managed
+        } else if release.has(Behavior::UnmanagedUpdateStrategy) {
+            Self::AsWritten
+        } else {
+            Self::Unchecked
+        }
     }
+
+    pub(crate) fn is_managed(self) -> bool {
+        self == Self::Managed
+    }
+
+    pub(crate) fn defaults_image_of(self, worker: &Worker<'_>) -> bool {
+        self.is_managed() || self == Self::Unchecked && worker.image.is_none()
+    }
+}
+
+pub(crate) fn is_self_hosted(manifest: Cursor<'_>) -> bool {
+    let pools = manifest.field("spec").field("provider").field("workers");
+    pools.list(|pool| pool.field("controlPlane").is_set()).contains(&true)
+}
+
+pub(crate) fn is_unmanaged(manifest: Cursor<'_>) -> bool {
+    let spec = manifest.field("spec");
+    !spec.field("credentialsBindingName").is_set()
+        && !spec.field("secretBindingName").is_set()
+        && is_self_hosted(manifest)
+}
+
+/// Reads a Shoot, with the one default that depends on fields which the typed Shoot lacks.
+pub(crate) fn read_shoot(manifest: Cursor<'_>, release: GardenerRelease) -> Shoot<'_> {
+    let mut shoot = Shoot::read(manifest);
+    if is_unmanaged(manifest) && release.has(Behavior::UnmanagedUpdateStrategy) {
+        for worker in &mut shoot.workers.value {
+            worker.update_strategy.value.get_or_insert(UpdateStrategy::AutoInPlace.as_str());
+        }
+    }
+    shoot
 }

@@ -150,13 +150,13 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
 /// Returns the description of a field.
 #[must_use]
 pub fn description(api_type: &Type, field: &str) -> Option<&'static str> {
-    descriptions::describe_field(api_type.name, field)
+    descriptions::describe_field(api_type, field)
 }
 
 /// Returns the allowed values of an enumerated field.
 #[must_use]
 pub fn values(api_type: &Type, field: &str) -> &'static [&'static str] {
-    descriptions::allowed_values(api_type.name, field).unwrap_or_default()
+    descriptions::allowed_values(api_type, field).unwrap_or_default()
 }
 
 /// The namespace of a type name. Different providers reuse the same names.
@@ -311,7 +311,7 @@ impl SchemaBuilder {
             self.definitions.insert(name.clone(), Json::Null);
             let fields = api_type.fields.iter().map(|field| {
                 let mut schema = self.shape(owner, &field.shape);
-                if let Some(values) = descriptions::allowed_values(api_type.name, field.name) {
+                if let Some(values) = descriptions::allowed_values(api_type, field.name) {
                     // The enum only drives completion. Decoding accepts other values, and `cpcap
                     // lint` reports them.
                     let suggest = |schema: &Json| json!({"anyOf": [{"enum": values}, schema]});
@@ -323,7 +323,7 @@ impl SchemaBuilder {
                         _ => schema = suggest(&schema),
                     }
                 }
-                if let Some(text) = descriptions::describe_field(api_type.name, field.name) {
+                if let Some(text) = descriptions::describe_field(api_type, field.name) {
                     schema["description"] = json!(text);
                 }
                 (field.name.to_owned(), schema)
@@ -408,9 +408,7 @@ pub use self::provider_config_type as part;
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, names, root_kinds,
-    };
+    use super::{SchemaBuilder, TypeNamespace, config_kinds, descriptions, find, names};
     use crate::base::model::schema::{Shape, Type, root};
 
     /// Collects all reachable types, skipping `status` and `metadata`.
@@ -445,29 +443,12 @@ mod tests {
         }
         let fields = types
             .iter()
-            .flat_map(|api_type| api_type.fields.iter().map(|field| (api_type.name, field.name)));
+            .flat_map(|api_type| api_type.fields.iter().map(|field| (*api_type, field.name)));
         let silent: Vec<_> = fields
-            .filter(|(type_name, field)| descriptions::describe_field(type_name, field).is_none())
+            .filter(|(api_type, field)| descriptions::describe_field(api_type, field).is_none())
+            .map(|(api_type, field)| (api_type.name, field))
             .collect();
         assert!(silent.is_empty(), "{silent:?}");
-    }
-
-    #[test]
-    fn every_description_has_its_field() {
-        let mut types = Vec::new();
-        root_kinds().for_each(|kind| below(root(kind).expect("a kind"), &mut types));
-        types.extend(
-            ["metadata", "status"]
-                .iter()
-                .filter_map(|name| root("CloudProfile").and_then(|api_type| api_type.at(&[name]))),
-        );
-        config_kinds().for_each(|config| below(config.api_type().expect("a type"), &mut types));
-        for (type_name, field) in descriptions::described_fields() {
-            let found = types.iter().any(|known| {
-                (known.name == type_name || type_name == "*") && known.field(field).is_some()
-            });
-            assert!(found, "no type {type_name} has a field {field}");
-        }
     }
 
     /// Types with the same name collapse into one definition.

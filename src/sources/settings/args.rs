@@ -72,7 +72,7 @@ pub(crate) struct ReleaseArgs {
     /// Gardener version to validate against.
     ///
     /// Determines the API fields, validation, default feature gates and supported Kubernetes
-    /// versions. [default: 1.150, and what later releases accept]
+    /// versions. [default: what 1.150 or a later release accepts]
     #[arg(long, value_name = "VERSION", help_heading = "Server")]
     pub gardener_version: Option<GardenerRelease>,
 }

@@ -61,6 +61,16 @@ pub(crate) fn configure_server(
             chosen.extend(enabled.map(|enabled| (name, enabled)));
         }
     }
+    for gate in SHOOT_FEATURE_GATES.iter().filter(|gate| gate.is_locked(release)) {
+        let name = gate.name;
+        let value = gate.is_on_by_default(release);
+        if chosen.contains(&(name, !value)) {
+            warnings.push(format!(
+                "ignoring feature gate {name}: Gardener {release} locks it to {value}"
+            ));
+            chosen.push((name, value));
+        }
+    }
     let gates =
         Gates::chosen(Some(release.minor()), chosen.iter().copied()).map_err(CliError::Config)?;
     sources.set_release(release);

@@ -85,7 +85,12 @@ pub fn cases(name: &str) -> Vec<Value> {
 
 /// The cases of a checked-in recording of changes to repositories, such as `deployers/flux`.
 pub fn repository_cases(name: &str) -> Vec<Value> {
-    let texts = texts_in(&super::root().join("testdata/conformance"), name);
+    read_lines(&super::root().join("testdata/conformance"), name)
+}
+
+/// The JSON lines of a recording in any directory.
+pub fn read_lines(directory: &Path, name: &str) -> Vec<Value> {
+    let texts = texts_in(directory, name);
     let lines = texts.iter().flat_map(|(_, text)| text.lines());
     lines.map(|line| serde_json::from_str(line).unwrap()).collect()
 }

@@ -648,6 +648,7 @@ fn help_for_an_inherited_lifecycle_is_actionable_in_the_child() {
     let found = findings(
         &dir,
         &[
+            "--gardener-version=1.154",
             "--feature-gate",
             "VersionClassificationLifecycle=true",
             "--with",

@@ -54,16 +54,25 @@ fn each_field_is_known_on_one_side_of_its_release() {
             assert_eq!(findings.len(), 1, "{path}");
             assert_eq!(findings[0]["field"], path.replace("[]", "[0]"));
             let message = findings[0]["message"].as_str().unwrap();
-            assert!(message.contains(&format!("Gardener 1.{minor}")), "{message}");
+            let release = if change.release.is_newer_than_known() {
+                format!("release after {}", GardenerRelease::NEWEST)
+            } else {
+                format!("Gardener 1.{minor}")
+            };
+            assert!(message.contains(&release), "{message}");
         }
     }
 }
 
 #[test]
 fn kubernetes_support_changes_with_the_release() {
-    for (kubernetes, supported, unsupported) in
-        [("1.35.0", 136, 135), ("1.30.9", 140, 141), ("1.31", 141, 142), ("1.36.1", 145, 144)]
-    {
+    for (kubernetes, supported, unsupported) in [
+        ("1.35.0", 136, 135),
+        ("1.30.9", 140, 141),
+        ("1.31", 141, 142),
+        ("1.36.1", 145, 144),
+        ("1.32.7", 153, 154),
+    ] {
         let shoot = manifest("Shoot", "spec.kubernetes.version", json!(kubernetes));
         let counts = [supported, unsupported]
             .map(|minor| lint(&shoot, minor, "lifecycle/unsupported-kubernetes").len());
@@ -127,7 +136,12 @@ fn the_reference_shows_the_table() {
         };
         let releases: Vec<String> =
             [change.release].iter().chain(change.backports).map(ToString::to_string).collect();
-        writeln!(expected, "| {} | {description} |", releases.join(", ")).unwrap();
+        let label = if change.release.is_newer_than_known() {
+            format!("After {}", GardenerRelease::NEWEST)
+        } else {
+            releases.join(", ")
+        };
+        writeln!(expected, "| {label} | {description} |").unwrap();
     }
     golden(path, &expected);
 }

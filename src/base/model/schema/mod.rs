@@ -1,10 +1,12 @@
-//! Field tables for the API types, generated from `testdata/schema.json`.
+//! The fields of all API types, for decoding, editors and the JSON Schemas.
 
+#[macro_use]
+mod definition;
+pub(crate) mod extensions;
+mod gardener;
 mod preview;
-#[rustfmt::skip]
-mod table;
 
-pub use table::ROOTS;
+pub use gardener::ROOTS;
 
 use crate::base::short_strings::strings_equal;
 
@@ -66,6 +68,17 @@ impl Type {
     #[must_use]
     pub fn field(&self, name: &str) -> Option<&'static Field> {
         self.fields.iter().find(|field| strings_equal(field.name, name))
+    }
+
+    pub(crate) fn documentation(
+        &self,
+        name: &str,
+    ) -> Option<&'static definition::FieldDocumentation> {
+        let documented = gardener::TYPES
+            .iter()
+            .chain(extensions::ALL.iter().flat_map(|schema| schema.types))
+            .find(|documented| std::ptr::eq(documented.api_type, self))?;
+        documented.fields.get(self.fields.iter().position(|field| field.name == name)?)
     }
 
     /// The field of that name that the type has in a preview only.

@@ -1,6 +1,9 @@
 use std::collections::HashMap;
 
-use crate::base::finding::ErrorType;
+use super::users;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use crate::base::finding::{ErrorType, Finding};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::check::rules::walk::VersionOwner;
@@ -56,4 +59,35 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             ),
         );
     });
+}
+
+/// Reports the versions in use that an update of a NamespacedCloudProfile makes unavailable.
+pub(crate) fn report_users<'a>(
+    child: &'a DecodedObject<'a>,
+    conflicts: &[UsageConflict<'a>],
+    out: &mut Vec<Finding>,
+) {
+    for group in users::group_by_entry(conflicts) {
+        let Some(first) = group.first() else { continue };
+        let (owner, version, path) = match first.what {
+            ConflictingChange::KubernetesVersion(version) => {
+                (VersionOwner::Kubernetes, version, "spec.kubernetes.versions")
+            }
+            ConflictingChange::ImageVersion { image, version } => {
+                (VersionOwner::Image(image), version, "spec.machineImages")
+            }
+            _ => continue,
+        };
+        // After an override is removed, the lifecycle is in the parent's file.
+        let span = if first.at.is_elsewhere() { child.name_at().span } else { first.at };
+        let message = format!(
+            "{} cannot become unavailable, because it is used by {}",
+            owner.version(version),
+            users::format_users(&group)
+        );
+        let report = FindingBuilder::new(span, path, message)
+            .value(version)
+            .help("keep a `lifecycle` whose first stage has already started");
+        RULE.reporter_of(child, out).report(users::label_references(report, &group, "used here"));
+    }
 }

@@ -17,7 +17,7 @@ pub(crate) mod landscape_mismatch;
 mod limit_below_nodes;
 pub(super) mod lowered_node_limit;
 pub(super) mod machine_type_in_use;
-mod made_unavailable;
+pub(crate) mod made_unavailable;
 mod pool_version_in_use;
 pub(crate) mod populated_field;
 pub(crate) mod rejected_on_reapply;

@@ -45,7 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .also(version.lifecycle.span, "`lifecycle` is set here")
             .help(if version.lifecycle.span.is_elsewhere() && !span.is_elsewhere() {
                 "remove this override: the version's expiration is set by its `lifecycle`, \
-                     which only the parent can change"
+                     which only the parent can change in this Gardener release"
             } else {
                 "either remove `lifecycle`, or remove `classification` and `expirationDate`"
             }),

@@ -67,15 +67,14 @@ fn report_unsupported(
 ) -> Option<FindingBuilder> {
     let minor = parse_minor(*version)?;
     let supported = release.kubernetes_minors()?;
-    // The assumed release stands for several, so name the one that comes closest.
+    // The assumed release stands for several, so name the newest one.
     let release = match release {
         _ if supported.contains(&minor) => return None,
-        GardenerRelease::ASSUMED if minor < *supported.start() => GardenerRelease::NEWEST,
-        GardenerRelease::ASSUMED => GardenerRelease::LAST_DESCRIBED,
+        GardenerRelease::ASSUMED => GardenerRelease::NEWEST,
         selected => selected,
     };
     let (oldest, newest) = release.kubernetes_minors()?.into_inner();
-    let message = if !release.is_newer_than_described() {
+    let message = if !release.is_newer_than_known() {
         format!(
             "Gardener {release} cannot run Kubernetes 1.{minor}: that release supports 1.{oldest} \
              to 1.{newest}"

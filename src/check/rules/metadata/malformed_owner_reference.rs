@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::check::rules::metadata::report_twice_on_update;
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, paths};
@@ -15,7 +16,9 @@ rule!(
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let owners = paths::METADATA.field("ownerReferences");
     let mut controller: Option<Span> = None;
-    for owner in view.item.object.meta.more().owner_references.iter() {
+    let is_indexed = view.item.release().has(Behavior::IndexedOwnerReferences);
+    for (index, owner) in view.item.object.meta.more().owner_references.iter().enumerate() {
+        let path = if is_indexed { owners.index(index) } else { owners };
         let parts = [
             ("apiVersion", owner.api_version, has_version(*owner.api_version), "has no version"),
             ("kind", owner.kind, !owner.kind.is_empty(), "is empty"),
@@ -26,10 +29,14 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             if !is_valid {
                 let report = FindingBuilder::new(
                     part.span,
-                    owners.field(field),
+                    path.field(field),
                     format!("the owner reference's `{field}` {fault}"),
                 )
-                .error(ErrorType::Invalid)
+                .error(if is_indexed && part.is_empty() {
+                    ErrorType::Required
+                } else {
+                    ErrorType::Invalid
+                })
                 .value(*part)
                 .help(
                     "remove the reference, or set `apiVersion`, `kind`, `name` and `uid`. Owner \
@@ -41,7 +48,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if *owner.api_version == "v1" && *owner.kind == "Event" {
             let report = FindingBuilder::new(
                 owner.kind.span,
-                owners,
+                path,
                 "an Event cannot own an object: Events expire within hours, which would delete \
                  the object too",
             )

@@ -3,7 +3,9 @@ use super::kubernetes::KubernetesOverrideErrorKind;
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::{Spanned, TimestampField};
+use crate::base::release::Behavior;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
+use crate::gardener::merge::find_expiration;
 
 rule!(
     "namespaced/expired-override",
@@ -32,22 +34,26 @@ fn report<K>(
     status: Spanned<TimestampField>,
 ) -> FindingBuilder {
     let version = rejected.version;
+    let release = view.own.item.release();
+    let date = find_expiration(version, release).unwrap_or(version.expiration_date);
+    let has_lifecycle = !version.stages().is_empty() && release.has(Behavior::LifecycleOverrides);
+    let field = if has_lifecycle { "lifecycle" } else { "expirationDate" };
     let format_date = |date: TimestampField| {
         date.time().map_or_else(|| "no date".to_owned(), |time| time.to_string())
     };
     let report = FindingBuilder::new(
-        version.expiration_date.span,
-        rejected.path.field("expirationDate"),
+        date.span,
+        rejected.path.field(field),
         format!(
             "the expiration date of {} changes from {} to {}, but a new date must be in the \
              future (the current time is {})",
             rejected.owner.version(*version.version),
             format_date(*status),
-            format_date(*version.expiration_date),
+            format_date(*date),
             view.own.settings.now,
         ),
     )
-    .value(format_date(*version.expiration_date))
+    .value(format_date(*date))
     .help("set a future date, or keep the current one");
     let label = "the expiration date before this change";
     match view.own.old {

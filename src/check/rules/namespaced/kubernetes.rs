@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
+use crate::gardener::merge::{find_replaced_expiration, is_complete_override};
 
 use super::view::MergeResults;
 use crate::base::model::cursor::TimestampField;
@@ -38,24 +39,25 @@ pub(super) fn validate_versions(
 ) -> impl Iterator<Item = KubernetesOverrideError> {
     let known: HashSet<&str> =
         family.parent.profile.kubernetes_versions.iter().map(|version| *version.version).collect();
-    let status: Option<BTreeMap<&str, Spanned<TimestampField>>> = family.old.as_ref().map(|old| {
+    let release = family.parent.item.release();
+    let status: Option<BTreeMap<&str, _>> = family.old.as_ref().map(|old| {
         old.merged
             .profile
             .kubernetes_versions
             .iter()
-            .map(|version| (*version.version, version.expiration_date))
+            .map(|version| (*version.version, version))
             .collect()
     });
     family.new.uniform.kubernetes_versions.iter().enumerate().filter_map(move |(index, version)| {
         let kind = if !known.contains(*version.version) {
             KubernetesOverrideErrorKind::Unknown
-        } else if !version.expiration_date.is_set() {
+        } else if !is_complete_override(version, release) {
             KubernetesOverrideErrorKind::NoExpirationDate
         } else {
-            let status = *status.as_ref()?.get(*version.version)?;
+            let stored = status.as_ref()?.get(*version.version)?;
+            let status = find_replaced_expiration(stored, version, release)?;
             let expired = version.classification_at(now) == Classification::Expired;
-            (expired && *status != *version.expiration_date)
-                .then_some(KubernetesOverrideErrorKind::Expired { status })?
+            expired.then_some(KubernetesOverrideErrorKind::Expired { status })?
         };
         Some(KubernetesOverrideError { index, kind })
     })

@@ -2,6 +2,7 @@ use super::admission::RejectedVersion;
 use super::kubernetes::KubernetesOverrideErrorKind;
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
+use crate::base::release::Behavior;
 use crate::check::rules::{AdmissionView, FindingBuilder, Reporter};
 
 rule!(
@@ -9,7 +10,7 @@ rule!(
     Admission,
     Error,
     Admission(check),
-    "An override of a parent version has no `expirationDate`."
+    "An override of a parent version has no `expirationDate` or `lifecycle`."
 );
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -27,8 +28,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
 
 fn report<K>(rejected: RejectedVersion<'_, K>) -> FindingBuilder {
     let version = rejected.version;
-    let lifecycle =
-        if version.stages().is_empty() { "" } else { " (`lifecycle` cannot be used instead)" };
+    let lifecycle = if version.stages().is_empty() {
+        String::new()
+    } else {
+        format!(" (overriding `lifecycle` {})", Behavior::LifecycleOverrides.requirement())
+    };
     FindingBuilder::new(
         version.version.span,
         rejected.path.field("expirationDate"),

@@ -8,8 +8,9 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{Capability, MachineImageVersion};
 use crate::base::model::schema;
+use crate::base::release::Behavior;
 
-/// The fields other than the expiration date in which two versions differ: the stored one and the
+/// The immutable fields in which two versions differ: the stored one and the
 /// new one, both in the format of the parent. Absent and empty lists differ. Architectures that
 /// follow from flavors have no order.
 pub(super) fn find_changed_fields(
@@ -47,8 +48,13 @@ pub(super) fn find_changed_fields(
             normalize_architectures(&mut new_map, new.1);
         }
     }
+    let mutable: &[&str] = if new.0.release().has(Behavior::LifecycleOverrides) {
+        &["expirationDate", "lifecycle"]
+    } else {
+        &["expirationDate"]
+    };
     let names =
-        version_type.fields.iter().map(|field| field.name).filter(|name| *name != "expirationDate");
+        version_type.fields.iter().map(|field| field.name).filter(|name| !mutable.contains(name));
     names.filter(|name| old_map.get(*name) != new_map.get(*name)).collect()
 }
 

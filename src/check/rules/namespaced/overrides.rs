@@ -6,8 +6,10 @@ use std::collections::BTreeMap;
 use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
 use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::lifecycle::Classification;
+use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 use crate::check::rules::ImageAddition;
+use crate::gardener::merge::{find_replaced_expiration, is_complete_override};
 
 use super::override_diff;
 use super::view::{MergeResults, NamespacedView};
@@ -84,6 +86,7 @@ pub(super) fn validate_overrides<'a>(
     family: &MergeResults<'a>,
 ) -> Vec<ImageOverrideError<'a>> {
     let parent = index_images(&family.parent.profile.machine_images);
+    let release = own.item.release();
     let none = Vec::new();
     let old = family.old.as_ref();
     let stored = index_images(old.map_or(&none, |old| &old.uniform.machine_images.value));
@@ -126,16 +129,16 @@ pub(super) fn validate_overrides<'a>(
                         fault(version_index, ImageOverrideErrorKind::Changed { fields, old });
                     }
                 }
-                _ => validate_new_override(version)
+                _ => validate_new_override(version, release)
                     .into_iter()
                     .for_each(|kind| fault(version_index, kind)),
             }
             let status = status.get(*image.name).and_then(|(_, versions)| versions.get(name));
             if let Some(status) = status
                 && version.expirable.classification_at(own.settings.now) == Classification::Expired
-                && *status.expirable.expiration_date != *version.expirable.expiration_date
+                && let Some(status) =
+                    find_replaced_expiration(&status.expirable, &version.expirable, release)
             {
-                let status = status.expirable.expiration_date;
                 fault(version_index, ImageOverrideErrorKind::Expired { status });
             }
         }
@@ -143,8 +146,11 @@ pub(super) fn validate_overrides<'a>(
     faults
 }
 
-/// Validates a new override, which must set the expiration date and nothing else.
-fn validate_new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOverrideErrorKind<'a>> {
+/// Validates a new override, which must set the expiration date or lifecycle and nothing else.
+fn validate_new_override<'a>(
+    version: &MachineImageVersion<'_>,
+    release: GardenerRelease,
+) -> Vec<ImageOverrideErrorKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
         text.is_some_and(|text| !text.is_empty()).then_some(text.span)
     };
@@ -168,7 +174,7 @@ fn validate_new_override<'a>(version: &MachineImageVersion<'_>) -> Vec<ImageOver
         field("kubeletVersionConstraint", constraint, false),
         field("inPlaceUpdates", in_place, false),
     ];
-    let date = (!version.expirable.expiration_date.is_set())
+    let date = (!is_complete_override(&version.expirable, release))
         .then_some(ImageOverrideErrorKind::NoExpirationDate);
     fields.into_iter().flatten().chain(date).collect()
 }

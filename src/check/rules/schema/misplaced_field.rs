@@ -1,5 +1,4 @@
 use crate::base::model::shape::ShapeKind;
-use crate::base::release::GardenerRelease;
 use crate::check::rules::schema::location::enclosing_objects;
 use crate::check::rules::schema::lookup::{self, CorrectLocation};
 use crate::check::rules::schema::{
@@ -67,7 +66,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ),
         };
         let workaround = workaround.map(|workaround| {
-            format!("{workaround} (cpcap knows Gardener up to {})", GardenerRelease::LAST_DESCRIBED)
+            format!("{workaround} (checked against {})", super::describe_decoder(view, problem))
         });
         let report = FindingBuilder::new(problem.span, &problem.field, message)
             .value(name)

@@ -148,13 +148,21 @@ fn describe_consequence(
 
 /// Explains how to get an unknown field accepted, unless it is evidently a mistake.
 fn describe_workaround(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<String> {
+    let field = find_section(view, problem)?.to_unknown_field(problem)?;
+    view.item.field_classifier().describe_workaround(&field)
+}
+
+/// Names the component that decodes a field, with the version that cpcap knows.
+fn describe_decoder(view: &ObjectView<'_>, problem: &ShapeProblem) -> String {
+    find_section(view, problem).map(|section| section.describe_version()).unwrap_or_default()
+}
+
+fn find_section(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<DecodedSection> {
     let is_in_config = problem.field.after(["spec", "providerConfig"]).is_some();
-    let section = match view.part.filter(|_| is_in_config) {
+    match view.part.filter(|_| is_in_config) {
         Some(part) => part.decoded_section(),
         None => DecodedSection::whole_object(view.item.object.kind),
-    };
-    let field = section?.to_unknown_field(problem)?;
-    view.item.field_classifier().describe_workaround(&field)
+    }
 }
 
 /// Whether a path is that of `capabilities` in a flavor.

@@ -5,7 +5,6 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
-use crate::base::release::GardenerRelease;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::check::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::check::rules::schema::lookup::{self, find_field_paths};
@@ -88,7 +87,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 /// Warns about the unknown fields that the garden may have.
 fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let (item, classifier) = (view.item, view.item.field_classifier());
-    let may_have_any = classifier.evidence.has_base() || classifier.release.is_newer_than_known();
+    let may_have_any =
+        classifier.evidence.has_base() || classifier.release.is_newer_than_snapshots();
     if !may_have_any || item.source.is_stored() {
         return;
     }
@@ -97,8 +97,8 @@ fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>)
             continue;
         }
         let reason = match (field.section.extension, standing) {
-            (Some(extension), _) => {
-                format!("your version of the {extension} extension may have it")
+            (Some(_), _) => {
+                format!("it may be newer than {}", field.section.describe_version())
             }
             (None, FieldStanding::MaybeNewer) => {
                 format!("it may be new in Gardener {}", item.release())
@@ -155,7 +155,7 @@ fn report(
     };
     let workaround = describe_workaround(view, problem);
     let release = match workaround {
-        Some(_) => format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED),
+        Some(_) => format!(" as of {}", super::describe_decoder(view, problem)),
         None => String::new(),
     };
     let with_workaround =

@@ -201,7 +201,7 @@ fn complete_providers() -> Vec<CompletionCandidate> {
 }
 
 fn complete_gardener_versions() -> Vec<CompletionCandidate> {
-    let newest = GardenerRelease::LAST_DESCRIBED.minor();
+    let newest = GardenerRelease::NEWEST.minor();
     let oldest = GATES.iter().map(|gate| gate.exists_from).min().unwrap_or(newest);
     (oldest..=newest).rev().map(|minor| build_candidate(format!("1.{minor}"), "")).collect()
 }

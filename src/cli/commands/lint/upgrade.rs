@@ -55,9 +55,10 @@ fn configure_target(
     io: &mut Io<'_>,
 ) -> CliResult<(Sources, Settings)> {
     let current = loaded.sources.deployment().release;
-    if target.minor() < current.minor() {
+    let earliest = current.earliest();
+    if target.minor() < earliest.minor() {
         return Err(CliError::usage(format!(
-            "--target-gardener {target} is older than the current release {current}; set that with --gardener-version"
+            "--target-gardener {target} is older than the current release {earliest}; set that with --gardener-version"
         )));
     }
     let (mut flags, mut sources) = (args.settings.gates.clone(), loaded.sources.clone());

@@ -19,7 +19,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "metal",
     title: "metal-stack",
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::METAL_CLOUDPROFILECONFIG),
+    config: Some(&schema::metal::CLOUD_PROFILE_CONFIG),
     checks: ProviderChecks { update: Some(validate_update), ..ProviderChecks::WEBHOOK },
     validate,
     shoots: Some(shoots::validate_shoot),

@@ -44,9 +44,9 @@ pub(crate) static PROVIDER: Provider = Provider {
     name: "openstack",
     title: "OpenStack",
     api_version: "openstack.provider.extensions.gardener.cloud/v1alpha1",
-    config: Some(&schema::OPENSTACK_CLOUDPROFILECONFIG),
+    config: Some(&schema::openstack::CLOUD_PROFILE_CONFIG),
     others: &[
-        ("WorkerConfig", &schema::OPENSTACK_WORKERCONFIG),
+        ("WorkerConfig", &schema::openstack::WORKER_CONFIG),
         ("WorkerStatus", &worker_status::OPENSTACK),
         ("InfrastructureConfig", &OTHER_KIND),
         ("InfrastructureStatus", &OTHER_KIND),
@@ -55,7 +55,7 @@ pub(crate) static PROVIDER: Provider = Provider {
     fields: FIELDS,
     validate,
     validate_child: Some(|child, errors| {
-        allow_only_images(child, &schema::OPENSTACK_CLOUDPROFILECONFIG, &[], errors);
+        allow_only_images(child, &schema::openstack::CLOUD_PROFILE_CONFIG, &[], errors);
         REGIONAL.validate_child(child, errors);
     }),
     merge: VersionMergeStrategy::ByVersion,

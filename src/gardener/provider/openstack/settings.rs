@@ -9,7 +9,9 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::pem;
 use crate::gardener::provider::PROVIDER_CONFIG;
-use crate::gardener::provider::fault::{MissingProviderField, ValueFormat, WebhookErrors};
+use crate::gardener::provider::fault::{
+    MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
+};
 use crate::gardener::provider::openstack::constraints::forbid_empty;
 
 static KEYSTONES: Path<'static> = PROVIDER_CONFIG.field("keyStoneURLs");
@@ -61,6 +63,7 @@ pub(crate) fn validate_settings<'t>(config: Cursor<'t>, errors: &mut WebhookErro
             errors.add_malformed(&path.index(index), *address, ValueFormat::Ip);
         }
     }
+    validate_storage_classes(config, errors);
     forbid_empty(config, "dhcpDomain", &PROVIDER_CONFIG, errors);
     let path = PROVIDER_CONFIG.field("serverGroupPolicies");
     let policies = config.field("serverGroupPolicies").list(Cursor::string);
@@ -68,6 +71,31 @@ pub(crate) fn validate_settings<'t>(config: Cursor<'t>, errors: &mut WebhookErro
         if policy.is_empty() {
             let missing = MissingProviderField::Name("server group policy");
             errors.add_missing(&path.index(index), policy.span, missing);
+        }
+    }
+}
+
+fn validate_storage_classes<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
+    let classes = config.field("storageClasses").list(|class| class.field("regions"));
+    let path = PROVIDER_CONFIG.field("storageClasses");
+    for (index, regions) in classes.iter().enumerate() {
+        let path = path.index(index);
+        let path = path.field("regions");
+        let mut seen = BTreeMap::new();
+        for (index, region) in regions.list(|region| region).iter().enumerate() {
+            let path = path.index(index);
+            errors.require_string(&path, *region, "name");
+            let name = region.field("name").string();
+            if !name.is_empty() {
+                errors.require_unique(&path.field("name"), name, *name, &mut seen);
+            }
+            let parameters = region.field("parameters");
+            if *region.field("unavailable").boolean() == Some(true)
+                && !parameters.string_map().is_empty()
+            {
+                let kind = WebhookErrorKind::Exclusive { fields: &["unavailable", "parameters"] };
+                errors.add(&path.field("parameters"), parameters.at(), kind);
+            }
         }
     }
 }

@@ -230,7 +230,7 @@ fn check_server_group<'t>(
     let Some(node) = config.node().filter(|_| config.field("serverGroup").is_set()) else {
         return;
     };
-    if !shape::check_at(config.tree(), node, &schema::OPENSTACK_WORKERCONFIG, path).is_empty() {
+    if !shape::check_at(config.tree(), node, &schema::openstack::WORKER_CONFIG, path).is_empty() {
         return;
     }
     let policy = config.field("serverGroup").field("policy").string();

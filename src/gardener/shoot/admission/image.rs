@@ -65,7 +65,9 @@ impl<'a> PoolAdmission<'_, 'a> {
         let Some(image) = self.worker.image else {
             return;
         };
-        if self.has_same_architecture() && self.has_same_image() {
+        if !self.context.images.is_managed()
+            || self.has_same_architecture() && self.has_same_image()
+        {
             return;
         }
         let catalog = self.context.catalog;

@@ -20,6 +20,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 use crate::gardener::shoot::error::{PoolSkipReason, ShootErrorReason, ShootErrors};
 use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
 use crate::gardener::shoot::request::StoredShoot;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 
 /// The objects that admission compares a Shoot with.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +28,7 @@ pub(crate) struct AdmissionContext<'o, 'a> {
     pub catalog: &'o ProfileCatalog<'a>,
     /// The old Shoot, after defaulting.
     pub old: Option<&'o StoredShoot<'a>>,
+    pub images: ImagePolicy,
 }
 
 /// The maximum number of alternatives collected for a message.

@@ -8,6 +8,7 @@ mod system;
 mod update;
 
 pub(super) use pool::ARCHITECTURES;
+pub(super) use settings::{MAX_SYSCTL_LENGTH, MAX_SYSCTL_SEGMENT, is_sysctl};
 
 use std::collections::BTreeMap;
 
@@ -22,6 +23,7 @@ use crate::gardener::shoot::error::{
 use crate::gardener::shoot::fields::{KUBERNETES, PROVIDER, SPEC, WORKERS};
 use crate::gardener::shoot::reference;
 use crate::gardener::shoot::request::StoredShoot;
+use crate::gardener::shoot::unmanaged::ImagePolicy;
 
 /// Everything that static validation needs besides the Shoot.
 #[derive(Clone, Copy, Debug)]
@@ -32,6 +34,7 @@ pub(super) struct StaticContext<'o, 'a> {
     pub is_update: bool,
     pub gates: Gates,
     pub release: GardenerRelease,
+    pub images: ImagePolicy,
     /// Whether mutation has run. Without the profile, omitted values are unknown rather than
     /// missing.
     pub is_defaulted: bool,

@@ -83,7 +83,9 @@ fn validate_machine<'a>(
     };
     let (name, version) = (image.name, read_or_empty(image.version));
     errors.require(&path.field("name"), name, MissingShootField::ImageName);
-    errors.require(&path.field("version"), version, MissingShootField::ImageVersion);
+    if context.images.is_managed() {
+        errors.require(&path.field("version"), version, MissingShootField::ImageVersion);
+    }
 }
 
 fn validate_strategy<'a>(

@@ -21,8 +21,8 @@ const MAX_ANNOTATIONS_SIZE: usize = 256 << 10;
 const RESERVED_TAINT: &str = "node.gardener.cloud/critical-components-not-ready";
 static EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 /// The longest sysctl key, and the longest part of one between dots, in bytes.
-const MAX_SYSCTL_LENGTH: usize = 4086;
-const MAX_SYSCTL_SEGMENT: usize = 255;
+pub(crate) const MAX_SYSCTL_LENGTH: usize = 4086;
+pub(crate) const MAX_SYSCTL_SEGMENT: usize = 255;
 
 pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     validate_labels(worker, path, errors);
@@ -154,7 +154,7 @@ fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
 }
 
 /// `^(?:(?:[a-zA-Z0-9-][a-zA-Z0-9_/-]*|\*)\.)*[a-zA-Z0-9_/-]*[a-zA-Z0-9]$`
-fn is_sysctl(key: &str) -> bool {
+pub(crate) fn is_sysctl(key: &str) -> bool {
     let letter = |byte: u8| byte.is_ascii_alphanumeric();
     let inside = |byte: u8| letter(byte) || matches!(byte, b'_' | b'/' | b'-');
     let mut parts = key.split('.').map(str::as_bytes);

@@ -100,6 +100,7 @@ fn validate_pool_update<'a>(
     if worker.is_in_place()
         && (context.is_defaulted || has_complete_image_versions([worker, stored.unwrap_or(worker)]))
         && context.release.has(Behavior::NoInPlaceImageDowngrade)
+        && context.images.is_managed()
     {
         reject_image_downgrade(worker, stored.unwrap_or(worker), path, errors);
     }

@@ -11,6 +11,9 @@ use super::violation::ValidationPhase;
 use super::violation::ViolationKind::{
     BlockedUpdate, Conflict, Immutable, NameTooLong, Network, Operation,
 };
+use crate::base::model::lifecycle::Classification::Unavailable;
+use crate::base::model::shoot::Shoot;
+use crate::base::release::Behavior;
 
 /// The limit for the Shoot name and the project name together.
 const MAX_NAME_LENGTH: usize = 21;
@@ -22,6 +25,7 @@ const LIVE_MIGRATION: &str = "migration.gardener.cloud/live-migrate";
 pub(super) fn validate_admission(context: &ValidationContext<'_, '_>) {
     context.collector.begin(ValidationPhase::Admission);
     for check in [
+        validate_versions_after_switch,
         validate_name_length,
         validate_seed_name,
         validate_migration,
@@ -39,6 +43,44 @@ pub(super) fn validate_admission(context: &ValidationContext<'_, '_>) {
     ]);
     context.collector.stop_on_error();
     context.run(&[validate_finalizer_removal]);
+}
+
+/// A Shoot cannot switch to a profile in which one of its versions is not available yet.
+fn validate_versions_after_switch(context: &ValidationContext<'_, '_>) {
+    let new = &context.new;
+    let (Some(old), Some(catalog)) = (&context.old, context.profile) else { return };
+    let identify = |shoot: &Shoot<'_>| {
+        shoot.profile().map(|profile| (profile.object_kind(), (*profile.name).to_owned()))
+    };
+    if !context.has_behavior(Behavior::UnavailableVersionsInUse)
+        || identify(new.defaulted) == identify(old.defaulted)
+    {
+        return;
+    }
+    let is_unavailable = |version: &str| {
+        catalog
+            .kubernetes(version)
+            .is_some_and(|entry| entry.classification_at(catalog.now) == Unavailable)
+    };
+    let mut unavailable = Vec::new();
+    if is_unavailable(*new.defaulted.kubernetes_version) {
+        unavailable.push(new.kubernetes.get("version"));
+    }
+    for (pool, worker) in new.pools() {
+        if worker.kubernetes_version().is_some_and(|version| is_unavailable(*version)) {
+            unavailable.push(pool.get("kubernetes.version"));
+        }
+        let image = worker.image.and_then(|image| catalog.version(*image.name, (*image.version)?));
+        if image.is_some_and(|index| catalog.matcher.current(index, catalog.now) == Unavailable) {
+            unavailable.push(pool.get("machine.image.version"));
+        }
+    }
+    for version in unavailable {
+        version
+            .flag(BlockedUpdate, "is not available yet in the profile that the Shoot switches to")
+            .related(new.spec.get("cloudProfile.name"), "new profile")
+            .help("switch after the first stage of the version's `lifecycle` has started");
+    }
 }
 
 fn validate_name_length(context: &ValidationContext<'_, '_>) {

@@ -14,6 +14,7 @@ use super::table::{CheckRow, check_rows, row};
 use super::violation::ViolationKind::{Conflict, MalformedVersion, OutOfRange};
 use crate::base::finding::ErrorType::{Forbidden, Invalid};
 use crate::base::model::duration::Duration;
+use crate::base::release::Behavior;
 
 const RESOURCE: StringFormat =
     StringFormat("a lowercase resource name without its API group", |text| {
@@ -108,7 +109,9 @@ fn validate_structured_auth(context: &ValidationContext<'_, '_>) {
         ("structuredAuthentication", "StructuredAuthenticationConfiguration"),
         ("structuredAuthorization", "StructuredAuthorizationConfiguration"),
     ] {
-        if server.has(section) && server.get("featureGates").get(gate).is_false() {
+        let ignores_gate = section == "structuredAuthorization"
+            && context.has_behavior(Behavior::Kubernetes132Cleanup);
+        if !ignores_gate && server.has(section) && server.get("featureGates").get(gate).is_false() {
             server.get(section).forbidden(Conflict, format!("requires the feature gate {gate}"));
         }
     }

@@ -135,8 +135,8 @@ pub(super) const MINIMUM_RESOURCES: &[&str] = &[
 ];
 
 const WHOLE_AMOUNTS: &[CheckRow] = &[
-    row(MINIMUM_RESOURCES, Custom(warn_about_fractions)),
-    row(&["verticalPodAutoscaler.maxAllowed"], Custom(warn_about_fractions)),
+    row(MINIMUM_RESOURCES, Custom(reject_fractions)),
+    row(&["verticalPodAutoscaler.maxAllowed"], Custom(reject_fractions)),
 ];
 
 pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
@@ -208,13 +208,14 @@ pub(super) fn visit_fractions(resources: ShootField<'_>, visit: fn(ShootField<'_
     }
 }
 
-fn warn_about_fractions(resources: ShootField<'_>) {
+fn reject_fractions(resources: ShootField<'_>) {
     visit_fractions(resources, |field, unit| {
-        let predicate = format!(
-            "should be a whole number of {unit}; Gardener {} is expected to require that",
-            Behavior::WholeResourceAmounts.since()
-        );
-        field.warn(OutOfRange, predicate);
+        field
+            .invalid(
+                OutOfRange,
+                format!("must be a whole number of {unit}, but is {}", field.text()),
+            )
+            .help("round it, or write it in a smaller unit without a fraction");
     });
 }
 

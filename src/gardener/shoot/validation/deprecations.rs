@@ -168,6 +168,7 @@ pub(super) fn warn_about_deprecations(context: &ValidationContext<'_, '_>) {
         let is_blocker = has_target && shoot.version.will_reach(removed.minor);
         let is_exempt = removed.path == "cloudProfileName"
             && (!shoot.version.at_least(33)
+                && !context.has_behavior(Behavior::Kubernetes132Cleanup)
                 || shoot.defaulted.cloud_profile_name.is_none_or(str::is_empty));
         if !is_blocker && !is_exempt {
             let predicate = format!(

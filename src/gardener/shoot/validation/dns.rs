@@ -7,7 +7,7 @@ use super::field::ShootField;
 use super::formats::DNS_SUBDOMAIN;
 use super::operations::starts_ca_rotation;
 use super::references::{
-    CREDENTIALS_KINDS, ReferenceKind, SECRET, reference_kind, validate_reference,
+    ReferenceKind, SECRET, credentials_kinds, reference_kind, validate_reference,
 };
 use super::violation::ViolationKind::{Conflict, Immutable};
 use crate::base::finding::ErrorType::Invalid;
@@ -138,7 +138,7 @@ fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
         }
         return;
     }
-    validate_reference(reference, CREDENTIALS_KINDS);
+    validate_reference(reference, credentials_kinds(reference.collector.release()));
     DNS_SUBDOMAIN.check(reference_name);
     let expected = if kind == SECRET { name } else { "" };
     if secret.is_set() && secret.text() != expected && !shoot.version.at_least(35) {

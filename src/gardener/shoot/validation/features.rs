@@ -1,18 +1,17 @@
 //! Feature gates, admission plugins and `runtimeConfig`.
 
 use super::feature_tables::{
-    ADMISSION_PLUGINS, APIS, CONFIGURABLE, FEATURE_GATES, KUBECONFIG, KubernetesFeature,
-    NEWEST_KUBERNETES_MINOR, REQUIRED, REQUIRED_WORKERLESS, UNCONFIRMED_CHANGES,
+    ADMISSION_PLUGINS, APIS, CLIENT_GATES, CONFIGURABLE, FEATURE_GATES, KUBECONFIG,
+    KubernetesFeature, NEWEST_KUBERNETES_MINOR, REQUIRED, REQUIRED_WORKERLESS,
 };
 use super::field::{ShootField, ViolationHandle};
 use super::version::VersionGuard;
 use super::violation::Remedy;
 use super::violation::ValidationPhase;
-use super::violation::ViolationKind::{
-    Disallowed, Malformed, UnavailableInVersion, UnknownFeature,
-};
+use super::violation::ViolationKind::{Disallowed, Malformed, UnknownFeature};
 use crate::base::config::NEWEST_MINOR;
 use crate::base::model::spelling::near;
+use crate::base::release::Behavior;
 use crate::base::yaml;
 use crate::base::yaml::NodeValue;
 
@@ -68,8 +67,10 @@ fn find_available_feature<'a>(
 /// Validates the `featureGates` of a component.
 pub(super) fn validate_feature_gates(component: ShootField<'_>, version: VersionGuard) {
     let check = |name: &str, gate: ShootField<'_>| {
-        let mut later = UNCONFIRMED_CHANGES.iter();
-        if later.any(|later| version.at_least(later.minor) && later.added_gates.contains(&name)) {
+        if CLIENT_GATES.contains(&name)
+            && !gate.collector.release().has(Behavior::ClientFeatureGates)
+        {
+            gate.invalid(UnknownFeature, Behavior::ClientFeatureGates.requirement()).at_key(gate);
             return;
         }
         let (feature, violation) =
@@ -117,7 +118,7 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
         // Removing only the name would leave an invalid entry.
         violation.remedy(None);
         let Some(feature) = feature else { continue };
-        report_unconfirmed_removal(name, version);
+
         if feature.flags & REQUIRED != 0 && plugin.get("disabled").is_true() {
             plugin.forbidden(
                 Disallowed,
@@ -138,20 +139,6 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
                 .help("use `apiVersion: pod-security.admission.config.k8s.io/v1`");
         }
     }
-}
-
-fn report_unconfirmed_removal(plugin: ShootField<'_>, version: VersionGuard) {
-    let mut later = UNCONFIRMED_CHANGES.iter();
-    let Some(later) = later.find(|later| later.removed_plugins.contains(&plugin.text())) else {
-        return;
-    };
-    let violation = if version.at_least(later.minor) {
-        let predicate = format!("does not exist in Kubernetes 1.{} and later", later.minor);
-        plugin.warn(UnavailableInVersion, predicate)
-    } else {
-        version.restrict_from(later.minor, plugin, "is not available")
-    };
-    violation.help("remove the entry");
 }
 
 /// Only types are checked. The server ignores unknown fields here.

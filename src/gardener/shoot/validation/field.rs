@@ -15,6 +15,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
+use crate::base::release::GardenerRelease;
 use crate::base::revisions::Revisions;
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::field_standing::{FieldClassifier, FieldStanding, UnknownField};
@@ -70,6 +71,10 @@ impl<'a> ViolationCollector<'a> {
             fields,
             unchecked: RefCell::default(),
         }
+    }
+
+    pub(crate) fn release(&self) -> GardenerRelease {
+        self.fields.release
     }
 
     /// Whether the Gardener release may accept names that cpcap does not know.

@@ -33,6 +33,7 @@ mod uncertain;
 mod update;
 mod version;
 mod violation;
+mod workers;
 
 use std::collections::HashSet;
 
@@ -103,6 +104,7 @@ pub(super) fn validate_in_environment(
         rotation::warn_about_rotation,
         admission::warn_about_name_length,
         networking::warn_about_pod_range,
+        workers::warn_about_preserved_machines,
         deprecations::check_pool_readiness,
     ]);
     admission::validate_admission(&context);
@@ -132,6 +134,7 @@ fn validate_statically(context: &ValidationContext<'_, '_>) {
     context.run(&[
         dns::validate_dns,
         kubelet::validate_pool_kubelets,
+        workers::validate_shared_sysctls,
         self_hosted::validate_self_hosted,
         operations::validate_operations,
     ]);

@@ -7,6 +7,7 @@ use super::formats::LABEL_VALUE;
 use super::table::FieldRequirement::{OneOf, Unique};
 use super::table::{CheckRow, check_section, row};
 use super::violation::ViolationKind::{Conflict, Immutable, Network, OutOfRange};
+use crate::base::release::Behavior;
 use crate::gardener::shoot::admission::minimum_node_count;
 
 pub(super) const CHECKS: &[ShootCheck] = &[validate_type, validate_ranges, validate_mask_sizes];
@@ -68,13 +69,17 @@ fn largest_max_pods<'a>(shoot: &ShootSections<'a>) -> Option<(i64, ShootField<'a
     settings.filter_map(|field| Some((field.integer()?, field))).max_by_key(|(pods, _)| *pods)
 }
 
+fn defaults_ipv6_masks(shoot: &ShootSections<'_>) -> bool {
+    !shoot.root.collector.release().has(Behavior::NoIpv6MaskDefault)
+}
+
 fn mask_size(shoot: &ShootSections<'_>, has_ipv6_mask: bool) -> Option<i64> {
     let written = shoot.spec.get(MASK).integer();
     if written.is_some() || shoot.is_workerless() {
         return written;
     }
     if shoot.single_ip_family() == Some("IPv6") {
-        return (!has_ipv6_mask).then_some(64);
+        return (!has_ipv6_mask && defaults_ipv6_masks(shoot)).then_some(64);
     }
     let cluster = shoot.kubernetes.get("kubelet.maxPods").integer().unwrap_or(DEFAULT_MAX_PODS);
     let pods = largest_max_pods(shoot).map_or(cluster, |(pods, _)| pods.max(cluster));
@@ -84,11 +89,10 @@ fn mask_size(shoot: &ShootSections<'_>, has_ipv6_mask: bool) -> Option<i64> {
 }
 
 fn ipv6_mask_size(shoot: &ShootSections<'_>) -> Option<i64> {
-    shoot
-        .spec
-        .get(IPV6_MASK)
-        .integer()
-        .or_else(|| (shoot.is_dual_stack() && !shoot.is_workerless()).then_some(64))
+    shoot.spec.get(IPV6_MASK).integer().or_else(|| {
+        (shoot.is_dual_stack() && !shoot.is_workerless() && defaults_ipv6_masks(shoot))
+            .then_some(64)
+    })
 }
 
 fn stored_mask_size(old: &ShootSections<'_>) -> Option<i64> {
@@ -182,9 +186,10 @@ pub(super) fn warn_about_pod_range(context: &ValidationContext<'_, '_>) {
 pub(super) fn validate_mask_size_update(context: &ValidationContext<'_, '_>) {
     let Some(old) = &context.old else { return };
     let (size, ipv6_size) = effective_mask_sizes(context);
+    let may_add_ipv6_mask = defaults_ipv6_masks(old) || !old.has_ip_family("IPv6");
     for (path, new, previous) in [
         (MASK, size, stored_mask_size(old)),
-        (IPV6_MASK, ipv6_size, ipv6_mask_size(old).or(ipv6_size)),
+        (IPV6_MASK, ipv6_size, ipv6_mask_size(old).or(ipv6_size.filter(|_| may_add_ipv6_mask))),
     ] {
         if new != previous {
             let previous = previous.map_or("not set".to_owned(), |size| size.to_string());

@@ -3,6 +3,7 @@
 use super::field::{ShootField, ViolationHandle};
 use super::table::FieldRequirement::NotEmpty;
 use super::table::{check_rows, row};
+use crate::base::release::{Behavior, GardenerRelease};
 
 /// An `apiVersion` and a `kind`.
 pub(super) type ReferenceKind<'a> = (&'a str, &'a str);
@@ -12,8 +13,15 @@ pub(super) const WORKLOAD_IDENTITY: ReferenceKind<'_> =
     ("security.gardener.cloud/v1alpha1", "WorkloadIdentity");
 pub(super) const RESOURCE_KINDS: &[ReferenceKind<'_>] =
     &[SECRET, ("v1", "ConfigMap"), WORKLOAD_IDENTITY];
-pub(super) const CREDENTIALS_KINDS: &[ReferenceKind<'_>] =
-    &[SECRET, ("core.gardener.cloud/v1beta1", "InternalSecret"), WORKLOAD_IDENTITY];
+
+/// The kinds of DNS and backup credentials.
+pub(super) fn credentials_kinds(release: GardenerRelease) -> &'static [ReferenceKind<'static>] {
+    if release.has(Behavior::NoInternalSecretCredentials) {
+        &[SECRET, WORKLOAD_IDENTITY]
+    } else {
+        &[SECRET, ("core.gardener.cloud/v1beta1", "InternalSecret"), WORKLOAD_IDENTITY]
+    }
+}
 
 pub(super) fn reference_kind(reference: ShootField<'_>) -> ReferenceKind<'_> {
     (reference.get("apiVersion").text(), reference.get("kind").text())

@@ -4,12 +4,13 @@ use std::collections::HashSet;
 
 use super::context::{ShootSections, ValidationContext};
 use super::field::ShootField;
-use super::formats::{DNS_LABEL, DNS_SUBDOMAIN};
-use super::references::{CREDENTIALS_KINDS, WORKLOAD_IDENTITY, reference_kind, validate_reference};
-use super::table::FieldRequirement::{Format, NotEmpty};
-use super::table::{CheckRow, check_rows, row};
-use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, OutOfRange};
+use super::formats::{DNS_LABEL, DNS_SUBDOMAIN, QUALIFIED_NAME};
+use super::references::{WORKLOAD_IDENTITY, credentials_kinds, reference_kind, validate_reference};
+use super::table::FieldRequirement::{Custom, Format, NotEmpty, OneOf};
+use super::table::{CheckRow, check_rows, check_section, row};
+use super::violation::ViolationKind::{Conflict, Disallowed, Immutable, Malformed, OutOfRange};
 use crate::base::model::cursor::IntOrString;
+use crate::base::model::name::annotation_key_faults;
 use crate::base::model::shoot::Worker;
 use crate::base::release::Behavior;
 
@@ -17,6 +18,12 @@ const BACKUP: &[CheckRow] = &[
     row(&["provider", "credentialsRef.namespace"], NotEmpty),
     row(&["credentialsRef.name", "credentialsRef.namespace"], Format(DNS_SUBDOMAIN))
         .even_if_unset(),
+];
+
+const LOAD_BALANCER_SERVICES: &[CheckRow] = &[
+    row(&["annotations"], Custom(validate_annotation_keys)),
+    row(&["class"], Format(QUALIFIED_NAME)),
+    row(&["externalTrafficPolicy"], OneOf(&["Cluster", "Local"])),
 ];
 
 pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
@@ -34,7 +41,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     if !matches!(namespace.text(), "" | "garden") {
         namespace.invalid(Conflict, "must be `garden` for a self-hosted Shoot");
     }
-    context.run(&[warn_about_update_strategies]);
+    context.run(&[validate_update_strategies, validate_total_minimum]);
     let mut zones = HashSet::new();
     for (index, (pool, defaulted)) in
         shoot.pools().filter(|(pool, _)| pool.has("controlPlane")).enumerate()
@@ -48,6 +55,7 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
         if let Some(backup) = control_plane.find("backup") {
             validate_backup(shoot, backup);
         }
+        check_section(control_plane.get("loadBalancerServices"), LOAD_BALANCER_SERVICES);
         let exposure = control_plane.get("exposure");
         if let Some(extension) = exposure.find("extension") {
             DNS_LABEL
@@ -62,6 +70,12 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     for pool in shoot.workers.items() {
         let components = pool.get("systemComponents");
         let is_allowed = !components.is_set() || components.get("allow").is_true();
+        if !is_allowed
+            && pool.has("controlPlane")
+            && context.has_behavior(Behavior::ControlPlaneSystemComponents)
+        {
+            components.get("allow").forbidden(Conflict, "must be true in the control plane pool");
+        }
         if is_allowed && pool.get("zones").texts().any(|zone| !zones.contains(zone)) {
             components
                 .invalid(Conflict, "can run only in the zones of the control plane pool")
@@ -70,18 +84,41 @@ pub(super) fn validate_self_hosted(context: &ValidationContext<'_, '_>) {
     }
 }
 
-fn warn_about_update_strategies(context: &ValidationContext<'_, '_>) {
+fn validate_update_strategies(context: &ValidationContext<'_, '_>) {
     if !context.has_behavior(Behavior::UnmanagedUpdateStrategy) || !context.new.is_unmanaged() {
         return;
     }
     for strategy in context.new.pool_fields("updateStrategy") {
         if strategy.is_set() && strategy.text() != "AutoInPlaceUpdate" {
-            let predicate = format!(
-                "should be `AutoInPlaceUpdate` in a self-hosted Shoot without a binding; Gardener \
-                 {} is expected to require that",
-                Behavior::UnmanagedUpdateStrategy.since()
+            strategy.invalid(
+                Conflict,
+                "must be `AutoInPlaceUpdate` in a self-hosted Shoot without a binding",
             );
-            strategy.warn(Conflict, predicate);
+        }
+    }
+}
+
+fn validate_total_minimum(context: &ValidationContext<'_, '_>) {
+    let minimums = context.new.pool_fields("minimum").filter_map(|minimum| minimum.integer());
+    let total = minimums.fold(0, i64::saturating_add);
+    if total < 2 && context.has_behavior(Behavior::SelfHostedMinimum) {
+        let predicate = format!(
+            "must have at least 2 nodes in a self-hosted Shoot, but the minimums add up to {total}"
+        );
+        context
+            .new
+            .workers
+            .invalid(OutOfRange, predicate)
+            .help("add a second pool with a `minimum` of at least 1");
+    }
+}
+
+fn validate_annotation_keys(annotations: ShootField<'_>) {
+    for (key, value) in annotations.entries() {
+        if !annotation_key_faults(key).is_empty() {
+            annotations
+                .invalid(Malformed, format!("has the key `{key}`, which is not a qualified name"))
+                .at_key(value);
         }
     }
 }
@@ -122,7 +159,7 @@ fn validate_backup(shoot: &ShootSections<'_>, backup: ShootField<'_>) {
         reference.required("is required");
         return;
     }
-    validate_reference(reference, CREDENTIALS_KINDS);
+    validate_reference(reference, credentials_kinds(reference.collector.release()));
     if reference_kind(reference) == WORKLOAD_IDENTITY {
         reference.forbidden(Disallowed, "must not be a WorkloadIdentity");
     }

@@ -18,12 +18,13 @@ use crate::base::source::{FileId, Sources};
 use crate::base::threads;
 use crate::check::apply::KeptFields;
 use crate::gardener::apply::{ShootVersions, VersionField, field_at, has_unresolved_versions};
-use crate::gardener::maintenance::{Cluster, Maintenance};
+use crate::gardener::maintenance::Maintenance;
 use crate::gardener::nodes::{
     ComparisonScope, PoolChange, PoolState, ProfileNodeSettings, ShootState, compare_hibernation,
     compare_pools, create_pools, delete_pools, find_removed_pools, list_maintenance_effects,
     requests_maintenance,
 };
+use crate::gardener::shoot::unmanaged::read_shoot;
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
@@ -240,7 +241,7 @@ impl<'a> ShootRevision<'a> {
 
     /// The state without defaults, for a Shoot whose versions do not matter.
     fn written_state(self) -> ShootState<'a> {
-        self.state(&Shoot::read(self.content.cursor()))
+        self.state(&read_shoot(self.content.cursor(), self.content.release()))
     }
 }
 
@@ -351,7 +352,8 @@ fn updated_states<'m>(
     catalogs: &Revisions<Catalogs<'m>>,
     revisions: &ComparedRevisions<'_>,
 ) -> Revisions<ShootState<'m>> {
-    let [stored, sent] = [old, new].map(|side| Shoot::read(side.content.cursor()));
+    let [stored, sent] =
+        [old, new].map(|side| read_shoot(side.content.cursor(), side.content.release()));
     let profiles = Revisions::new(old.catalog(&catalogs.old), new.catalog(&catalogs.new));
     // An apply deletes a version that the previous manifest had, so the highest one is selected.
     let omits_version =
@@ -396,8 +398,10 @@ fn updated_states<'m>(
         let (maintenance, now) = (Maintenance::new(catalog.matcher), revisions.settings.now);
         let forecaster = Forecaster::new(profile, &maintenance, catalog, (now, now));
         if let Some(window) = forecaster.forecast_next_window(ForecastSubject { item, shoot }) {
-            after.maintained_pools =
-                list_maintenance_effects(&Cluster::new(shoot), &window.resulting_cluster());
+            after.maintained_pools = list_maintenance_effects(
+                &ForecastSubject { item, shoot }.cluster(),
+                &window.resulting_cluster(),
+            );
         }
     }
     Revisions::new(before, after)

@@ -256,7 +256,7 @@ fn a_worker_config_is_compared_by_value_from_the_threshold_on() {
     for (provider, kubernetes, fields, rolls) in [
         ("aws", "1.33.1", json!({}), true),
         ("aws", "1.34.1", json!({}), false),
-        ("aws", "1.34.1", json!({"cpuOptions": {"amdSevSnp": "enabled"}}), false),
+        ("aws", "1.34.1", json!({"cpuOptions": {"amdSevSnp": "enabled"}}), true),
         ("azure", "1.34.1", json!({}), true),
         ("azure", "1.35.1", json!({"volume": {}}), false),
         ("azure", "1.35.1", json!({"diagnosticsProfile": {}}), true),

@@ -6,6 +6,7 @@ use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{self, forbid_with, reject_switch, require_with};
 use super::shared::{self, run_checks};
 use crate::base::finding::ErrorType::{Forbidden, Invalid, Required};
+use crate::base::release::Behavior;
 use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
@@ -103,6 +104,15 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
     let vpc_range = (!vpc.has("id")).then(|| CidrField::new(vpc.get("cidr")));
     let mut subnets = DisjointRanges::default();
     for zone in zones.items() {
+        zone.collector.isolate(|| {
+            let has_range = ["worker", "workers"].iter().any(|name| !zone.get(name).is_empty());
+            if !has_range
+                && !zone.has("workersVSwitchID")
+                && context.has_behavior(Behavior::StricterProviderNetworks)
+            {
+                zone.required("must set `workers` or `workersVSwitchID`");
+            }
+        });
         validate_nat_gateway(zone);
         for field in ["worker", "workers"].map(|name| zone.get(name)) {
             if field.is_unknown() || field.is_empty() {

@@ -5,7 +5,6 @@ use crate::base::finding::ErrorType;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
-use crate::base::release::GardenerRelease;
 use crate::base::yaml::NodeValue;
 use crate::gardener::field_standing::{FieldStanding, UnknownField, join_advice};
 use crate::gardener::shoot::validation::context::ValidationContext;
@@ -400,8 +399,8 @@ fn report_problem<'a>(
             let advice = suggestion.map(|name| format!("did you mean `{name}`?")).or(moved);
             let workaround =
                 unknown.and_then(|field| config.collector.fields.describe_workaround(field));
-            if workaround.is_some() {
-                release = format!(" as of Gardener {}", GardenerRelease::LAST_DESCRIBED);
+            if let Some(field) = unknown.filter(|_| workaround.is_some()) {
+                release = format!(" as of {}", field.section.describe_version());
             }
             help = join_advice(advice, workaround);
             "is not a known field"

@@ -13,7 +13,6 @@ mod gcp;
 mod ironcore;
 mod metal;
 mod openstack;
-mod schemas;
 mod shared;
 mod stackit;
 
@@ -22,6 +21,7 @@ use super::field::ShootField;
 use super::violation::ValidationPhase;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::Type;
+use crate::base::model::schema::extensions::find_kind;
 use crate::gardener::field_standing::DecodedSection;
 use decoding::{ConfigDecoder, MovedField};
 
@@ -101,7 +101,8 @@ impl Extension {
     }
 
     pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
-        schemas::find_schema(self.name, section)
+        let is_decoded = self.sections().any(|own| own.kind() == section.kind());
+        find_kind(self.name, section.kind()).filter(|_| is_decoded)
     }
 
     /// Describes the configuration at `path`.

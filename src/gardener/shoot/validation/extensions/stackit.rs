@@ -29,7 +29,6 @@ pub(super) static EXTENSION: Extension = Extension {
 };
 
 const INFRASTRUCTURE: &[CheckRow] = &[
-    row(&["floatingPoolName"], NotEmpty),
     row(&["networks.id", "networks.subnetId"], Format(UUID)),
     row(&["networks.router.id"], NotEmpty).error_type(Invalid),
 ];

@@ -17,7 +17,7 @@ const POD_SECURITY_DEFAULTS: &[CheckRow] = &[
 
 pub(super) fn check_minimums(context: &ValidationContext<'_, '_>) {
     let kubernetes = context.new.kubernetes;
-    // Validation reports these values for the releases that are expected to reject them.
+    // Validation reports these values for the releases that reject them.
     if kubernetes.read().has_others(&["version"])
         && !context.has_behavior(Behavior::WholeResourceAmounts)
     {

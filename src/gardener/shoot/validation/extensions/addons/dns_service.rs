@@ -5,6 +5,7 @@ use super::find_config;
 use super::resources::ResourceIndex;
 use crate::base::finding::ErrorType::Invalid;
 use crate::base::model::path::FieldPath;
+use crate::base::model::schema::extensions::shoot_dns_service::PROVIDER_TYPES;
 use crate::base::yaml::NodeValue;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::extensions::Extension;
@@ -32,21 +33,6 @@ pub(super) static EXTENSION: Extension = Extension {
     ..Extension::DEFAULTS
 };
 
-pub(super) const PROVIDER_TYPES: &[&str] = &[
-    "alicloud-dns",
-    "aws-route53",
-    "azure-dns",
-    "azure-private-dns",
-    "cloudflare-dns",
-    "gdch-dns",
-    "google-clouddns",
-    "infoblox-dns",
-    "netlify-dns",
-    "openstack-designate",
-    "powerdns",
-    "remote",
-    "rfc2136",
-];
 const WORKLOAD_IDENTITY: &str = "WorkloadIdentity";
 const WORKLOAD_IDENTITY_TYPES: &[&str] =
     &["aws-route53", "azure-dns", "azure-private-dns", "google-clouddns"];

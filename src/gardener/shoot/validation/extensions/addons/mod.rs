@@ -25,9 +25,6 @@ pub(super) static ADDONS: &[&Extension] = &[
 ];
 
 impl Extension {
-    /// The types of provider that the DNS service supports.
-    pub(crate) const DNS_PROVIDER_TYPES: &'static [&'static str] = dns_service::PROVIDER_TYPES;
-
     pub(crate) fn addons() -> impl Iterator<Item = &'static Self> {
         ADDONS.iter().copied()
     }

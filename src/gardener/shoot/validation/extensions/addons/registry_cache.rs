@@ -112,7 +112,7 @@ fn rejects_old_entry(config: ShootField<'_>, old_entry: ShootField<'_>) -> bool 
     let (collector, old) = (config.collector, old_entry.get("providerConfig"));
     // The extension has accepted the fields of an enabled entry, and may know those that remain.
     let allows_unknown_fields = is_enabled(old_entry)
-        || collector.is_newer_release()
+        || collector.release().is_newer_than_snapshots()
         || !collector.unchecked.borrow().is_empty();
     let problem = if !old.is_set() {
         "is missing"

@@ -239,14 +239,15 @@ fn validate_ranges(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
     }
 }
 
-fn validate_zones(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
+fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let zones = configs.networks.get("zones");
+    let needs_subnet = context.new.has_ip_family("IPv4");
     let (mut any_managed, mut any_existing) = (false, false);
     for zone in zones.items() {
         let (is_managed, is_existing) = (zone.has("workers"), zone.has("workersSubnetID"));
         any_managed |= is_managed;
         any_existing |= is_existing;
-        if !is_managed && !is_existing {
+        if !is_managed && !is_existing && needs_subnet {
             zone.required("must set `workers` or `workersSubnetID`");
         }
         for id in
@@ -262,7 +263,7 @@ fn validate_zones(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) 
     }
     if any_managed && any_existing {
         zones.forbidden(Conflict, "must not mix `workers` and `workersSubnetID`");
-    } else if !any_managed && !any_existing {
+    } else if !any_managed && !any_existing && (needs_subnet || zones.is_empty()) {
         zones
             .required("must list a zone with a worker subnet")
             .help("add the pools' zones to `provider.infrastructureConfig.networks.zones`");

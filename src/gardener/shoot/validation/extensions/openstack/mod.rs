@@ -8,6 +8,7 @@ use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::existing_network::{forbid_with, require_with};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::{Invalid, Required};
+use crate::base::release::Behavior;
 use crate::base::yaml::NodeValue;
 use crate::gardener::provider::openstack::shoots;
 use crate::gardener::shoot::validation::cidr::{Cidr, CidrField, DisjointRanges};
@@ -206,11 +207,20 @@ fn validate_ipv6_ranges(ipv6: ShootField<'_>) {
         }
         ranges.insert(&range);
     }
+    let pods = CidrField::new(ipv6.get("podCIDR"));
+    if pods.cidr.is_some_and(|cidr| cidr.prefix_length() > 64)
+        && ipv6.collector.release().has(Behavior::StricterProviderNetworks)
+    {
+        pods.field.invalid(Network, "must be at least as large as the /64 that each node gets");
+    }
 }
 
 fn validate_load_balancer_classes(classes: ShootField<'_>) {
     for class in classes.items() {
         check_rows(class, LOAD_BALANCER_CLASS);
+        if class.collector.release().has(Behavior::StricterProviderNetworks) {
+            check_rows(class, &[row(&["subnetID"], Format(UUID))]);
+        }
         let selectors = ["floatingSubnetID", "floatingSubnetName", "floatingSubnetTags"];
         if selectors.iter().filter(|name| class.has(name)).count() > 1 {
             class.forbidden(Conflict, format!("must set at most one of {}", selectors.join(", ")));
@@ -232,14 +242,9 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     };
     new.require_unchanged(
         old,
-        &[
-            "floatingPoolSubnetName",
-            "networks.id",
-            "networks.router",
-            "networks.subnetPool",
-            "networks.ipv6",
-        ],
+        &["floatingPoolSubnetName", "networks.id", "networks.router", "networks.subnetPool"],
     );
+    new.require_unchanged_once_set(old, &["networks.ipv6"]);
     if old.get("networks.shareNetwork.enabled").is_true() {
         new.require_unchanged(old, &["networks.shareNetwork"]);
     }

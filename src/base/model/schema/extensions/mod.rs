@@ -1,0 +1,90 @@
+//! The configuration types of provider, network and add-on extensions.
+
+pub(crate) mod acl;
+pub(crate) mod alicloud;
+pub(crate) mod aws;
+pub(crate) mod azure;
+pub(crate) mod calico;
+pub(crate) mod cilium;
+pub(crate) mod equinixmetal;
+pub(crate) mod gcp;
+pub(crate) mod ionos;
+pub(crate) mod ironcore;
+pub(crate) mod ironcore_metal;
+pub(crate) mod kubevirt;
+pub(crate) mod local;
+pub(crate) mod metal;
+pub(crate) mod openstack;
+pub(crate) mod registry_cache;
+pub(crate) mod registry_mirror;
+pub(crate) mod shoot_cert_service;
+pub(crate) mod shoot_dns_service;
+pub(crate) mod shoot_networking_filter;
+pub(crate) mod stackit;
+pub(crate) mod vsphere;
+
+use super::Type;
+use super::definition::DocumentedType;
+
+pub(super) struct ExtensionSchema {
+    name: &'static str,
+    /// The version that the types describe, unless they were read from unreleased source or documentation.
+    version: Option<&'static str>,
+    pub types: &'static [DocumentedType],
+}
+
+pub(super) static ALL: &[ExtensionSchema] = &[
+    extension("acl", None, acl::TYPES),
+    extension("alicloud", Some("1.75.0"), alicloud::TYPES),
+    extension("aws", Some("1.76.2"), aws::TYPES),
+    extension("azure", Some("1.66.0"), azure::TYPES),
+    extension("calico", None, calico::TYPES),
+    extension("cilium", None, cilium::TYPES),
+    extension("equinixmetal", None, equinixmetal::TYPES),
+    extension("gcp", Some("1.58.2"), gcp::TYPES),
+    extension("ionos", None, ionos::TYPES),
+    extension("ironcore", None, ironcore::TYPES),
+    extension("ironcore-metal", None, ironcore_metal::TYPES),
+    extension("kubevirt", None, kubevirt::TYPES),
+    extension("local", None, local::TYPES),
+    extension("metal", None, metal::TYPES),
+    extension("openstack", Some("1.59.1"), openstack::TYPES),
+    extension("registry-cache", None, registry_cache::TYPES),
+    extension("registry-mirror", None, registry_mirror::TYPES),
+    extension("shoot-cert-service", None, shoot_cert_service::TYPES),
+    extension("shoot-dns-service", None, shoot_dns_service::TYPES),
+    extension("shoot-networking-filter", None, shoot_networking_filter::TYPES),
+    extension("stackit", None, stackit::TYPES),
+    extension("vsphere", None, vsphere::TYPES),
+];
+
+const fn extension(
+    name: &'static str,
+    version: Option<&'static str>,
+    types: &'static [DocumentedType],
+) -> ExtensionSchema {
+    ExtensionSchema { name, version, types }
+}
+
+fn find(extension: &str) -> Option<&'static ExtensionSchema> {
+    ALL.iter().find(|schema| schema.name == extension)
+}
+
+/// Returns the type of a kind such as `WorkerConfig`.
+pub(crate) fn find_kind(extension: &str, kind: &str) -> Option<&'static Type> {
+    find(extension)?.types.iter().map(|documented| documented.api_type).find(|api_type| {
+        api_type.name.strip_suffix(kind).is_some_and(|package| package.ends_with('.'))
+    })
+}
+
+pub(crate) fn known_version(extension: &str) -> Option<&'static str> {
+    find(extension)?.version
+}
+
+/// Names an extension with the version that cpcap knows.
+pub(crate) fn describe_version(extension: &str) -> String {
+    match known_version(extension) {
+        Some(version) => format!("version {version} of the {extension} extension"),
+        None => format!("cpcap's snapshot of the {extension} extension"),
+    }
+}
