@@ -45,7 +45,7 @@ fn follow_rollout_guide(dir: &Dir) {
                 edits += usize::from(args.contains(&"--write"));
             }
             ["git", "commit", ..] => {
-                drop(git(dir.path(), &["commit", "--allow-empty", "-qam", "Edit"]))
+                drop(git(dir.path(), &["commit", "--allow-empty", "-qam", "Edit"]));
             }
             ["git", args @ ..] => drop(git(dir.path(), args)),
             ["cp", ..] => write_export("upgraded"),

@@ -14,7 +14,7 @@ const WIDTH: u32 = 900;
 const PICTURES: &[Picture] = &[
     ("table", "table --format html testdata/maintain/profile.yaml", 620, |_| {}),
     ("reasons", "table --format html testdata/maintain/profile.yaml", 560, |tab| {
-        tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)")
+        tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)");
     }),
     (
         "calendar",
