@@ -54,6 +54,10 @@ pub(crate) enum Obstacle {
         line: usize,
         problem: String,
     },
+    /// It names this manifest or chart.
+    Script {
+        source: String,
+    },
     /// These templates could read it.
     Untraced {
         templates: String,
@@ -110,6 +114,7 @@ impl fmt::Display for Obstacle {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Reported(problem) | Self::Unread { problem, .. } => f.write_str(problem),
+            Self::Script { source } => write!(f, "names `{source}`, and may override its values"),
             Self::Untraced { templates } => {
                 write!(f, "may supply values to {templates}, which cpcap did not evaluate")
             }

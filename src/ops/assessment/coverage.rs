@@ -61,7 +61,9 @@ impl Coverage {
                 Reach::Unreached(Obstacle::Reported(_) | Obstacle::Unread { .. }) => {
                     CoverageGap::UnreadFile
                 }
-                Reach::Unreached(Obstacle::Untraced { .. }) => CoverageGap::UntracedEdit,
+                Reach::Unreached(Obstacle::Untraced { .. } | Obstacle::Script { .. }) => {
+                    CoverageGap::UntracedEdit
+                }
             };
             Some(RecordedGap { kind, subject: file.path.clone(), fails: false })
         }));

@@ -48,6 +48,7 @@ impl EditReview {
             failures: &Failures::new(assessment),
             entries: &report.entries,
             touches_objects: true,
+            ignores_templates: false,
         };
         let passed = match is_partial {
             true => "For this edit of the named files, `cpcap check` would pass",

@@ -27,19 +27,26 @@ pub(super) fn propose_create_only(
     };
     let mut candidates = BTreeSet::new();
     let mut running = BTreeSet::new();
+    let mut has_other_shoots = false;
     for path in manifests {
+        let text = tree.read_lossy(path);
+        let has_shoot = kinds_in(&text).any(|kind| kind == "Shoot");
         let Some(directory) = list_parents(path).find(|parent| is_disposable(parent)) else {
+            has_other_shoots |= has_shoot;
             continue;
         };
-        let text = tree.read_lossy(path);
         let has_stored_shoot = object_identities(&text)
             .iter()
             .any(|(kind, _, name)| *kind == ObjectKind::Shoot && is_stored(name));
         if has_stored_shoot || has_production_shoot(&text) {
             running.insert(directory);
-        } else if kinds_in(&text).any(|kind| kind == "Shoot") {
+        } else if has_shoot {
             candidates.insert(directory);
         }
+    }
+    // Beside other clusters, `test` is more likely a stage.
+    if has_other_shoots {
+        running.insert("test");
     }
     candidates.difference(&running).map(|directory| format!("{directory}/**")).collect()
 }

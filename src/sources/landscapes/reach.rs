@@ -1,6 +1,6 @@
 //! Decides for each changed path whether it was reached, was not reached, or is unrelated.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 use std::rc::Rc;
 
@@ -15,7 +15,8 @@ use crate::sources::landscapes::content::{
     find_syntax_error, has_only_kubernetes_objects, is_documentation,
 };
 use crate::sources::landscapes::edited_inputs::has_same_data;
-use crate::sources::landscapes::hunks::YTT_CODE;
+use crate::sources::landscapes::helm::GardenerChart;
+use crate::sources::landscapes::hunks::{YTT_CODE, list_names};
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::loader::{LandscapeManifests, ManifestLoader};
 use crate::sources::landscapes::templates::{TEMPLATE_HELP, TemplateReferences};
@@ -176,13 +177,18 @@ impl PathTracer<'_, '_> {
         if let Some(template) = opaque.references.find_template(path) {
             return Err(Obstacle::Untraced { templates: self.loader.display_name(template) });
         }
+        let text = format!("{}\n---\n{}", texts.old, texts.new);
+        let has_other_kinds = has_only_kubernetes_objects(&text);
+        if !has_other_kinds && let Some(source) = self.find_named_source(path, &text) {
+            return Err(Obstacle::Script { source: self.loader.display_name(source) });
+        }
         if opaque.paths.is_empty() {
             return Ok(match self.scope.selected {
                 Some(name) => Evidence::OutOfScope(Some(name.to_owned())),
                 None => Evidence::AllRendered,
             });
         }
-        if has_only_kubernetes_objects(&format!("{}\n---\n{}", texts.old, texts.new)) {
+        if has_other_kinds {
             return Ok(Evidence::OtherKinds);
         }
         if self.scope.allows_templates {
@@ -191,6 +197,19 @@ impl PathTracer<'_, '_> {
         let names = opaque.paths.iter().map(|path| self.loader.display_name(path));
         let templates = join_with_and(&truncate_list(names, MAX_LISTED, ""));
         Err(Obstacle::Untraced { templates })
+    }
+
+    /// Returns a manifest or chart that a script names, and so can modify before it is applied.
+    fn find_named_source(&self, path: &str, text: &str) -> Option<&str> {
+        let inventory = &self.inventories.new;
+        if self.inventories.iter().any(|inventory| inventory.fragments.contains(path)) {
+            return None;
+        }
+        let names: HashSet<&str> = list_names(text).collect();
+        let charts =
+            inventory.charts.iter().filter(|_| text.contains("helm")).map(GardenerChart::directory);
+        let mut sources = inventory.object_files.iter().map(String::as_str).chain(charts);
+        sources.find(|source| names.contains(split_path(source).1))
     }
 
     fn find_opaque_sources(&mut self) -> OpaqueSources {
@@ -240,6 +259,13 @@ fn add_notes(loader: &mut ManifestLoader<'_>, traced: &[(&str, Reach)], scope: C
                 let message = format!("{} {problem}", loader.display_name(path));
                 let help = format!("if it is never deployed, add it to `exclude` in {NAME}");
                 loader.add_note_at(path, *line, UNREAD_EDIT, message, &help);
+            }
+            Obstacle::Script { .. } => {
+                let message = format!("{} {obstacle}", loader.display_name(path));
+                let help = format!(
+                    "if it sets values, use `cpcap check --rendered`. Otherwise add it to `exclude` in {NAME}"
+                );
+                loader.add_note(path, UNTRACED_EDIT, message, &help);
             }
             Obstacle::Untraced { .. } => {
                 match untraced.iter_mut().find(|(known, _)| *known == obstacle) {

@@ -20,6 +20,8 @@ pub(crate) struct CheckOutcome<'a> {
     pub entries: &'a [ReportEntry],
     /// Whether a changed file has a Gardener object, or is an input of one.
     pub touches_objects: bool,
+    /// Whether a changed file counts as unrelated only because the settings allow templates.
+    pub ignores_templates: bool,
 }
 
 impl CheckOutcome<'_> {
@@ -97,7 +99,9 @@ impl CheckOutcome<'_> {
         }
         let reason = match self.status() {
             ReportStatus::Passed if summary.changed_objects == 0 => {
-                if self.touches_objects {
+                if self.ignores_templates {
+                    "no manifest changed; the output of templates was not checked"
+                } else if self.touches_objects {
                     "the edits leave every Gardener object as it is"
                 } else if summary.linted_objects == 0 {
                     "no Gardener object changed, and none was found"

@@ -72,6 +72,7 @@ impl CheckReport {
                 summary,
                 failures: &failures,
                 touches_objects: false,
+                ignores_templates: false,
                 entries: &diff::merge_entries(entries.clone(), &summary.timeline, &[], self.expand),
             };
             let changed = pluralize(summary.changed_objects, "object");

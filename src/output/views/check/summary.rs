@@ -7,7 +7,7 @@ use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::ops::assessment::{Category, Verdict};
-use crate::ops::changed_files::ChangedFile;
+use crate::ops::changed_files::{ChangedFile, Evidence, Reach};
 use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
 
 /// The hint names up to this many Shoots.
@@ -26,6 +26,10 @@ impl CheckReport {
             summary: &self.summary,
             failures: &self.failures,
             entries: &entries,
+            ignores_templates: self
+                .files
+                .iter()
+                .any(|file| matches!(file.reach, Reach::Unrelated(Evidence::TemplatesAllowed))),
             touches_objects: self.files.iter().any(ChangedFile::feeds_objects),
         };
         let (status, headline) = (outcome.status(), outcome.describe("Passed", "Failed"));

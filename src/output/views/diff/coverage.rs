@@ -114,7 +114,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
         CoverageGap::UntracedEdit => {
-            format!("the edit to {subject} may change the output of a template")
+            format!("the edit to {subject} may change what is deployed")
         }
         CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
         CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),

@@ -45,6 +45,15 @@ const INCLUDES: [&str; 10] = [
 /// The keys with which Ansible and Terraform pass each item of a list to a template.
 const LOOP_KEYS: [&str; 4] = ["for_each", "loop", "with_dict", "with_items"];
 
+/// How much suggests that a key is the template's variable of the same name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NameMatch {
+    /// The name is distinctive, or the file is one for variables.
+    Likely,
+    /// It is a top-level key of any file.
+    Possible,
+}
+
 struct ForeignTemplate<'t> {
     path: &'t str,
     variables: BTreeSet<String>,
@@ -99,16 +108,22 @@ impl ManifestLoader<'_> {
             if change.hunks.is_empty() || has_same_data(path, &old, &new) {
                 continue;
             }
-            let found = templates
-                .iter()
-                .filter(|template| template.path != path)
-                .filter_map(|template| {
-                    Some((template.path, template.describe_input(path, &change)?))
-                })
-                .min_by_key(|(template, _)| self.is_validated_manifest(template));
-            let Some((template, relation)) = found else { continue };
+            let find = |strictness| {
+                templates
+                    .iter()
+                    .filter(|template| template.path != path)
+                    .filter_map(|template| {
+                        Some((template.path, template.describe_input(path, &change, strictness)?))
+                    })
+                    .min_by_key(|(template, _)| self.is_validated_manifest(template))
+            };
+            let likely = find(NameMatch::Likely);
+            let is_likely = likely.is_some();
+            let Some((template, relation)) = likely.or_else(|| find(NameMatch::Possible)) else {
+                continue;
+            };
             let name = self.display_name(template);
-            if self.is_validated_manifest(template) {
+            if !is_likely || self.is_validated_manifest(template) {
                 let problem = format!("{relation} {name}, and the new value was not checked");
                 self.note_unreached(path, 1, UNTRACED_EDIT, &problem, TEMPLATE_HELP);
             } else {
@@ -210,7 +225,10 @@ impl<'t> ForeignTemplate<'t> {
                     self.variables.insert(definition.name.to_owned());
                 }
             }
-            related.extend((is_caller || is_variable_location(file.path)).then_some(&file.lines));
+            // A Terraform module gets its variables from a file that names only its directory.
+            if is_caller || is_variable_location(file.path) || file.path.ends_with(".tf") {
+                related.push(&file.lines);
+            }
         }
         add_indirect_variables(&mut self.variables, &related);
     }
@@ -222,7 +240,12 @@ impl<'t> ForeignTemplate<'t> {
     }
 
     /// Describes how the change of a file affects the template, if it does.
-    fn describe_input(&self, path: &str, change: &TextChange) -> Option<String> {
+    fn describe_input(
+        &self,
+        path: &str,
+        change: &TextChange,
+        strictness: NameMatch,
+    ) -> Option<String> {
         let (directory, name) = split_path(path);
         if self.includes.iter().any(|line| names_file(line, name)) {
             return Some("is read by".to_owned());
@@ -235,6 +258,7 @@ impl<'t> ForeignTemplate<'t> {
         // Any file can have a key such as `name` or `version`.
         let is_variable = |definition: &Definition<'_>| match definition.name {
             name if LOOP_KEYS.contains(&name) => is_caller,
+            _ if strictness == NameMatch::Possible => definition.is_top_level,
             name if name.contains(|c: char| c == '_' || c.is_uppercase()) => true,
             name => {
                 is_module
@@ -249,7 +273,8 @@ impl<'t> ForeignTemplate<'t> {
         let mut differing = new.iter().filter(|definition| !old.contains(definition));
         let removed = || old.iter().find(|definition| !new.contains(definition));
         let definition = differing.next().or_else(removed)?;
-        Some(format!("changes the variable `{}` of", definition.name))
+        let verb = if strictness == NameMatch::Likely { "changes" } else { "may change" };
+        Some(format!("{verb} the variable `{}` of", definition.name))
     }
 }
 
