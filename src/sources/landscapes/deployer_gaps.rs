@@ -54,6 +54,7 @@ impl ManifestLoader<'_> {
                 } else if search.mode != LoadMode::Selected {
                     self.find_unread_values(deployer, inventory, search);
                 }
+                self.mark_unread_inputs(deployer);
             }
         }
         if let Some((base, inventory)) = revisions.old.filter(|_| search.mode != LoadMode::Selected)
@@ -61,6 +62,24 @@ impl ManifestLoader<'_> {
             self.find_unreadable_definitions(base.tree, &head_inventory, search);
             self.find_undetermined_charts(&head_inventory, search);
             self.note_obstacles(Revisions::new(inventory, &*head_inventory), search);
+            self.note_malformed_deployers(base.tree, &head_inventory, search.directory);
+        }
+    }
+
+    /// The gap of a definition also accounts for the changed files that it is generated from.
+    fn mark_unread_inputs(&mut self, deployer: &Definition) {
+        if self.base.is_none() || !self.cache.unchecked.contains_key(&deployer.file) {
+            return;
+        }
+        for file in &deployer.source_files {
+            if !self.cache.deployer_paths.contains(file)
+                && !self.is_excluded(file)
+                && self.has_changed_data(file)
+            {
+                let reason =
+                    format!("is an input of {}, which was not rendered", deployer.describe());
+                self.cache.unchecked.entry(file.clone()).or_insert(reason);
+            }
         }
     }
 
@@ -284,7 +303,10 @@ fn format_help(
             "use --render or `cpcap check`".to_owned()
         }
         _ if deployer.is_from_chart && !inventory.application_charts.roots.contains(directory) => {
-            "commit the Application that installs this chart with its values, and list it in an `argo-cd` source if you have `landscapes`".to_owned()
+            format!(
+                "commit an Application with `path: {directory}` and the chart's values files in `helm.valueFiles`; \
+                 if a script installs the chart, you do not have to apply it. With `landscapes`, an `argo-cd` source must lead to it"
+            )
         }
         Some(source) => format!(
             "add `- {}` to the sources of a landscape, in place of any source for `{path}`",

@@ -293,6 +293,18 @@ impl ManifestLoader<'_> {
                     && chart.reads_values(path, &text)
             });
             let help = match chart {
+                Some(chart)
+                    if search.mode == LoadMode::Configured
+                        && !self.is_unrendered(&chart.file)
+                        && !self.cache.deployer_paths.contains(&chart.file) =>
+                {
+                    format!(
+                        "add `{file}` to `values` of the `helm` source for `{chart}` in {NAME}. \
+                     For a separate release, add the source `- helm: {{chart: {chart}, values: [{file}]}}`",
+                        chart = search.config_path(tree, chart.directory()),
+                        file = search.config_path(tree, path)
+                    )
+                }
                 Some(chart) if search.mode != LoadMode::Plain => format!(
                     "add `- helm: {{chart: {}, values: [{}]}}` to the sources of a landscape in {NAME}",
                     search.config_path(tree, chart.directory()),

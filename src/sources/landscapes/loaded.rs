@@ -56,6 +56,13 @@ impl LoadedSources {
         self.units.extend_from_slice(&other.units);
     }
 
+    /// Like `extend`, but leaves out the manifests that no deployer applies.
+    pub(crate) fn extend_deployed(&mut self, other: &Self) {
+        self.manifests.extend(other.units.iter().flat_map(|unit| &unit.manifests));
+        self.deployer_paths.extend(other.deployer_paths.iter().cloned());
+        self.units.extend_from_slice(&other.units);
+    }
+
     /// Records which release rendered `manifests`, if any.
     pub(crate) fn add_release(&mut self, id: Option<ReleaseId>, manifests: &[InputFile]) {
         self.releases.extend(id.map(|id| ReleaseOutput { id, manifests: manifests.to_vec() }));

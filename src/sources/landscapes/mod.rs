@@ -23,6 +23,7 @@ mod inventory;
 mod kustomize;
 mod loaded;
 mod loader;
+mod malformed_deployers;
 mod mentions;
 mod mirrors;
 mod naming;

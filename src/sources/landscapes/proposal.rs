@@ -17,6 +17,7 @@ use crate::sources::landscapes::discovery::{DeployerRoot, find_roots};
 use crate::sources::landscapes::grouping::{ProposedLandscape, group_landscapes, list_names};
 use crate::sources::landscapes::helm::GardenerChart;
 use crate::sources::landscapes::inventory::{SourceInventory, values_files};
+use crate::sources::landscapes::loaded::LoadedSources;
 use crate::sources::landscapes::loader::{LoaderCache, ManifestLoader};
 use crate::sources::landscapes::naming::landscape_name;
 use crate::sources::landscapes::proposed_exports::{
@@ -74,6 +75,8 @@ struct Proposer<'a> {
     tried_values: BTreeMap<String, Option<String>>,
     /// The values files beyond [`MAX_VALUES_FILES`].
     untried: HashSet<String>,
+    /// What the deployers among the tried sources apply.
+    deployed: LoadedSources,
 }
 
 pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
@@ -95,6 +98,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         warnings: Vec::new(),
         tried_values: BTreeMap::new(),
         untried: HashSet::new(),
+        deployed: LoadedSources::default(),
     };
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
@@ -102,13 +106,22 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         proposer.try_source(&name, source);
     }
     proposer.try_deployers(&inventory);
+    let undeployed = if proposer.landscapes.is_empty() {
+        BTreeSet::new()
+    } else {
+        proposer.loader.list_undeployed_sources(std::mem::take(&mut proposer.deployed))
+    };
     let deployer_paths = proposer.loader.cache.deployer_paths.clone();
     for chart in inventory.charts.iter().filter(|chart| !deployer_paths.contains(&chart.file)) {
         proposer.try_chart(&inventory, chart);
     }
     let mut rendered: HashSet<&str> = deployer_paths.iter().map(String::as_str).collect();
     for root in inventory.root_kustomizations() {
-        if inventory.builds_gardener_objects(&tree, root) && !deployer_paths.contains(&root.file) {
+        if undeployed.contains(&root.file) {
+            rendered.extend(root.inputs.iter().map(String::as_str));
+        } else if inventory.builds_gardener_objects(&tree, root)
+            && !deployer_paths.contains(&root.file)
+        {
             let name = landscape_name(split_path(root.directory()).1);
             proposer.try_source(&name, ManifestSource::Kustomize(root.directory().to_owned()));
             rendered.extend(root.inputs.iter().map(String::as_str));
@@ -119,12 +132,18 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     exports.retain(|export| !rendered.contains(export.path));
     // Neither an export nor its directory is a source of manifests.
     rendered.extend(exports.iter().map(|export| export.path));
+    let left_out: Vec<&String> = undeployed
+        .iter()
+        .filter(|file| exports.iter().all(|export| export.path != file.as_str()))
+        .collect();
+    rendered.extend(undeployed.iter().map(String::as_str));
     let templates = inventory.foreign_templates.iter();
     let templates = templates.filter(|path| proposer.loader.is_plain_template(path));
     let files = inventory.object_files.iter().chain(templates).map(String::as_str);
     let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
-    let Proposer { mut loader, mut landscapes, mut remarks, warnings, tried_values, untried } =
-        proposer;
+    let Proposer {
+        mut loader, mut landscapes, mut remarks, warnings, tried_values, untried, ..
+    } = proposer;
     let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
@@ -160,6 +179,13 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
         _ => None,
     };
+    if !left_out.is_empty() {
+        let files = join_truncated(left_out, 3, 3);
+        let remark = format!(
+            "left out what Flux does not deploy: {files}; add a source for anything that you apply by other means"
+        );
+        remarks.insert(0, remark);
+    }
     remarks.extend(tried_values.into_values().flatten());
     if let Some(remark) = describe_unassigned(&exports, &stored) {
         remarks.insert(0, remark);
@@ -192,10 +218,9 @@ impl Proposer<'_> {
     fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
         let landscape =
             LandscapeConfig { sources: vec![source.clone()], ..LandscapeConfig::default() };
-        let mut manifests = self
-            .loader
-            .load_landscape(self.loader.head_revision(), "", &landscape, false)
-            .manifests;
+        let loaded = self.loader.load_landscape(self.loader.head_revision(), "", &landscape, false);
+        self.deployed.extend_deployed(&loaded);
+        let mut manifests = loaded.manifests;
         self.loader.add_embedded(&mut manifests);
         if let Some(failure) = self.loader.cache.failures.drain(..).next() {
             return match failure.error.is_not_installed() {

@@ -1,4 +1,4 @@
-//! Finds the manifests and kustomizations that Flux never applies, in a repository without `landscapes`.
+//! Finds the manifests and kustomizations that Flux never applies.
 //!
 //! A file that no deployer reads normally counts as applied by other means. That does not hold if Flux
 //! takes its path from another repository, or is bootstrapped here and deploys its kind of object.
@@ -32,26 +32,58 @@ impl ManifestLoader<'_> {
         &mut self,
         roots: &BTreeMap<String, Revisions<LoadedSources>>,
     ) -> Revisions<Vec<String>> {
-        let mut skipped = Revisions::<Vec<String>>::default();
-        if self.base.is_none() {
-            return skipped;
-        }
         let mut deployed = Revisions::<LoadedSources>::default();
         for sides in roots.values() {
             deployed.old.extend(&sides.old);
             deployed.new.extend(&sides.new);
         }
+        self.record_undeployed(&deployed, &|_, _| true)
+    }
+
+    /// Records the undeployed files in `directory` that no configured source reads.
+    pub(crate) fn find_unlisted_sources(
+        &mut self,
+        deployed: &Revisions<LoadedSources>,
+        directory: &str,
+    ) {
+        self.record_undeployed(deployed, &|loader, file| {
+            is_within(file, directory)
+                && loader.is_unrendered(file)
+                && !loader.cache.loaded_paths.contains(file)
+        });
+    }
+
+    /// Lists the undeployed manifests and kustomization files of the only revision.
+    pub(crate) fn list_undeployed_sources(&mut self, loaded: LoadedSources) -> BTreeSet<String> {
+        let head = self.head_revision();
+        let is_complete = is_followed_from_bootstrap(&self.inventory(head, ""), &loaded);
+        let deployed = Revisions::new(loaded, LoadedSources::default());
+        let mut sources = self.list_loose_sources(head, &deployed, is_complete);
+        self.retain_undeployed(&mut sources, &deployed);
+        sources.into_iter().map(|source| source.file).collect()
+    }
+
+    fn record_undeployed(
+        &mut self,
+        deployed: &Revisions<LoadedSources>,
+        is_candidate: &dyn Fn(&Self, &str) -> bool,
+    ) -> Revisions<Vec<String>> {
+        let mut skipped = Revisions::<Vec<String>>::default();
+        if self.base.is_none() {
+            return skipped;
+        }
         let is_complete = self.revisions().into_iter().all(|revision| {
             is_followed_from_bootstrap(&self.inventory(revision, ""), &deployed[revision.side()])
         });
         for revision in self.revisions() {
-            let mut sources = self.list_loose_sources(revision, &deployed, is_complete);
+            let mut sources = self.list_loose_sources(revision, deployed, is_complete);
+            sources.retain(|source| is_candidate(self, &source.file));
             if sources.is_empty() {
                 continue;
             }
-            self.retain_undeployed(&mut sources, &deployed);
+            self.retain_undeployed(&mut sources, deployed);
             if revision.is_head {
-                self.note_possible_users(&sources, &deployed);
+                self.note_possible_users(&sources, deployed);
             }
             for source in sources {
                 let reason = match source.foreign_reader {
@@ -59,12 +91,12 @@ impl ManifestLoader<'_> {
                     None => "no Flux Kustomization leads to it".to_owned(),
                 };
                 for file in source.inputs {
-                    self.cache.rendered_paths.insert(file.clone());
                     self.cache.undeployed.insert(file.clone(), reason.clone());
                     skipped[revision.side()].push(file);
                 }
             }
         }
+        self.cache.rendered_paths.extend(skipped.iter().flatten().cloned());
         skipped
     }
 

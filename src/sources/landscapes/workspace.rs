@@ -58,6 +58,8 @@ pub(crate) struct Workspace<'a> {
     config_files: Revisions<Option<String>>,
     /// The former and the current name of each renamed landscape.
     renames: Vec<Revisions<String>>,
+    /// What the deployers of the configured landscapes apply.
+    deployed: Revisions<LoadedSources>,
     /// The configuration file as of the base revision, with its text.
     pub base_config: Option<(Configuration, String)>,
 }
@@ -109,6 +111,7 @@ impl<'a> Workspace<'a> {
                 .map(|(base, path)| parse_config(base.read_lossy(path))),
             config_files: Revisions::new(base_file, config_file.filter(|_| config.is_some())),
             renames: Vec::new(),
+            deployed: Revisions::default(),
         }
     }
 
@@ -304,8 +307,10 @@ impl<'a> Workspace<'a> {
         loader
             .resolve_failures(Some(&landscape.name), previous.is_none())
             .map_err(CliError::operation)?;
-        let mut manifests = loader
-            .assemble(Some(landscape.name.clone()), Revisions::new(old.unwrap_or_default(), new));
+        let old = old.unwrap_or_default();
+        self.deployed.old.extend_deployed(&old);
+        self.deployed.new.extend_deployed(&new);
+        let mut manifests = loader.assemble(Some(landscape.name.clone()), Revisions::new(old, new));
         let mut texts = manifests
             .new
             .iter()
@@ -431,6 +436,9 @@ impl<'a> Workspace<'a> {
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
         self.loader.find_deployer_gaps(search, &followed);
+        if mode == LoadMode::Configured && !followed.is_empty() {
+            self.loader.find_unlisted_sources(&self.deployed, directory);
+        }
         for revision in self.loader.revisions() {
             if mode != LoadMode::Selected && (searches_base || revision.is_head) {
                 self.loader.find_gaps(revision, search);

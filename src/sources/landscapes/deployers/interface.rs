@@ -31,6 +31,11 @@ pub(crate) trait Deployer: Sync {
     /// Fills in what an object of one of the [`Self::kinds`] deploys. The object may be a patch.
     fn read_object(&self, _object: &Value, _definition: &mut Definition) {}
 
+    /// Names a field that an object of `kind` lacks, and needs in order to deploy anything.
+    fn find_missing_field(&self, _kind: DeployerKind, _object: &Value) -> Option<&'static str> {
+        None
+    }
+
     /// Finds the definitions in a file that are not Kubernetes objects.
     fn find_definitions(&self, _file: &str, _documents: &[Value]) -> Vec<Definition> {
         Vec::new()

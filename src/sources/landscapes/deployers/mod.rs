@@ -16,7 +16,7 @@ mod unit;
 use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
-use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
+use crate::sources::landscapes::content::{kinds_in, list_at, parse_documents, string_at};
 use crate::sources::repository::split_path;
 
 pub(crate) use argo::normalize_destination;
@@ -55,6 +55,21 @@ impl DeployerKind {
     pub(crate) fn from_object(object: &Value) -> Option<Self> {
         let group = string_at(object, "/apiVersion").split('/').next()?;
         Self::named(string_at(object, "/kind")).filter(|kind| kind.group == Some(group))
+    }
+
+    /// Returns whether a text has the name or the API group of any kind.
+    pub(crate) fn is_mentioned_in(text: &str) -> bool {
+        has_deployer_marker(text) || kinds_in(text).any(|name| Self::named(name).is_some())
+    }
+
+    /// Returns the kind whose fields an object has, along with its name or its API group.
+    pub(crate) fn resembled_by(object: &Value) -> Option<Self> {
+        let group = string_at(object, "/apiVersion").split('/').next();
+        DEPLOYERS.iter().flat_map(|deployer| deployer.kinds()).copied().find(|kind| {
+            kind.is_rendered()
+                && (kind.group == group || object["kind"] == kind.name)
+                && kind.deployer().find_missing_field(*kind, object).is_none()
+        })
     }
 
     pub(crate) fn named(name: &str) -> Option<Self> {

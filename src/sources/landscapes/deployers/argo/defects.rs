@@ -28,13 +28,13 @@ impl Defect {
     }
 
     pub(crate) fn into_gap(self, application: &Application, owner: &Definition) -> UnitGap {
+        let subject = match application.name() {
+            "" => "an Argo CD Application".to_owned(),
+            name => format!("the Argo CD Application `{}`", name.escape_debug()),
+        };
         UnitGap {
             file: owner.file.clone(),
-            problem: format!(
-                "has the Argo CD Application `{}`, which cannot sync because {}",
-                application.name().escape_debug(),
-                self.reason
-            ),
+            problem: format!("has {subject}, which cannot sync because {}", self.reason),
             help: self.help.to_owned(),
             cause: json!(["defect", self.reason]),
             scope: GapScope::Defect { has_rule: self.has_rule },
@@ -49,6 +49,8 @@ pub(super) fn check_application(application: &Application, is_generated: bool) -
     let destination = &application.object["spec"]["destination"];
     if application.unknown.is_some() {
         None
+    } else if name.is_empty() && application.object["metadata"]["generateName"].is_null() {
+        Some(Defect::new("it has no name".to_owned(), "set `metadata.name`"))
     } else if !has_placeholder && !subdomain_faults(name).is_empty() {
         Some(Defect::new(
             "its name is invalid".to_owned(),

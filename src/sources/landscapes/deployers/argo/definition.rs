@@ -28,6 +28,18 @@ pub(super) fn read(object: &Value, definition: &mut Definition) {
     definition.settings = object.clone();
 }
 
+/// Names the field that the `spec` of an Application lacks in order to deploy anything.
+pub(super) fn find_missing_source(spec: &Value) -> Option<&'static str> {
+    let sources = list_sources(spec);
+    if sources.is_empty() {
+        return Some("a `source` or a list of `sources`");
+    }
+    let has_content = |source: &Value| source["path"].is_string() || source["chart"].is_string();
+    let is_complete = sources.iter().any(has_content)
+        && sources.iter().all(|source| has_content(source) || source["ref"].is_string());
+    (!is_complete).then_some("`path` or `chart` in a source")
+}
+
 pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) {
     let object = definition.settings.take();
     if object.is_object() {
@@ -46,6 +58,13 @@ pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) 
             && applications.iter().any(|app| matches!(app.unknown, Some(Unknown::TooLarge)))
         {
             definition.obstacle = Some(Unknown::TooLarge.to_string());
+        }
+        // No file shows what a chart renders, so the search of changed files cannot find it.
+        if definition.is_from_chart
+            && let Some(field) =
+                definition.kind.deployer().find_missing_field(definition.kind, &object)
+        {
+            definition.obstacle = Some(format!("lacks {field}, so what it deploys is unknown"));
         }
         definition.settings = applications.iter().map(Application::settings).collect();
         if !definition.overrides.is_null() {

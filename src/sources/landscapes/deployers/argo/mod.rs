@@ -68,6 +68,17 @@ impl Deployer for ArgoCd {
         definition::read(object, definition);
     }
 
+    fn find_missing_field(&self, kind: DeployerKind, object: &Value) -> Option<&'static str> {
+        let spec = &object["spec"];
+        if kind == APPLICATION {
+            definition::find_missing_source(spec)
+        } else if spec["generators"].is_array() {
+            definition::find_missing_source(&spec["template"]["spec"])
+        } else {
+            Some("a list of `generators`")
+        }
+    }
+
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
         let find = |name| self.kinds().iter().find(|kind| kind.name == name).copied();
         kinds_in(text).find_map(find).filter(|_| text.contains("argoproj.io/"))

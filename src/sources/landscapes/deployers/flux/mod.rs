@@ -56,6 +56,16 @@ impl Deployer for Flux {
         definition.value_objects = references.map(|(reference, _)| reference.name).collect();
     }
 
+    fn find_missing_field(&self, kind: DeployerKind, object: &Value) -> Option<&'static str> {
+        let lacks = |pointer| string_at(object, pointer).is_empty();
+        if kind == KUSTOMIZATION {
+            lacks("/spec/sourceRef/name").then_some("`spec.sourceRef.name`")
+        } else {
+            (lacks("/spec/chart/spec/chart") && lacks("/spec/chartRef/name"))
+                .then_some("`spec.chart.spec.chart` or `spec.chartRef.name`")
+        }
+    }
+
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
         kinds_in(text).any(|kind| kind == HELM_RELEASE.name).then_some(HELM_RELEASE)
     }

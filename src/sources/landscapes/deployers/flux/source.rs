@@ -199,6 +199,16 @@ pub(super) fn resolve(definition: &mut Definition, context: &SourceContext<'_>) 
         definition.foreign_targets =
             definition.targets.iter().filter(|target| !target.is_empty()).cloned().collect();
     }
+    if identity == Identity::Own
+        && is_git
+        && finder.is_current(object)
+        && object["spec"]["include"].is_null()
+        && let Some(target) = definition.targets.first()
+        && !context.tree.has_files_in(target)
+    {
+        definition.obstacle =
+            Some(format!("cannot be reconciled, because `{target}` is not in the repository"));
+    }
     // Every repository has a root, so that path alone does not identify this one.
     let is_own_root = is_git && (identity == Identity::Own || finder.is_current(object));
     definition.separate_remotes(|target| {
