@@ -335,6 +335,7 @@ struct CaseFiles {
 
 fn load_case_files(object: &str, old: Option<&str>) -> CaseFiles {
     let mut sources = Sources::default();
+    sources.set_release(recorded::RELEASE);
     let validated =
         vec![InputFile { file: sources.add(Source::new("object.yaml", object)), fault: None }];
     let old = old

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use cpcap::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use cpcap::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
 use cpcap::base::config::Operation;
-use cpcap::base::config::release::GardenerRelease;
 use cpcap::base::finding::Finding;
 use cpcap::base::source::{Source, Sources};
 use cpcap::check::lint::lint;
@@ -22,12 +21,9 @@ use serde_json::Value;
 
 use super::errors::{compare, mask_architecture_index, server_errors, settings};
 
-/// Later releases merge lifecycles differently.
-const RECORDED_RELEASE: GardenerRelease = GardenerRelease::new(150, 0);
-
 pub fn agrees(case: &Value) -> Result<(), String> {
     let mut sources = Sources::default();
-    sources.set_release(RECORDED_RELEASE);
+    sources.set_release(super::recorded::RELEASE);
     let mut input = |name: &str| {
         let text = case["input"][name].as_str()?;
         Some(InputFile {
@@ -86,7 +82,7 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
          \"2099-01-01T00:00:00Z\"}}]}}\n{rest}"
     );
     let mut sources = Sources::default();
-    sources.set_release(RECORDED_RELEASE);
+    sources.set_release(super::recorded::RELEASE);
     let mut input = |name: &str, text: Option<&str>| {
         let file = text.map(|text| InputFile {
             file: sources.add(Source::new(format!("{name}.yaml"), text)),

@@ -5,8 +5,12 @@ use std::collections::BTreeSet;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use cpcap::base::config::release::GardenerRelease;
 use ruzstd::decoding::StreamingDecoder;
 use serde_json::Value;
+
+/// The release of the recordings outside `releases`. The default release accepts more.
+pub const RELEASE: GardenerRelease = GardenerRelease::new(150, 0);
 
 /// The recordings directory. It must exist, or an area would pass without running any cases.
 pub fn directory() -> PathBuf {
