@@ -345,6 +345,11 @@ impl Source {
         self.path.as_deref().unwrap_or(&self.name)
     }
 
+    /// The directory whose search found this file.
+    pub(crate) fn search_root(&self) -> Option<&str> {
+        self.root.as_deref()
+    }
+
     /// The path relative to the searched directory, or the name of an explicitly listed file.
     #[must_use]
     pub fn place(&self) -> &str {

@@ -24,6 +24,7 @@ mod simulation;
 mod slots;
 mod snapshot;
 mod store;
+mod uncompared;
 mod update;
 
 pub use admission::is_rejection;

@@ -3,7 +3,6 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::namesakes::find_unmatched_shoots;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
@@ -13,6 +12,7 @@ use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::object_name;
 use crate::check::apply::simulation::{ObjectChange, Simulation, simulate_changes};
 use crate::check::apply::store::{ApplyStatus, Store};
+use crate::check::apply::uncompared::report_uncompared_shoots;
 use crate::check::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::check::rules::change::version_drift;
 use crate::check::rules::size::client_side_apply;
@@ -47,11 +47,7 @@ fn lint_through_store(
     let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
         if needs_store {
             replace_rejections(simulate_update(update, sources, settings), findings);
-            for shoot in
-                find_unmatched_shoots(update.input, update.context, update.exports, sources)
-            {
-                version_drift::report_unmatched(&shoot, sources, findings);
-            }
+            report_uncompared_shoots(update, sources, findings);
         }
     };
     request.run_with(progress, &revise)

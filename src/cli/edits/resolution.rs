@@ -294,7 +294,7 @@ impl FileEdits {
                 // A chart may generate passwords or certificates, which differ in every run.
                 let repeated: &RenderedLandscape = match &mut repeated {
                     Some(repeated) => repeated,
-                    empty => empty.insert(renderer.render(name, &FileTexts::new())?),
+                    empty => empty.insert(renderer.preview.render_uncached(name, renderer.io)?),
                 };
                 let is_random = repeated.text(path) != old && !old.contains(GROUP);
                 if is_random || intended.keys().any(is_wrapper) {

@@ -1,6 +1,9 @@
 //! Applies and prints lint fixes for `--fix` and `--diff`.
 
+mod plain;
 mod rendered;
+mod unfixed;
+mod verifier;
 
 use std::collections::{BTreeSet, HashSet};
 use std::io;
@@ -11,12 +14,13 @@ use crate::base::source::{FileId, Sources};
 use crate::check::fix::{FixJob, FixResult, fix_applied, is_drift, list_aliased_drifts};
 use crate::check::lint::{FixCounts, LintOutcome};
 use crate::cli::edits::{print_diff, write_source};
-use crate::edit::{FileTexts, find_dropped_comments};
+use crate::edit::{FileTexts, find_dropped_comments, first_difference};
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
 use crate::sources::runner::LoadedInputs;
 
 use rendered::{FixedManifest, TransferredFixes, transfer_fixes};
+use unfixed::{SideEffect, UnfixedField, print_unfixed};
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
 pub(super) fn fixable_files(
@@ -41,7 +45,8 @@ pub(super) fn run(
     io: &mut Io<'_>,
 ) -> FixResult {
     let mut result = fix_applied(&loaded.sources, outcome, job);
-    move_to_source_files(loaded, &mut result, job, io);
+    let bases = revert_shared_manifests(loaded, &mut result, job, io);
+    move_to_source_files(loaded, &bases, &mut result, job, io);
     warn_about_anchored_versions(&result, job, io);
     let unsafe_count = if job.with_unsafe {
         0
@@ -75,18 +80,71 @@ fn record_counts(result: &mut FixResult, unsafe_count: usize) {
         Some(FixCounts { fixed: result.count(), files: result.fixed.len(), more: unsafe_count });
 }
 
+/// Reverts the plain manifests whose fixes would reach other objects. Outside a landscape, that only
+/// concerns running versions: the other fixes hold for every user of a file.
+///
+/// Returns the manifests that others in the same landscape build on, which are fixed with those.
+fn revert_shared_manifests(
+    loaded: &LoadedInputs<'_>,
+    result: &mut FixResult,
+    job: FixJob<'_>,
+    io: &mut Io<'_>,
+) -> BTreeSet<FileId> {
+    let mut bases = BTreeSet::new();
+    let before = &loaded.sources;
+    let has_versions = |file: &FileId| result.fixed[file].iter().any(is_drift);
+    let mut files: Vec<FileId> = result.fixed.keys().copied().collect();
+    files.retain(|file| {
+        before.get(*file).rendered_from().is_none()
+            && Some(*file) != loaded.stdin
+            && (loaded.landscape().is_some() || has_versions(file))
+    });
+    match plain::find_side_effects(loaded, &result.sources, files.clone(), io) {
+        Ok(effects) => {
+            files.clear();
+            let mut failures = Vec::new();
+            for (file, effect) in effects {
+                if matches!(effect, SideEffect::Field { landscape: None, .. }) {
+                    bases.insert(file);
+                    continue;
+                }
+                files.push(file);
+                let source = before.get(file);
+                let field = first_difference(source.text(), result.sources.get(file).text());
+                failures.push(UnfixedField {
+                    manifest: source.name().to_owned(),
+                    field: field.unwrap_or_else(|| "the text".to_owned()),
+                    location: "this file".to_owned(),
+                    side_effect: Some(effect),
+                    is_running_version: has_versions(&file),
+                });
+            }
+            print_unfixed(&failures, loaded, io);
+        }
+        Err(error) => io.complain(&format!(
+            "warning: plain manifests were not fixed: cannot verify the edit: {error}"
+        )),
+    }
+    if !files.is_empty() {
+        result.take_back(&files.into_iter().collect(), before, job);
+    }
+    bases
+}
+
 /// Replaces the fixes of rendered output with edits of its source files, or else reverts them.
 fn move_to_source_files(
     loaded: &LoadedInputs<'_>,
+    bases: &BTreeSet<FileId>,
     result: &mut FixResult,
     job: FixJob<'_>,
     io: &mut Io<'_>,
 ) {
     let before = &loaded.sources;
-    let (mut manifests, mut plain) = (Vec::new(), FileTexts::new());
+    let mut manifests = Vec::new();
+    let mut plain = FileTexts::new();
     for (&file, findings) in &result.fixed {
         let intended = result.sources.get(file).text();
-        if before.get(file).rendered_from().is_some() {
+        if before.get(file).rendered_from().is_some() || bases.contains(&file) {
             manifests.push(FixedManifest {
                 file,
                 intended,
@@ -102,8 +160,9 @@ fn move_to_source_files(
     let rendered: BTreeSet<FileId> = manifests.iter().map(|manifest| manifest.file).collect();
     match transfer_fixes(loaded, &manifests, plain, io) {
         Ok(transferred) => {
-            print_transfer_warnings(&transferred, result, before, io);
-            record_source_edits(transferred, result, job);
+            print_unfixed(&transferred.failures, loaded, io);
+            warn_about_dropped_comments(&transferred, result, before, io);
+            record_source_edits(transferred, result, before, job);
         }
         Err(error) => {
             io.complain(&format!(
@@ -114,31 +173,15 @@ fn move_to_source_files(
     }
 }
 
-fn print_transfer_warnings(
+fn warn_about_dropped_comments(
     transferred: &TransferredFixes,
     result: &FixResult,
     before: &Sources,
     io: &mut Io<'_>,
 ) {
-    for failure in &transferred.failures {
-        io.complain(&format!("warning: {failure}"));
-    }
-    let mut effects =
-        transferred.failures.iter().filter_map(|failure| failure.side_effect.as_ref());
-    let mut failures = transferred.failures.iter();
-    if failures.any(|failure| failure.is_shared_version) {
-        io.print_detail(
-            "help: give the Shoot or pool its own version: add a patch to its overlay, or set the \
-             version in its values file",
-        );
-    } else if effects.any(|effect| effect.landscape.is_some()) {
-        io.print_detail(
-            "help: if the shared source is a manifest, such as a Kustomize base, run \
-             `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand",
-        );
-    }
-    let source_files = transferred.texts.iter();
-    for (file, text) in source_files.filter(|(file, _)| !result.fixed.contains_key(*file)) {
+    for (file, text) in
+        transferred.texts.iter().filter(|(file, _)| !result.fixed.contains_key(*file))
+    {
         for comment in find_dropped_comments(before.get(*file).text(), text) {
             io.complain(&format!("the edit deletes the comment `{comment}`"));
         }
@@ -146,11 +189,18 @@ fn print_transfer_warnings(
 }
 
 /// Attributes the fixes of rendered manifests to the edited files, except those that were not made.
-fn record_source_edits(transferred: TransferredFixes, result: &mut FixResult, job: FixJob<'_>) {
+fn record_source_edits(
+    transferred: TransferredFixes,
+    result: &mut FixResult,
+    before: &Sources,
+    job: FixJob<'_>,
+) {
     let mut findings = Vec::new();
     for (file, text) in transferred.rendered {
         findings.extend(result.fixed.remove(&file).unwrap_or_default());
-        if !transferred.failures.is_empty() && !text.is_empty() {
+        if text.is_empty() {
+            result.sources.replace(file, before.get(file).text());
+        } else if !transferred.failures.is_empty() {
             result.sources.replace(file, text);
         }
     }

@@ -21,6 +21,12 @@ pub(crate) struct SourceEdit {
     edit: Edit,
 }
 
+impl SourceEdit {
+    pub(crate) fn has_same_place(&self, other: &Self) -> bool {
+        self.file == other.file && self.edit.span == other.edit.span
+    }
+}
+
 /// A string in a source file that a rendered one may come from.
 #[derive(Debug)]
 pub(crate) struct ValueOrigin {

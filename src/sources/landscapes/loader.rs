@@ -29,6 +29,7 @@ use crate::sources::landscapes::inline_files::InlineFiles;
 use crate::sources::landscapes::inventory::SourceInventory;
 use crate::sources::landscapes::mirrors::ListedReleases;
 use crate::sources::landscapes::outline::DocumentOutline;
+use crate::sources::landscapes::preview_monitor::PreviewMonitor;
 use crate::sources::landscapes::probe_monitor::ProbeMonitor;
 use crate::sources::landscapes::render::{RenderJob, RenderOptions, Renderer};
 use crate::sources::landscapes::rendered::{object_label, split_documents, with_default_namespace};
@@ -126,7 +127,7 @@ pub(super) struct LoaderCache {
     /// Inventories by revision and directory.
     pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
     summaries: SummaryCache,
-    helm_answers: Rc<HelmAnswers>,
+    pub helm_answers: Rc<HelmAnswers>,
     /// Whether the command runs no renderer.
     pub is_plain: bool,
     /// The paths that were read as plain manifests, and the targets of links among them.
@@ -165,6 +166,8 @@ pub(super) struct LoaderCache {
     pub base_outputs: HashSet<OutputKey>,
     /// Set while an edit is being probed.
     pub probe: Option<ProbeMonitor>,
+    /// Set while an edit is being previewed.
+    pub preview: Option<PreviewMonitor>,
     /// Whether each destination is a landscape, because none are configured.
     pub is_discovering: bool,
     /// The name of the landscape that is being loaded.
@@ -572,6 +575,9 @@ impl<'a> ManifestLoader<'a> {
             let values = job.values_files.iter().cloned().chain(defaults);
             self.cache.values_paths.extend(values);
         }
+        if self.cache.preview.as_mut().is_some_and(|preview| !preview.admit_job(&job)) {
+            return Vec::new();
+        }
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
         let key = self.identify_output(tree, &job);
@@ -635,7 +641,8 @@ impl<'a> ManifestLoader<'a> {
 
     fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
         let paths = job.inputs.iter().map(|input| &input.path);
-        let reference = self.base.unwrap_or(self.head);
+        let unedited = self.cache.preview.as_ref().map(|preview| &*preview.unedited);
+        let reference = self.base.or(unedited).unwrap_or(self.head);
         let changed = paths
             .filter(|path| !std::ptr::eq(reference, tree) && !reference.is_unchanged(tree, path));
         let hash = |path: &String| {

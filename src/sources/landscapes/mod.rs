@@ -32,6 +32,7 @@ mod outline;
 mod overlaps;
 mod placeholders;
 mod preview;
+mod preview_monitor;
 mod probe;
 mod probe_monitor;
 mod proposal;
@@ -65,7 +66,7 @@ pub(crate) use content::{find_syntax_error, has_nested_object, has_object_docume
 pub(crate) use globs::SourcePattern;
 pub(crate) use loader::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;
-pub(crate) use preview::{LandscapePreview, RenderedLandscape};
+pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
 pub(crate) use proposal::{Proposal, propose_landscapes};
 pub(crate) use review::find_added_suppressions;
 pub(crate) use selection::select_landscapes;

@@ -49,7 +49,7 @@ pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<
 
 /// A revision to load manifests from, and optionally an older one to compare it with.
 pub(crate) struct Workspace<'a> {
-    loader: ManifestLoader<'a>,
+    pub(super) loader: ManifestLoader<'a>,
     args: &'a InputArgs,
     landscapes: &'a [LandscapeConfig],
     /// The directory of the configuration file, or the root if the file is outside the tree.

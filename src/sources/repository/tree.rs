@@ -108,15 +108,22 @@ pub(crate) struct FileTree {
 impl FileTree {
     /// Returns a copy in which `path`, and every link to it, has other contents. Nothing is written.
     pub(crate) fn with_contents(&self, path: &str, bytes: Vec<u8>) -> Self {
+        let mut tree = self.clone();
+        tree.set_contents(path, bytes);
+        tree
+    }
+
+    /// Like [`Self::with_contents`], without the copy.
+    pub(crate) fn set_contents(&mut self, path: &str, bytes: Vec<u8>) {
         let entry = TreeEntry::new(FileStorage::Memory(bytes.into()), None);
-        let (mut tree, path) = (self.clone(), self.real_path(path));
-        for link in tree.entries.values_mut() {
-            if link.link_target.as_deref() == Some(path) {
-                (link.storage, link.id) = (entry.storage.clone(), None);
+        let path = self.real_path(path).to_owned();
+        for link in self.entries.values_mut() {
+            if link.link_target.as_ref() == Some(&path) {
+                link.storage = entry.storage.clone();
+                link.id = None;
             }
         }
-        tree.entries.insert(path.to_owned(), entry);
-        tree
+        self.entries.insert(path, entry);
     }
 
     /// Makes a file also appear at `to`, as a link would. Nothing is written.

@@ -238,6 +238,9 @@ impl<'a> Loader<'a> {
         let landscapes = rendered.landscapes.iter().map(|manifests| {
             let mut loaded = shared.clone();
             loaded.add_landscape(manifests, &rendered.selected);
+            if self.request.validates_files {
+                loaded.sources.gaps.clone_from(&manifests.gaps);
+            }
             loaded
         });
         Ok(Some(landscapes.collect()))

@@ -116,6 +116,49 @@ pub(crate) fn report_unmatched(
     RULE.reporter_of(manifest, out).report(report);
 }
 
+/// Why a stored Shoot was not compared with a manifest. The strings are file names.
+#[derive(Clone, Copy)]
+pub(crate) enum UncomparedReason<'a> {
+    SeveralManifests(&'a str, &'a str),
+    SeveralExports,
+    Unreadable(&'a str),
+    /// Its manifest, and those of `others`, may be in a file that was not rendered or parsed.
+    NoManifest {
+        unread: &'a str,
+        others: usize,
+    },
+}
+
+pub(crate) fn report_uncompared(
+    export: &DecodedObject<'_>,
+    reason: UncomparedReason<'_>,
+    out: &mut Vec<Finding>,
+) {
+    const SEPARATE: &str =
+        "lint the manifests of one garden at a time, with its own stored objects";
+    let mut subject = describe_object(export);
+    if let UncomparedReason::NoManifest { others: others @ 1.., .. } = reason {
+        subject = format!("{subject} and {others} more");
+    }
+    let (cause, help) = match reason {
+        UncomparedReason::SeveralManifests(first, second) => {
+            (format!("both {first} and {second} define it"), SEPARATE)
+        }
+        UncomparedReason::SeveralExports => ("it was exported twice".to_owned(), SEPARATE),
+        UncomparedReason::Unreadable(file) => {
+            (format!("{file} cannot be parsed"), "correct its syntax")
+        }
+        UncomparedReason::NoManifest { unread, .. } => (
+            format!("no manifest was found, and {unread} was not rendered or parsed"),
+            "correct that file or add it to a landscape in .cpcap.yaml. If it defines no stored \
+             Shoot, add it to `exclude`",
+        ),
+    };
+    let message = format!("the versions of {subject} were not compared: {cause}");
+    let report = FindingBuilder::new(export.name_at().span, "metadata.name", message).help(help);
+    RULE.reporter_of(export, out).report(report);
+}
+
 /// The likely reason why a manifest and its stored Shoot have different versions.
 enum DriftCause {
     Maintenance,

@@ -7,6 +7,7 @@ mod meaning;
 mod misspelt;
 mod mutate;
 mod property;
+mod shared_sources;
 
 use std::collections::BTreeSet;
 

@@ -1,0 +1,77 @@
+//! Verifies the fixes of plain manifests, which may also be bases or belong to several landscapes.
+
+use std::collections::BTreeMap;
+
+use super::unfixed::SideEffect;
+use super::verifier::{AllowedChanges, EditVerifier};
+use crate::base::source::{FileId, Sources};
+use crate::edit::first_difference;
+use crate::host::{CliResult, Io};
+use crate::sources::landscapes::LandscapePreview;
+use crate::sources::runner::LoadedInputs;
+
+/// Returns those `files` whose contents in `fixed` would, or might, change another object.
+pub(super) fn find_side_effects(
+    loaded: &LoadedInputs<'_>,
+    fixed: &Sources,
+    mut files: Vec<FileId>,
+    io: &Io<'_>,
+) -> CliResult<BTreeMap<FileId, SideEffect>> {
+    let mut effects = BTreeMap::new();
+    // The files may be in several repositories.
+    while let Some(&first) = files.first() {
+        let preview = LandscapePreview::new(&loaded.reader, fixed.get(first), &io.cwd)?;
+        let mut batch: Vec<FileId> = files
+            .extract_if(.., |file| *file == first || preview.contains(fixed.get(*file)))
+            .collect();
+        let verifier = EditVerifier::new(loaded, preview, &batch, io)?;
+        for &file in &batch {
+            let effect = find_other_landscape(&verifier, fixed, file)
+                .or_else(|| verifier.find_unrendered_user(file));
+            effects.extend(effect.map(|effect| (file, effect)));
+        }
+        batch.retain(|file| !effects.contains_key(file));
+        bisect(&verifier, fixed, &batch, &mut effects);
+    }
+    Ok(effects)
+}
+
+/// A landscape that has the same manifest changes with it, which needs no rendering.
+fn find_other_landscape(
+    verifier: &EditVerifier<'_, '_>,
+    fixed: &Sources,
+    file: FileId,
+) -> Option<SideEffect> {
+    let owner = verifier.find_owner(file);
+    let other = verifier.list_landscapes(file).find(|name| *name != owner)?;
+    let source = verifier.sources.get(file);
+    Some(SideEffect::Field {
+        manifest: source.name().to_owned(),
+        field: first_difference(source.text(), fixed.get(file).text())?,
+        landscape: other.map(str::to_owned),
+    })
+}
+
+fn bisect(
+    verifier: &EditVerifier<'_, '_>,
+    fixed: &Sources,
+    files: &[FileId],
+    effects: &mut BTreeMap<FileId, SideEffect>,
+) {
+    let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
+    let allow = |name: Option<&str>| {
+        let own = files.iter().filter(|file| verifier.find_owner(**file) == name);
+        let exempt = own.map(|file| fixed.get(*file).path()).collect();
+        Some(AllowedChanges { intended: None, exempt })
+    };
+    let Err(effect) = verifier.check_users(&texts, files, &allow) else {
+        return;
+    };
+    if let [file] = files {
+        effects.insert(*file, effect);
+    } else {
+        let (first, second) = files.split_at(files.len() / 2);
+        bisect(verifier, fixed, first, effects);
+        bisect(verifier, fixed, second, effects);
+    }
+}

@@ -1,0 +1,218 @@
+//! Moves the fixes of rendered manifests to their source files.
+//!
+//! Each edit is verified by rendering again, and is kept only if every other field that it changes
+//! gets the value that its own fix intends. So one manifest that cannot be fixed does not block the
+//! others, and a shared value changes only if all of its users need that.
+
+mod versions;
+
+use std::collections::btree_map::Entry;
+use std::collections::{HashMap, HashSet};
+
+use super::unfixed::{SideEffect, UnfixedField};
+use super::verifier::{AllowedChanges, EditVerifier};
+use crate::base::source::FileId;
+use crate::edit::{FileTexts, Transfer, first_difference, input_files};
+use crate::host::{CliResult, Io};
+use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::sources::runner::LoadedInputs;
+
+/// A rendered manifest with fixes.
+pub(super) struct FixedManifest<'a> {
+    pub file: FileId,
+    pub intended: &'a str,
+    /// Whether it gets running versions, each of which is useful without its other fixes.
+    pub has_versions: bool,
+}
+
+/// The result of [`transfer_fixes`].
+pub(super) struct TransferredFixes {
+    /// The edited files on disk.
+    pub texts: FileTexts,
+    /// What the manifests are rendered as afterwards.
+    pub rendered: FileTexts,
+    pub failures: Vec<UnfixedField>,
+}
+
+/// Edits the source files of `manifests`, starting from the fixed plain manifests in `texts`.
+pub(super) fn transfer_fixes(
+    loaded: &LoadedInputs<'_>,
+    manifests: &[FixedManifest<'_>],
+    texts: FileTexts,
+    io: &Io<'_>,
+) -> CliResult<TransferredFixes> {
+    let sources = &loaded.sources;
+    let first = manifests[0].file;
+    let inputs: Vec<_> =
+        manifests.iter().map(|manifest| input_files(sources.get(manifest.file), sources)).collect();
+    let preview = LandscapePreview::new(&loaded.reader, sources.get(first), &io.cwd)?;
+    let verifier = EditVerifier::new(loaded, preview, &inputs.concat(), io)?;
+    let landscape = verifier.find_owner(first);
+    let current = verifier.render(landscape, &texts)?;
+    let mut targets = Vec::new();
+    for (&FixedManifest { file, intended, has_versions }, inputs) in manifests.iter().zip(inputs) {
+        let key = current.find_key(sources.get(file));
+        targets.push(FixTarget { file, key, inputs, intended, has_versions });
+    }
+    let mut users = HashMap::new();
+    for file in sources.iter().filter_map(|(_, source)| source.rendered_from()).flatten() {
+        *users.entry(sources.get(*file).path()).or_default() += 1;
+    }
+    let intended = targets.iter().map(|target| (target.key.clone(), target.intended)).collect();
+    let mut editor =
+        SourceEditor { verifier: &verifier, landscape, intended, users, texts, current };
+    let drifted: Vec<_> = targets.iter().filter(|target| target.has_versions).collect();
+    let mut failures = versions::write_versions(&mut editor, &drifted);
+    for target in &targets {
+        // Its other fixes may rely on the version that could not be written.
+        if let Entry::Vacant(entry) = failures.entry(target.file)
+            && let Err(failure) = editor.transfer_manifest(target)
+        {
+            entry.insert(vec![*failure]);
+        }
+    }
+    Ok(TransferredFixes {
+        rendered: targets
+            .iter()
+            .map(|target| (target.file, editor.current.text(&target.key).to_owned()))
+            .collect(),
+        texts: editor.texts,
+        failures: failures.into_values().flatten().collect(),
+    })
+}
+
+/// A [`FixedManifest`] with its source files.
+struct FixTarget<'a> {
+    file: FileId,
+    /// Its key in a [`RenderedLandscape`].
+    key: String,
+    inputs: Vec<FileId>,
+    intended: &'a str,
+    has_versions: bool,
+}
+
+struct SourceEditor<'a, 'io> {
+    verifier: &'a EditVerifier<'a, 'io>,
+    landscape: Option<&'a str>,
+    /// The fixed manifests by key.
+    intended: HashMap<String, &'a str>,
+    /// How many manifests are rendered from each file.
+    users: HashMap<&'a str, usize>,
+    /// The edits that were kept.
+    texts: FileTexts,
+    /// The result of `texts`.
+    current: RenderedLandscape,
+}
+
+impl SourceEditor<'_, '_> {
+    fn render(&self, texts: &FileTexts) -> Option<RenderedLandscape> {
+        self.verifier.render(self.landscape, texts).ok()
+    }
+
+    fn transfer<'t>(&'t self, target: &'t FixTarget<'_>) -> Transfer<'t> {
+        Transfer {
+            sources: self.verifier.sources,
+            inputs: &target.inputs,
+            intended: target.intended,
+        }
+    }
+
+    /// Checks that `texts`, which render as `after`, change only what is `allowed`.
+    fn verify(
+        &self,
+        texts: &FileTexts,
+        after: &RenderedLandscape,
+        allowed: &AllowedChanges<'_>,
+    ) -> Result<(), SideEffect> {
+        self.verifier.compare(self.landscape, &self.current, after, allowed)?;
+        let mut edited: Vec<FileId> = texts.keys().copied().collect();
+        edited.retain(|file| self.texts.get(file) != texts.get(file));
+        let allow = |name: Option<&str>| (name != self.landscape).then(AllowedChanges::default);
+        self.verifier.check_users(texts, &edited, &allow)
+    }
+
+    /// A file that fewer manifests use is more specific, and so more likely to take precedence.
+    fn count_users(&self, file: FileId) -> usize {
+        self.users.get(self.verifier.sources.get(file).path()).copied().unwrap_or_default()
+    }
+
+    /// Makes all remaining changes of a manifest, or none. A source that only it uses is preferred.
+    fn transfer_manifest(&mut self, target: &FixTarget<'_>) -> Result<(), Box<UnfixedField>> {
+        let (texts, after) = match self.find_edits(target, None) {
+            Err(failure) if failure.side_effect.is_some() && self.intended.len() > 1 => {
+                self.find_edits(target, Some(&self.intended))?
+            }
+            result => result?,
+        };
+        self.texts = texts;
+        if let Some(after) = after {
+            self.current = after;
+        }
+        Ok(())
+    }
+
+    /// Returns the edited files, and their rendering if they changed. The other manifests may only
+    /// change as `intended` has them.
+    fn find_edits(
+        &self,
+        target: &FixTarget<'_>,
+        intended: Option<&HashMap<String, &str>>,
+    ) -> Result<(FileTexts, Option<RenderedLandscape>), Box<UnfixedField>> {
+        let allowed = AllowedChanges { intended, exempt: HashSet::from([target.key.as_str()]) };
+        let mut texts = self.texts.clone();
+        let mut last = None;
+        let mut side_effect = None;
+        let mut render = |trial: &FileTexts| {
+            let after = self.render(trial)?;
+            let text = Some(after.text(&target.key).to_owned()).filter(|text| !text.is_empty())?;
+            if let Err(effect) = self.verify(trial, &after, &allowed) {
+                side_effect.get_or_insert(effect);
+                return None;
+            }
+            last = Some(after);
+            Some(text)
+        };
+        let rendered = self.current.text(&target.key).to_owned();
+        if rendered.is_empty() {
+            let field =
+                first_difference(self.verifier.sources.get(target.file).text(), target.intended);
+            let failure = self.describe_failure(target, field.unwrap_or_default(), None);
+            return Err(Box::new(UnfixedField { side_effect: Some(SideEffect::Base), ..failure }));
+        }
+        match self.transfer(target).run(&mut texts, rendered, &mut render) {
+            Ok(()) => Ok((texts, last)),
+            Err(change) => {
+                let origin = change.origin.map(|(file, line)| (file, line as usize));
+                let failure = self.describe_failure(target, change.path, origin);
+                Err(Box::new(UnfixedField { side_effect, ..failure }))
+            }
+        }
+    }
+
+    /// Without an `origin`, names the most specific source file.
+    fn describe_failure(
+        &self,
+        target: &FixTarget<'_>,
+        field: String,
+        origin: Option<(FileId, usize)>,
+    ) -> UnfixedField {
+        let sources = self.verifier.sources;
+        let source = sources.get(target.file);
+        let specific = target.inputs.iter().copied().min_by_key(|file| self.count_users(*file));
+        let location = match (origin, specific) {
+            (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
+            (None, Some(file)) if sources.get(file).path() == source.path() => {
+                format!("{} or the `variables` of its landscape", source.name())
+            }
+            (None, Some(file)) => sources.get(file).name().to_owned(),
+            (None, None) => "its source".to_owned(),
+        };
+        UnfixedField {
+            manifest: source.name().to_owned(),
+            field,
+            location,
+            side_effect: None,
+            is_running_version: false,
+        }
+    }
+}
