@@ -2,6 +2,7 @@
 
 #[doc(hidden)]
 pub mod apply;
+pub(crate) mod base_findings;
 pub mod fix;
 pub mod lint;
 pub(crate) mod neighbors;

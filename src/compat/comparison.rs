@@ -4,9 +4,13 @@ use super::impact_risks::label_changes;
 use crate::analysis::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
+use crate::check::apply::Decisions;
 use crate::ops::diff::{
-    ChangedObject, Comparison, Diff, FieldEdit, NO_SHOOTS, NodePlan, ObjectDetails,
+    ChangedObject, Comparison, Diagnostic, DiagnosticKind, Diagnostics, Diff, FieldEdit, NO_SHOOTS,
+    NodePlan, ObjectDetails,
 };
 
 impl<'a> Comparison<'a> {
@@ -25,8 +29,41 @@ impl<'a> Comparison<'a> {
             let lacks_shoots = notes.any(|note| note.subject == *object.item.subject());
             rebuild_details(object, lacks_shoots)
         });
-        Self { details: details.collect(), coverage: None, nodes: NodePlan::default(), diff }
+        Self {
+            details: details.collect(),
+            coverage: None,
+            nodes: NodePlan::default(),
+            diagnostics: Diagnostics {
+                unknown: diff.unchecked.iter().map(rebuild_unknown).collect(),
+                notes: diff.notes.iter().map(rebuild_note).collect(),
+            },
+            decisions: Decisions::new(),
+            diff,
+        }
     }
+}
+
+fn rebuild_unknown(finding: &Finding) -> Diagnostic {
+    let diagnostic = Diagnostic::from_rule(finding.clone());
+    let gap = match diagnostic.kind {
+        DiagnosticKind::Gap(gap) => gap,
+        _ if finding.rule.starts_with("input/") => CoverageGap::UnreadFile,
+        _ => CoverageGap::UnreadDocument,
+    };
+    Diagnostic::gap(gap, diagnostic.finding)
+}
+
+fn rebuild_note(finding: &Finding) -> Diagnostic {
+    let mut note = Diagnostic::from_rule(finding.clone());
+    if finding.rule == NO_SHOOTS {
+        note.kind = DiagnosticKind::NoShoots;
+    } else if note.is_gap(CoverageGap::MissingProfile) {
+        note.kind = DiagnosticKind::Remark;
+    } else if !finding.related.is_empty() {
+        // Drift that is only likely has no stored version to point to.
+        note.confirm_drift();
+    }
+    note
 }
 
 fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> ObjectDetails<'a> {

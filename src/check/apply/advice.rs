@@ -12,6 +12,7 @@ use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::merge_request;
 use crate::check::apply::slots::Slot;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
+use crate::check::base_findings::{ManifestState, find_in_base};
 use crate::check::rules::change::{apply_order, circular_dependency, removed_in_use};
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
@@ -97,17 +98,16 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
             .collect();
         let ids: Vec<_> = rejected.iter().map(|result| result.request.id).collect();
         for (result, existing) in rejected.into_iter().zip(before.revalidate(&ids)) {
-            // Reversed, so that the first of equal findings is kept.
-            let old_places: HashMap<_, _> = existing
-                .iter()
-                .rev()
-                .map(|old| ((old.rule, &old.field, &old.message), old.place))
-                .collect();
-            for finding in &mut result.findings {
-                let key = (finding.rule, &finding.field, &finding.message);
+            let positions = find_in_base(
+                &Vec::from_iter(&result.findings),
+                &Vec::from_iter(&existing),
+                ManifestState::PossiblyEdited,
+            );
+            for (finding, position) in result.findings.iter_mut().zip(positions) {
                 if is_rejection(finding)
-                    && let Some(&place) = old_places.get(&key)
+                    && let Some(position) = position
                 {
+                    let place = existing[position].place;
                     let text = "the previous revision already has this error. It blocks every \
                                 update of the object, even if the rule is ignored";
                     finding.related.push(Label { place, text: text.to_owned() });

@@ -1,6 +1,6 @@
 //! Reports Shoot versions that change, or may change, although the manifest does not change them.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::has_placeholder;
@@ -19,12 +19,14 @@ fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
     !shoot.unread.hides_any(["spec".into()])
 }
 
-/// Compares each Shoot manifest with the versions stored `before` and `after` the change.
+/// Compares each Shoot manifest with the versions stored `before` and `after` the change. Returns
+/// the versions that differ from an export.
 pub(super) fn report_version_changes<'a>(
     results: &mut [AppliedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
-) {
+) -> HashSet<Place> {
+    let mut drifted = HashSet::new();
     for result in results.iter_mut().filter(|result| result.is_shoot()) {
         let (id, manifest) = (result.request.id, result.request.manifest);
         let export = before.export(id);
@@ -72,6 +74,7 @@ pub(super) fn report_version_changes<'a>(
             } else if let Some(export) =
                 export.filter(|_| field.is_complete() && *field.version != *stored.version)
             {
+                drifted.insert(Place { file: manifest.file, span: field.version.span });
                 version_drift::report_actual(
                     manifest,
                     field,
@@ -81,6 +84,7 @@ pub(super) fn report_version_changes<'a>(
             }
         }
     }
+    drifted
 }
 
 /// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.

@@ -5,11 +5,11 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
-use crate::base::model::path::FieldPath;
 use crate::check::apply::admission::is_rejection;
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
 use crate::check::apply::store::Store;
+use crate::check::base_findings::{ManifestState, find_in_base};
 
 /// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
 pub(crate) fn simulate_over_base<'a>(
@@ -32,22 +32,13 @@ pub(crate) fn simulate_over_base<'a>(
     simulation
 }
 
-/// The rule, field and value of a finding. Its location and wording can change with other objects.
-type FindingKey = (&'static str, FieldPath, Option<String>);
-
-fn identify_finding(finding: &Finding, manifest: &DecodedObject<'_>) -> FindingKey {
-    let field = finding.field.below(&manifest.object.prefix);
-    let field = field.map_or_else(|| finding.field.clone(), FieldPath::of);
-    (finding.rule, field, finding.value.clone())
-}
-
 /// The deployment of the base, which is simulated only if an untouched object has a finding.
 struct BaseDeployment<'c, 'a> {
     /// Empty.
     store: Store<'a>,
     changes: &'c [ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    findings: OnceCell<HashMap<usize, Vec<FindingKey>>>,
+    findings: OnceCell<HashMap<usize, Vec<Finding>>>,
 }
 
 impl BaseDeployment<'_, '_> {
@@ -71,32 +62,25 @@ impl BaseDeployment<'_, '_> {
         if self.changes[id].is_changed || object.findings.is_empty() || self.exports.is_empty() {
             return vec![false; object.findings.len()];
         }
-        let mut counts: HashMap<&FindingKey, usize> = HashMap::new();
-        let known = self.findings.get_or_init(|| self.simulate()).get(&id);
-        for key in known.into_iter().flatten() {
-            *counts.entry(key).or_default() += 1;
-        }
-        let exists = |finding| {
-            let count = counts.get_mut(&identify_finding(finding, object.request.manifest));
-            let count = count.filter(|count| **count > 0);
-            count.map(|count| *count -= 1).is_some()
-        };
-        object.findings.iter().map(exists).collect()
+        let base = self.findings.get_or_init(|| self.simulate()).get(&id);
+        let base: Vec<_> = base.into_iter().flatten().collect();
+        find_in_base(&Vec::from_iter(&object.findings), &base, ManifestState::Untouched)
+            .iter()
+            .map(Option::is_some)
+            .collect()
     }
 
-    fn simulate(&self) -> HashMap<usize, Vec<FindingKey>> {
+    fn simulate(&self) -> HashMap<usize, Vec<Finding>> {
         let unchanged = self.changes.iter().map(|change| ObjectChange {
             new: change.old,
             is_changed: false,
             ..*change
         });
-        let (store, changes) = (self.store.clone(), Vec::from_iter(unchanged));
-        let simulation = simulate_changes(store, &changes, self.exports, self.store.is_incomplete);
-        let identify = |object: &AppliedObject<'_>| {
-            let findings = object.findings.iter();
-            let keys = findings.map(|finding| identify_finding(finding, object.request.manifest));
-            (object.request.id, keys.collect())
-        };
-        simulation.objects.iter().map(identify).collect()
+        let changes = Vec::from_iter(unchanged);
+        simulate_changes(self.store.clone(), &changes, self.exports, self.store.is_incomplete)
+            .objects
+            .into_iter()
+            .map(|object| (object.request.id, object.findings))
+            .collect()
     }
 }

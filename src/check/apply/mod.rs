@@ -8,6 +8,7 @@
 mod admission;
 mod advice;
 mod assumptions;
+mod decisions;
 mod defaulting;
 mod drift;
 mod dry_run;
@@ -28,6 +29,7 @@ mod uncompared;
 mod update;
 
 pub use admission::is_rejection;
+pub(crate) use decisions::{Decision, Decisions, ManifestId, list_decisions};
 pub(crate) use existing::simulate_over_base;
 pub(crate) use kept::KeptFields;
 pub use object::ApplyRequest;

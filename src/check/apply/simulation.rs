@@ -7,6 +7,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
 use crate::check::apply::assumptions::{self, AppliedRevision};
 use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
@@ -53,7 +54,9 @@ pub(crate) struct Simulation<'a> {
     pub existing: Vec<Finding>,
     /// The untouched objects that have such findings.
     pub(super) drifted: HashSet<usize>,
-    before: Store<'a>,
+    /// The versions in manifests that differ from an export, as opposed to a forecast.
+    pub drifted_versions: HashSet<Place>,
+    pub(super) before: Store<'a>,
     after: Store<'a>,
 }
 
@@ -163,8 +166,12 @@ pub(super) fn simulate<'a>(
     let mut before = store;
     let AppliedRevision { results: mut objects, store: after, possible_users } =
         assumptions::apply_without_guessing(&mut before, &requests);
+    let mut drifted_versions = HashSet::new();
     if is_merging {
         explain_results(&mut objects, &before, &after, is_existing, &mut findings);
+        let settled = drift::reapply_shoots(&mut objects, &after);
+        drifted_versions = drift::report_version_changes(&mut objects, &before, &settled);
+        drift::report_likely_drift(&mut objects, &before);
         assumptions::add_findings(&mut objects, assumed);
         for object in objects.iter_mut().filter(|object| before.export(object.request.id).is_none())
         {
@@ -190,6 +197,7 @@ pub(super) fn simulate<'a>(
         possible_users,
         existing: Vec::new(),
         drifted: HashSet::new(),
+        drifted_versions,
         before,
         after,
     }
@@ -225,9 +233,6 @@ fn explain_results<'a>(
     }
     advice::point_to_old_manifests(objects, after);
     dry_run::resend_unchanged(objects, before, after);
-    let settled = drift::reapply_shoots(objects, after);
-    drift::report_version_changes(objects, before, &settled);
-    drift::report_likely_drift(objects, before);
 }
 
 fn load_exports<'a>(

@@ -9,10 +9,7 @@ use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::rules::change::unknown_stored_state;
-use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::schema::unknown_field;
-use crate::check::rules::{self, RuleRole};
 use crate::ops::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::ops::diff::{ChangeState, OpenReason};
 use crate::ops::duplicates::Duplicates;
@@ -138,8 +135,9 @@ impl Assessment<'_> {
 
 fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, String)> {
     match &item.content {
-        ItemContent::Finding(finding) => matches!(item.category, Category::Unknown | Category::Gap)
-            .then(|| classify_finding(finding, sources)),
+        ItemContent::Finding(finding) => {
+            item.gap.map(|kind| (kind, name_gap(kind, finding, sources)))
+        }
         ItemContent::Question(question) => {
             let kind = match question.why {
                 OpenReason::Pairing(_) | OpenReason::Reference => CoverageGap::AmbiguousObject,
@@ -167,25 +165,15 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
     }
 }
 
-fn classify_finding(finding: &Finding, sources: &Sources) -> (CoverageGap, String) {
-    let kind = match CoverageGap::from_code(finding.rule) {
-        Some(kind) => kind,
-        None if finding.rule == unknown_stored_state::RULE.name => CoverageGap::UnknownStoredState,
-        None if finding.rule == uncertain_rejection::RULE.name => CoverageGap::UndeterminedValue,
-        None if rules::role(finding.rule) == Some(RuleRole::Unchecked) => {
-            CoverageGap::MissingProfile
-        }
-        None if finding.rule.starts_with("input/") => CoverageGap::UnreadFile,
-        None => CoverageGap::UnreadDocument,
-    };
+fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> String {
     let is_about_file = matches!(
         kind,
         CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit
     );
     if is_about_file || finding.subject.kind.is_none() {
-        return (kind, sources.get(finding.place.file).name().to_owned());
+        return sources.get(finding.place.file).name().to_owned();
     }
-    (kind, name_subject(&finding.subject))
+    name_subject(&finding.subject)
 }
 
 fn name_subject(subject: &Subject) -> String {

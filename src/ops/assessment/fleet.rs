@@ -3,7 +3,6 @@
 use super::{LandscapePolicy, RiskDecision};
 use crate::analysis::impact::find_potential_risk;
 use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::base::coverage::PARTIAL_FLEET;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::ops::diff::Comparison;
@@ -15,12 +14,11 @@ pub(super) fn depends_on_unseen_shoots(
     sources: &Sources,
     policy: LandscapePolicy<'_>,
 ) -> bool {
-    note.rule == PARTIAL_FLEET
-        && comparison.objects().any(|object| {
-            let changes = object.details.changes.iter();
-            let mut risks = changes.filter_map(find_potential_risk);
-            object.item.subject_id() == note.subject_id()
-                && describe_partial_fleet(object.item, sources).is_some()
-                && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)
-        })
+    comparison.objects().any(|object| {
+        let changes = object.details.changes.iter();
+        let mut risks = changes.filter_map(find_potential_risk);
+        object.item.subject_id() == note.subject_id()
+            && describe_partial_fleet(object.item, sources).is_some()
+            && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)
+    })
 }

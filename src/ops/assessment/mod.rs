@@ -23,18 +23,17 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::impact::{Change, ImpactKind};
-use crate::base::coverage::{CoverageGap, NOT_APPLIED, PARTIAL_FLEET};
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
-use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::yaml::unrendered_template;
-use crate::check::rules::{self, RuleCheck};
 use crate::ops::diff::{
-    ChangeState, ComparedObject, Comparison, FieldEdit, MISSING_PROFILE_RULES, NO_SHOOTS, NodeStep,
+    ChangeState, ComparedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
     OpenQuestion, OpenReason,
 };
 
+pub(crate) use crate::ops::diff::SideEffect;
 pub(crate) use causes::{CauseId, RiskEffect};
 pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
 pub(crate) use edit_keys::{EditKey, is_general_default};
@@ -43,7 +42,7 @@ pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use slips::{SkippedStage, Slip};
-pub(crate) use summary::{SideEffect, Summary, Verdict};
+pub(crate) use summary::{Summary, Verdict};
 pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
 /// What a finding means for the change.
@@ -116,16 +115,15 @@ pub(crate) struct AssessedItem<'a> {
     pub category: Category,
     /// Whether it makes the command fail.
     pub fails: bool,
+    /// What was not checked, if the content is a finding of the comparison.
+    gap: Option<CoverageGap>,
     pub content: ItemContent<'a>,
 }
 
 impl AssessedItem<'_> {
     /// The section of the report that lists it.
     pub(crate) fn section(&self) -> Category {
-        match &self.content {
-            ItemContent::Finding(finding) if finding.rule == NOT_APPLIED => Category::NotApplied,
-            _ => self.category,
-        }
+        if self.gap == Some(CoverageGap::NotApplied) { Category::NotApplied } else { self.category }
     }
 }
 
@@ -155,7 +153,7 @@ impl<'a> Assessment<'a> {
             items: Vec::new(),
             denied: Vec::new(),
             orphan_questions: risks::find_orphan_questions(comparison, policy, exit),
-            summary: Summary::new(diff, exit),
+            summary: Summary::new(comparison, exit),
             policy,
             exit,
             template_gaps: sources
@@ -170,8 +168,13 @@ impl<'a> Assessment<'a> {
         assessment.summary.lacks_shoots =
             comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
         assessment.add_findings(Category::Error, diff.refused.iter().cloned());
-        let unknown = diff.unreadable.iter().chain(&diff.unchecked);
-        assessment.add_findings(Category::Unknown, unknown.cloned());
+        for finding in &diff.unreadable {
+            let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
+            assessment.add_diagnostic(Category::Unknown, unknown);
+        }
+        for unknown in &comparison.diagnostics.unknown {
+            assessment.add_diagnostic(Category::Unknown, unknown.clone());
+        }
         for question in diff.open.iter().chain(assessment.orphan_questions.clone()) {
             let category = if assessment.is_existing_duplicate(question) {
                 Category::Gap
@@ -180,18 +183,26 @@ impl<'a> Assessment<'a> {
             };
             assessment.add(category, ItemContent::Question(question));
         }
-        // The risks of a profile without Shoots take the place of its note.
-        for note in diff.notes.iter().filter(|note| note.rule != NO_SHOOTS) {
-            let category = match rules::find(note.rule).map(|rule| &rule.check) {
-                _ if fleet::depends_on_unseen_shoots(note, comparison, sources, policy) => {
+        for note in &comparison.diagnostics.notes {
+            let category = match note.kind {
+                DiagnosticKind::Gap(CoverageGap::PartialFleet)
+                    if fleet::depends_on_unseen_shoots(
+                        &note.finding,
+                        comparison,
+                        sources,
+                        policy,
+                    ) =>
+                {
                     Category::Unknown
                 }
-                _ if CoverageGap::from_code(note.rule).is_some() => Category::Gap,
-                _ if note.rule == uncertain_rejection::RULE.name => Category::Gap,
-                Some(RuleCheck::Apply) => Category::Advice,
-                _ => Category::Note,
+                DiagnosticKind::Gap(_) => Category::Gap,
+                DiagnosticKind::SideEffect(_)
+                | DiagnosticKind::ApplyOrder
+                | DiagnosticKind::Advice => Category::Advice,
+                DiagnosticKind::Remark => Category::Note,
+                DiagnosticKind::NoShoots => continue,
             };
-            assessment.add_findings(category, [note.clone()]);
+            assessment.add_diagnostic(category, note.clone());
         }
         assessment.add_objects();
         assessment.add_risks_and_changes(sources);
@@ -207,6 +218,14 @@ impl<'a> Assessment<'a> {
         for finding in findings {
             self.add(category, ItemContent::Finding(Box::new(finding)));
         }
+    }
+
+    fn add_diagnostic(&mut self, category: Category, Diagnostic { finding, kind }: Diagnostic) {
+        let gap = match kind {
+            DiagnosticKind::Gap(gap) => Some(gap),
+            _ => None,
+        };
+        self.add_item(category, gap, ItemContent::Finding(Box::new(finding)));
     }
 
     /// Returns the removal of an entry in use that an error rejects.
@@ -227,12 +246,12 @@ impl<'a> Assessment<'a> {
     }
 
     /// Whether an unknown is due to something that `check.allow-missing` names.
-    fn allows_missing(&self, content: &ItemContent<'_>) -> bool {
+    fn allows_missing(&self, gap: Option<CoverageGap>, content: &ItemContent<'_>) -> bool {
         let allowed = self.policy.policy.allow_missing;
         let is_allowed = match content {
             ItemContent::Finding(finding) => {
-                allowed.profiles && MISSING_PROFILE_RULES.contains(&finding.rule)
-                    || allowed.shoots && finding.rule == PARTIAL_FLEET
+                allowed.profiles && gap == Some(CoverageGap::MissingProfile)
+                    || allowed.shoots && gap == Some(CoverageGap::PartialFleet)
                     || allowed.templates
                         && (self.template_gaps.contains(&finding.place.file)
                             || finding.rule == unrendered_template::RULE.name)
@@ -248,9 +267,13 @@ impl<'a> Assessment<'a> {
     }
 
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
+        self.add_item(category, None, content);
+    }
+
+    fn add_item(&mut self, category: Category, gap: Option<CoverageGap>, content: ItemContent<'a>) {
         if let ItemContent::Question(question) = &content
             && matches!(question.why, OpenReason::NoShoots { .. })
-            && self.allows_missing(&content)
+            && self.allows_missing(gap, &content)
         {
             self.summary.may_harm_others = true;
         }
@@ -262,11 +285,11 @@ impl<'a> Assessment<'a> {
                 self.exit.fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
             }
             ItemContent::SkippedStage(..) => category == Category::Risk,
-            _ if category == Category::Unknown && self.allows_missing(&content) => false,
+            _ if category == Category::Unknown && self.allows_missing(gap, &content) => false,
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);
-        self.items.push(AssessedItem { category, fails, content });
+        self.items.push(AssessedItem { category, fails, gap, content });
     }
 
     fn add_objects(&mut self) {

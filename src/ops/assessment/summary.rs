@@ -8,14 +8,12 @@ use super::{
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::check::rules::change::{
-    apply_order, implicit_update, rejected_on_reapply, version_drift,
-};
 use crate::ops::changed_files::ChangedFile;
-use crate::ops::diff::{ChangeState, ChangedObject, Diff, NodeTotals, OpenReason};
+use crate::ops::diff::{
+    ChangeState, ChangedObject, Comparison, DiagnosticKind, NodeTotals, OpenReason, SideEffect,
+};
 
 /// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,15 +30,6 @@ pub(crate) enum Verdict {
     Denied,
     /// There is an error.
     Rejected,
-}
-
-/// A harmful effect of applying Shoot manifests, most certain first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum SideEffect {
-    ImplicitUpdate,
-    RejectedOnReapply,
-    VersionDrift,
-    LikelyDrift,
 }
 
 /// What the verdict depends on.
@@ -80,7 +69,8 @@ pub(crate) struct Summary {
 }
 
 impl Summary {
-    pub(super) fn new(diff: &Diff<'_>, exit: ExitPolicy<'_>) -> Self {
+    pub(super) fn new(comparison: &Comparison<'_>, exit: ExitPolicy<'_>) -> Self {
+        let Comparison { diff, diagnostics, .. } = comparison;
         let is_unpaired = diff.open.iter().any(|open| matches!(open.why, OpenReason::Pairing(_)));
         let objects = || diff.objects.iter();
         Self {
@@ -90,8 +80,11 @@ impl Summary {
             is_rejected_by_server: !diff.refused.is_empty()
                 || objects().any(ChangedObject::is_removed_in_use),
             rejects_blocked: exit.rejects(RiskKind::UpdatesBlocked),
-            side_effect: diff.notes.iter().filter_map(find_side_effect).min(),
-            needs_order: diff.notes.iter().any(|note| note.rule == apply_order::RULE.name),
+            side_effect: diagnostics.find_side_effect(),
+            needs_order: diagnostics
+                .notes
+                .iter()
+                .any(|note| note.kind == DiagnosticKind::ApplyOrder),
             changed_objects: objects().filter(|object| object.state != ChangeState::Same).count(),
             removed_shoots: objects()
                 .filter(|object| object.state == ChangeState::Removed)
@@ -220,15 +213,4 @@ impl Summary {
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => 1,
         }
     }
-}
-
-fn find_side_effect(note: &Finding) -> Option<SideEffect> {
-    Some(match note.rule {
-        rule if rule == implicit_update::RULE.name => SideEffect::ImplicitUpdate,
-        rule if rule == rejected_on_reapply::RULE.name => SideEffect::RejectedOnReapply,
-        rule if rule != version_drift::RULE.name || note.value.is_none() => return None,
-        // Drift that is only likely has no stored version to point to.
-        _ if note.related.is_empty() => SideEffect::LikelyDrift,
-        _ => SideEffect::VersionDrift,
-    })
 }

@@ -3,34 +3,11 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{Landscape, ParsedFile};
+use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
 use crate::base::finding::{Finding, Subject};
-use crate::base::model::object::list_item_path;
-use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
-
-/// The ways to identify a finding within its object.
-#[derive(Clone, Copy)]
-enum Identity {
-    /// Survives edits elsewhere in the object.
-    Anchor,
-    /// Survives a different notation, such as a renderer's.
-    Message,
-}
-
-impl Identity {
-    fn describe(self, finding: &Finding) -> (&'static str, String, String) {
-        let detail = match self {
-            Self::Anchor => finding.anchor.clone(),
-            Self::Message => {
-                let field = finding.field.below(&list_item_path(&finding.field));
-                let field = FieldPath::of(field.unwrap_or_default());
-                format!("{field}: {}", finding.message)
-            }
-        };
-        (finding.rule, name_object(&finding.subject), detail)
-    }
-}
+use crate::check::base_findings::{ManifestState, find_in_base};
 
 fn name_object(subject: &Subject) -> String {
     format!("{} {}", subject.kind(), subject.qualified())
@@ -61,18 +38,27 @@ pub(super) fn mark_existing(
     };
     let mut is_matched = vec![false; base.len()];
     for is_moved in [false, true] {
-        for identity in [Identity::Anchor, Identity::Message] {
-            let key = |finding| (identity.describe(finding), (!is_moved).then(|| path(finding)));
-            let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
-            for (index, finding) in base.iter().enumerate() {
-                if !is_matched[index] && (!is_moved || has_left(finding)) {
-                    candidates.entry(key(finding)).or_default().push(index);
-                }
+        let key =
+            |finding: &Finding| (name_object(&finding.subject), (!is_moved).then(|| path(finding)));
+        let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
+        for (index, finding) in base.iter().enumerate() {
+            if !is_matched[index] && (!is_moved || has_left(finding)) {
+                candidates.entry(key(finding)).or_default().push(index);
             }
-            for (finding, mark) in findings.iter().zip(&mut marks) {
-                if !*mark && let Some(index) = candidates.get_mut(&key(finding)).and_then(Vec::pop)
-                {
-                    (*mark, is_matched[index]) = (true, true);
+        }
+        let unmarked: Vec<_> = (0..findings.len())
+            .filter(|index| !marks[*index])
+            .map(|index| (key(&findings[index]), index))
+            .collect();
+        for (object, indexes) in group_by_key(unmarked) {
+            let candidates = candidates.remove(&object).unwrap_or_default();
+            let new: Vec<_> = indexes.iter().map(|index| &findings[*index]).collect();
+            let old: Vec<_> = candidates.iter().map(|index| &base[*index]).collect();
+            let positions = find_in_base(&new, &old, ManifestState::PossiblyEdited);
+            for (index, position) in indexes.into_iter().zip(positions) {
+                if let Some(position) = position {
+                    marks[index] = true;
+                    is_matched[candidates[position]] = true;
                 }
             }
         }

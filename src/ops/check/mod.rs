@@ -6,6 +6,7 @@ mod neighbors;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
+mod predictions;
 pub(crate) mod slips;
 mod unread_neighbors;
 
@@ -132,9 +133,9 @@ pub(crate) fn check_change<'a>(
             neighbors: Some(neighbors),
             ..LintRequest::new(sources, &files, &others, settings)
         };
-        request.run()
+        predictions::lint_with_predictions(request)
     };
-    let (mut outcome, neighbor_edits, unread_files) = {
+    let ((mut outcome, predictions), neighbor_edits, unread_files) = {
         let kept = new.iter().filter(|file| shared.contains(&file.file));
         let base: Vec<_> = old.iter().chain(kept).chain(&context).collect();
         let current: Vec<_> = new.iter().chain(&context).collect();
@@ -163,7 +164,8 @@ pub(crate) fn check_change<'a>(
             };
             let base: Vec<_> = old.iter().chain(&unchanged).chain(&context).collect();
             let neighbors = Neighbors::new(sources, &base, None);
-            lint(files, others, &neighbors, &settings).findings
+            let (outcome, _) = lint(files, others, &neighbors, &settings);
+            outcome.findings
         });
 
     comparison.add_new(upgrade, request.deny);
@@ -181,7 +183,8 @@ pub(crate) fn check_change<'a>(
     });
     let (compared, existing) =
         compare_with_base(revisions, unsuppressed, request.dry_run, &mut storage.comparison);
-    comparison.account_for_operations(request, &compared.diff, &known_projects);
+    comparison.drop_predictions(&predictions, &compared.decisions);
+    comparison.account_for_operations(request, &compared, &known_projects);
     comparison.reconcile(&compared, existing, sources);
     let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
     comparison.overrule(dry_run.as_deref_mut().unwrap_or_default());

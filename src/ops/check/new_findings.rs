@@ -3,21 +3,19 @@
 use std::collections::HashSet;
 
 use super::base_findings::mark_existing;
+use super::predictions::Predictions;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::source_map::SourceMap;
-use crate::base::coverage::PLACEHOLDER;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Sources};
-use crate::check::apply::{DeploymentPath, is_rejection};
+use crate::check::apply::{Decisions, DeploymentPath, is_rejection};
 use crate::check::lint::{LintOutcome, SkippedDocument};
-use crate::check::rules::change::removed_in_use;
 use crate::check::rules::yaml::unrendered_template;
 use crate::check::rules::{self, RuleRole};
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{
-    ChangeState, Comparison, Diff, drop_follow_up_errors, fold_shared_mistakes,
-};
+use crate::ops::diff::{ChangeState, Comparison, drop_follow_up_errors, fold_shared_mistakes};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -105,6 +103,15 @@ impl LintComparison {
         assessment
     }
 
+    /// Leaves what the API server decides to the simulation.
+    pub(super) fn drop_predictions(&mut self, predictions: &Predictions, decisions: &Decisions) {
+        for (findings, is_new) in
+            [(&mut self.errors, true), (&mut self.warnings, true), (&mut self.existing, false)]
+        {
+            findings.retain(|finding| !predictions.is_superseded(finding, is_new, decisions));
+        }
+    }
+
     /// Drops the findings that `diff` reports more accurately, and traces the rest to their sources.
     /// `existing` are the findings of deploying the base.
     pub(super) fn reconcile(
@@ -138,20 +145,6 @@ impl LintComparison {
                 && finding.subject.kind() == ObjectKind::Shoot.as_str()
                 && covered.contains(&(finding.place.file, finding.subject.qualified()))
         };
-        // The Shoot of an added manifest may be stored already, and `diff` has validated either case.
-        let added = diff.objects.iter().filter(|object| {
-            object.state == ChangeState::Added
-                && object.item.object.kind == ObjectKind::Shoot
-                && !sources.deployment().stored_files.is_empty()
-        });
-        let added: HashSet<_> =
-            added.map(|object| (object.item.file, object.item.object.qualified())).collect();
-        self.errors.retain(|error| {
-            error.origin != Origin::Admission
-                || error.error_type.is_none()
-                || error.subject.kind() != ObjectKind::Shoot.as_str()
-                || !added.contains(&(error.place.file, error.subject.qualified()))
-        });
         let reported =
             [&diff.refused, &diff.unreadable, &diff.unchecked, &existing].into_iter().flatten();
         let reported: HashSet<_> = reported.map(|finding| (finding.rule, finding.place)).collect();
@@ -166,13 +159,12 @@ impl LintComparison {
             });
         }
         self.warnings.retain(|finding| !noted.contains(&(finding.rule, finding.place)));
-        let noted = diff.notes.iter().filter(|note| note.rule == PLACEHOLDER);
+        let noted = comparison.diagnostics.list_notes(CoverageGap::Placeholder);
         let noted: HashSet<_> = noted.map(|note| note.place.file).collect();
         self.warnings.retain(|finding| {
             finding.rule != unrendered_template::RULE.name || !noted.contains(&finding.place.file)
         });
         drop_follow_up_errors(&mut self.errors, &diff.refused);
-        drop_errors_after_rejected_removal(&mut self.errors, diff);
         drop_inherited_errors(&mut self.errors, &diff.refused);
         drop_inherited_errors(&mut self.existing, &existing);
         fold_shared_mistakes(&mut self.errors, &diff.refused);
@@ -197,29 +189,6 @@ fn count_unread_templates(files: &[ParsedFile<'_>], skipped: &[SkippedDocument])
         unread.filter(|document| !skipped.contains(&(file.file, document.index))).count()
     };
     files.iter().map(count).sum()
-}
-
-/// Drops the errors that untouched NamespacedCloudProfiles would have if a rejected removal from
-/// their parent took effect.
-fn drop_errors_after_rejected_removal(errors: &mut Vec<Finding>, diff: &Diff<'_>) {
-    let removals = diff.refused.iter();
-    let removals = removals.filter(|error| error.rule == removed_in_use::RULE.name);
-    let users = removals.flat_map(|error| error.related.iter().skip(1));
-    let files: HashSet<_> = users.map(|label| label.place.file).collect();
-    let changed = diff.objects.iter();
-    let changed = changed.filter(|object| object.state != ChangeState::Same);
-    let changed: HashSet<_> = changed.map(|object| object.item.object.qualified()).collect();
-    let is_in_child = |error: &Finding| {
-        error.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
-            && !changed.contains(&error.subject.qualified())
-    };
-    // A rejection points to only the first few users. The others have errors of the same rules.
-    let rules: HashSet<_> = errors
-        .iter()
-        .filter(|error| is_in_child(error) && files.contains(&error.place.file))
-        .map(|error| error.rule)
-        .collect();
-    errors.retain(|error| !rules.contains(error.rule) || !is_in_child(error));
 }
 
 /// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.

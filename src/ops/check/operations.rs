@@ -4,17 +4,16 @@
 use std::collections::HashSet;
 
 use super::{CheckRequest, LintComparison};
-use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::SHOOT;
+use crate::analysis::landscape::InputFile;
 use crate::base::config::{Operation, Settings};
-use crate::base::coverage::NOT_APPLIED;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
+use crate::check::apply::{Decision, ManifestId};
 use crate::check::lint::lint_with_context;
-use crate::check::rules::shoot::{conflicting_settings, name_too_long, unusable_network_range};
-use crate::ops::diff::{ChangeState, Diff};
+use crate::check::rules::shoot::name_too_long;
+use crate::ops::diff::{ChangeState, Comparison};
 
 /// The webhook reports this for a NamespacedCloudProfile only when it is applied again.
 const ALREADY_IN_PARENT: &str = "provider/already-in-parent";
@@ -30,22 +29,29 @@ impl LintComparison {
     pub(super) fn account_for_operations(
         &mut self,
         request: CheckRequest<'_>,
-        diff: &Diff<'_>,
+        comparison: &Comparison<'_>,
         known_projects: &HashSet<String>,
     ) {
-        let (mut added, mut sent) = (HashSet::new(), HashSet::new());
-        for object in diff.objects.iter().filter(|object| object.state != ChangeState::Same) {
+        let mut added = HashSet::new();
+        let mut sent = HashSet::new();
+        for object in
+            comparison.diff.objects.iter().filter(|object| object.state != ChangeState::Same)
+        {
             let name = (object.item.file, object.item.object.qualified());
-            if object.state == ChangeState::Added && object.item.object.kind == ObjectKind::Shoot
+            // An added manifest may describe a stored Shoot.
+            let decision = comparison.decisions.get(&ManifestId::new(object.item));
+            let is_stored = matches!(decision, Some(Decision::Update | Decision::NoRequest));
+            if object.state == ChangeState::Added
+                && !is_stored
+                && object.item.object.kind == ObjectKind::Shoot
                 || object.item.is_create_only(request.sources)
             {
                 added.insert(name.clone());
             }
             sent.insert(name);
         }
-        self.drop_missing_default_domains(diff);
         // An edit that its deployer withholds today is sent once the deployer resumes.
-        let withheld = diff.notes.iter().filter(|note| note.rule == NOT_APPLIED);
+        let withheld = comparison.diagnostics.list_notes(CoverageGap::NotApplied);
         let withheld: HashSet<_> = withheld.map(|note| note.subject.qualified()).collect();
         let names = self.errors.iter().map(object_name);
         sent.extend(names.filter(|(_, name)| withheld.contains(name)));
@@ -58,21 +64,6 @@ impl LintComparison {
                 || namespace.is_none_or(|namespace| !known_projects.contains(namespace))
         });
         self.add_new(warnings, request.deny);
-    }
-
-    /// `lint` asks for the domain of a primary DNS provider, although the stored Shoot has a default
-    /// domain. The provider is the mistake then.
-    fn drop_missing_default_domains(&mut self, diff: &Diff<'_>) {
-        self.errors.retain(|error| {
-            let is_cause = |rejection: &Finding| {
-                rejection.rule == conflicting_settings::RULE.name
-                    && rejection.field.last_name() == "primary"
-                    && rejection.subject == error.subject
-            };
-            error.error_type != Some(ErrorType::Required)
-                || error.field.last_name() != "domain"
-                || !diff.refused.iter().any(is_cause)
-        });
     }
 
     /// Turns errors into warnings if their object is unchanged, and only a request that the change
@@ -139,23 +130,7 @@ fn find_creation_warnings(request: CheckRequest<'_>, added: &HashSet<ObjectName>
             && added.contains(&object_name(finding))
             && !known.contains(&locate_finding(finding))
     });
-    drop_ranges_of_running_shoots(request, &mut on_create);
     on_create
-}
-
-/// An added manifest may describe a stored Shoot, which keeps working in a reserved range.
-fn drop_ranges_of_running_shoots(request: CheckRequest<'_>, warnings: &mut Vec<Finding>) {
-    let is_range = |warning: &Finding| warning.rule == unusable_network_range::RULE.name;
-    if !warnings.iter().any(is_range) {
-        return;
-    }
-    let files = parse_files(request.sources, &[request.new, request.context].concat());
-    let files: Vec<_> = files.iter().collect();
-    let stored = Neighbors::new(request.sources, &files, None).stored;
-    let stored = stored.of_kind(SHOOT).iter();
-    let running: HashSet<_> = stored.map(|shoot| shoot.qualified()).collect();
-    warnings
-        .retain(|warning| !is_range(warning) || !running.contains(&warning.subject.qualified()));
 }
 
 /// Returns the `selected` files of the new revision, and all others.

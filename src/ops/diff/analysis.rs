@@ -1,5 +1,6 @@
 //! Applies the paired objects to the simulated API server, and computes the impacts of the change.
 
+use super::diagnostics::{Diagnostic, Diagnostics};
 use super::dry_run::IsolatedSimulation;
 use super::findings::{self, ComparisonExtent};
 use super::missing_profiles::sort_missing_profiles;
@@ -8,7 +9,7 @@ use super::pairing::PairedRevisions;
 use super::placeholders::PlaceholderReview;
 use super::recreated::RecreatedShoots;
 use super::shoots::ReferencedProfiles;
-use super::stored_coverage::{self, InputGaps};
+use super::stored_coverage;
 use super::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
 use super::unreadable_values::find_unreadable_values;
 use super::{
@@ -21,9 +22,10 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
 use crate::base::config::Settings;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::check::apply::{MaterializedObjects, OutdatedExports, Store};
+use crate::check::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]
@@ -50,7 +52,9 @@ struct ImpactStorage<'a> {
 
 /// What the simulated API server makes of a change.
 struct SimulatedChange<'a> {
-    findings: Vec<Finding>,
+    rejections: Vec<Finding>,
+    diagnostics: Diagnostics,
+    decisions: Decisions,
     /// The findings that the change has no part in.
     existing: Vec<Finding>,
     outdated: &'a OutdatedExports<'a>,
@@ -71,8 +75,8 @@ pub(super) fn analyze_pairs<'a>(
     let (old, new, shared) = (paired.old.objects, paired.new.objects, paired.new.context);
     let simulated = simulate_change(&paired, settings, extent, dry_run, &mut storage.simulation);
     let exports = simulated.exports;
-    let (mut rejected, unknown, notes) = findings::partition_findings(simulated.findings);
-    let mut gaps = InputGaps { unknown, notes };
+    let mut rejected = simulated.rejections;
+    let mut gaps = simulated.diagnostics;
     let mut open = open_questions::find_unpaired_objects(&paired.ambiguous, selection);
     let has_objects = pairs.iter().any(|pair| pair.is_selected)
         || !open.is_empty()
@@ -112,14 +116,16 @@ pub(super) fn analyze_pairs<'a>(
     let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
-    nodes.account_for_unapplied(&paired.pairing_gaps.notes, compared.sources);
+    nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
     if let Some(dry_run) = dry_run {
         dry_run.drop_refuted_risks(&objects, &mut details);
-        gaps.unknown.extend(dry_run.list_failures());
+        for failure in dry_run.list_failures() {
+            gaps.unknown.push(Diagnostic::gap(CoverageGap::NoDryRun, failure));
+        }
     }
 
     gaps.append(paired.pairing_gaps);
@@ -137,22 +143,27 @@ pub(super) fn analyze_pairs<'a>(
     let mut unreadable = paired.unreadable.into_findings(needs_users);
     // Unreadable context does not stop the comparison.
     let in_context = unreadable.extract_if(.., |finding| !selection.contains(finding.place.file));
-    gaps.unknown.extend(in_context);
+    gaps.unknown
+        .extend(in_context.map(|finding| Diagnostic::gap(CoverageGap::UnreadDocument, finding)));
     let mut diff = Diff {
         objects,
         has_objects,
         unreadable,
         refused: rejected,
-        unchecked: gaps.unknown,
+        unchecked: Vec::new(),
         open,
-        notes: gaps.notes,
+        notes: Vec::new(),
     }
-    .with_rendering(&details, sources, needs_users);
+    .with_rendering(&mut gaps, &details, sources, needs_users);
+    diff.unchecked.extend(gaps.unknown.iter().map(|unknown| unknown.finding.clone()));
+    diff.notes.extend(gaps.notes.iter().map(|note| note.finding.clone()));
     if extent == ComparisonExtent::Change {
         fold_shared_mistakes(&mut diff.refused, &[]);
     }
     let mut comparison = Comparison {
         diff,
+        diagnostics: gaps,
+        decisions: simulated.decisions,
         coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
         details,
         nodes,
@@ -195,8 +206,12 @@ fn simulate_change<'a>(
         let isolated = IsolatedSimulation::new(paired, &changes, exports, settings);
         dry_run.review(paired, &isolated, &by_neighbors, &mut findings);
     }
+    let (rejections, diagnostics) =
+        findings::partition_findings(findings, &prediction.drifted_versions);
     SimulatedChange {
-        findings,
+        rejections,
+        diagnostics,
+        decisions: prediction.decisions,
         existing: prediction.existing,
         outdated,
         exports,
@@ -229,7 +244,7 @@ fn review_values<'a>(
     pairs: &[ObjectPair<'a>],
     compared: &ComparedRevisions<'a>,
     rejected: &mut Vec<Finding>,
-    gaps: &mut InputGaps,
+    gaps: &mut Diagnostics,
 ) -> Vec<OpenQuestion> {
     review.report_literal_placeholders(pairs, rejected, &mut gaps.notes);
     let open = find_unreadable_values(pairs, compared, rejected, Some(&mut review));

@@ -8,15 +8,16 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
+use crate::base::source::{Place, Sources};
 use crate::check::apply::{
-    MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, simulate_changes,
-    simulate_over_base,
+    Decisions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, list_decisions,
+    simulate_changes, simulate_over_base,
 };
 use crate::check::lint;
 use crate::check::rules::{self, RuleRole};
 use crate::check::suppress::set_anchors;
 use crate::ops::diff::ChangeState;
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::repeated_errors::{
     drop_follow_up_errors, fold_repeated_errors, merge_drift_warnings,
@@ -37,6 +38,9 @@ pub(super) struct ApplyPrediction<'a> {
     pub findings: Vec<Finding>,
     /// The findings that the change has no part in.
     pub existing: Vec<Finding>,
+    pub decisions: Decisions,
+    /// See [`Simulation::drifted_versions`].
+    pub drifted_versions: HashSet<Place>,
     /// The Shoots for impact analysis.
     pub shoots: SimulatedShoots<MaterializedObjects<'a>>,
 }
@@ -75,6 +79,7 @@ pub(super) fn predict_apply<'a>(
         ComparisonExtent::Deployment => simulate_changes(store, changes, exports, is_incomplete),
         ComparisonExtent::Change => simulate_over_base(store, changes, exports, is_incomplete),
     };
+    let decisions = list_decisions(&simulation, changes);
     let mut findings =
         collect_findings(&mut simulation, Revisions { old, new }, context, sources, settings);
     let mut existing = std::mem::take(&mut simulation.existing);
@@ -107,6 +112,8 @@ pub(super) fn predict_apply<'a>(
     ApplyPrediction {
         findings,
         existing,
+        decisions,
+        drifted_versions: std::mem::take(&mut simulation.drifted_versions),
         shoots: SimulatedShoots {
             stored: simulation.stored(&shoots),
             merged: simulation.merged(&shoots),
@@ -148,7 +155,8 @@ fn collect_findings<'a>(
 /// Splits findings into rejections, skipped checks and notes.
 pub(super) fn partition_findings(
     findings: Vec<Finding>,
-) -> (Vec<Finding>, Vec<Finding>, Vec<Finding>) {
+    drifted_versions: &HashSet<Place>,
+) -> (Vec<Finding>, Diagnostics) {
     let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|finding| has_role(finding, RuleRole::Unchecked));
@@ -159,5 +167,10 @@ pub(super) fn partition_findings(
         finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)
     });
     rejections.extend(others);
-    (rejections, unchecked, notes)
+    let unknown = unchecked.into_iter().map(Diagnostic::from_rule).collect();
+    let mut notes: Vec<_> = notes.into_iter().map(Diagnostic::from_rule).collect();
+    for note in notes.iter_mut().filter(|note| drifted_versions.contains(&note.finding.place)) {
+        note.confirm_drift();
+    }
+    (rejections, Diagnostics { unknown, notes })
 }

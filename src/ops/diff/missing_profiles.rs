@@ -6,15 +6,16 @@ use std::sync::Arc;
 use crate::analysis::Snapshot;
 use crate::analysis::Uncertainty;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::source::FileId;
 use crate::ops::diff::ChangeState;
+use crate::ops::diff::diagnostics::Diagnostic;
 use crate::ops::diff::objects::ObjectPair;
 
 /// The rules that report a missing profile and a missing parent.
-pub(crate) const MISSING_PROFILE_RULES: [&str; 2] =
-    ["shoot/unknown-profile", "namespaced/unknown-parent"];
+const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
 
 /// The fields below `spec` that admission or maintenance compare with the profile.
 const DEPENDENT_FIELDS: [&str; 12] = [
@@ -91,19 +92,21 @@ fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
 pub(super) fn sort_missing_profiles<'a>(
     pairs: &[ObjectPair<'a>],
     after: &Snapshot<'a>,
-    unchecked: &mut Vec<Finding>,
-    notes: &mut Vec<Finding>,
+    unchecked: &mut Vec<Diagnostic>,
+    notes: &mut Vec<Diagnostic>,
 ) {
     let dependent = pairs.iter().filter(|pair| depends_on_profile(pair));
     let dependent: Vec<_> =
         dependent.filter_map(|pair| Some((pair.new?, pair.is_selected))).collect();
     let item_key = |item: &DecodedObject<'_>| (item.file, item.subject().qualified());
-    let finding_key = |finding: &Finding| (finding.place.file, finding.subject.qualified());
+    let finding_key =
+        |Diagnostic { finding, .. }: &Diagnostic| (finding.place.file, finding.subject.qualified());
     let keys: HashSet<(FileId, String)> =
         dependent.iter().map(|(item, _)| item_key(item)).collect();
-    notes.extend(unchecked.extract_if(.., |finding| {
-        MISSING_PROFILE_RULES.contains(&finding.rule) && !keys.contains(&finding_key(finding))
-    }));
+    let unneeded = unchecked.extract_if(.., |unknown| {
+        unknown.is_gap(CoverageGap::MissingProfile) && !keys.contains(&finding_key(unknown))
+    });
+    notes.extend(unneeded.map(|unknown| Diagnostic::remark(unknown.finding)));
     if !after.sources.deployment().exports.is_empty() {
         let missing: HashSet<(FileId, String)> = dependent
             .iter()
@@ -111,14 +114,14 @@ pub(super) fn sort_missing_profiles<'a>(
             .map(|(item, _)| item_key(item))
             .collect();
         // A related location is a similar name, which is the better advice.
-        for finding in unchecked.iter_mut().filter(|finding| {
-            MISSING_PROFILE_RULES.contains(&finding.rule)
-                && finding.related.is_empty()
-                && missing.contains(&finding_key(finding))
+        for unknown in unchecked.iter_mut().filter(|unknown| {
+            unknown.is_gap(CoverageGap::MissingProfile)
+                && unknown.finding.related.is_empty()
+                && missing.contains(&finding_key(unknown))
         }) {
             let help = "the stored objects do not have it either; check its name, and export \
                         `cloudprofiles` and `namespacedcloudprofiles` too";
-            finding.help = Some(help.to_owned());
+            unknown.finding.help = Some(help.to_owned());
         }
     }
     if !after.input.hides_profiles() && !after.context.hides_profiles() {
@@ -128,7 +131,8 @@ pub(super) fn sort_missing_profiles<'a>(
     for (item, is_selected) in dependent {
         let is_missing = matches!(after.profile_for(item), Err(Uncertainty::MissingProfile(_)));
         if is_selected && is_missing && !reported.contains(&item_key(item)) {
-            unchecked.push(report_hidden_profile(item));
+            unchecked
+                .push(Diagnostic::gap(CoverageGap::MissingProfile, report_hidden_profile(item)));
         }
     }
 }

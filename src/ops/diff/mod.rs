@@ -7,6 +7,7 @@ mod analysis;
 mod changed;
 mod comparison;
 mod deletions;
+mod diagnostics;
 mod dry_run;
 mod edited_value;
 mod field_edits;
@@ -44,12 +45,12 @@ use crate::base::finding::Finding;
 
 pub use changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use diagnostics::{Diagnostic, DiagnosticKind, Diagnostics, SideEffect};
 pub(crate) use dry_run::{
     DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
 };
 pub(crate) use edited_value::FieldEdit;
-pub(crate) use missing_profiles::MISSING_PROFILE_RULES;
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,

@@ -5,12 +5,12 @@ use std::collections::HashSet;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::analysis::namesakes::{advise_namespace, lacks_namespace};
-use crate::base::coverage::MISSING_NAMESPACE;
-use crate::base::finding::Finding;
+use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
 use crate::base::source::Sources;
 use crate::ops::diff::ChangeState;
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::objects::ObjectPair;
-use crate::ops::diff::stored_coverage::{InputGaps, report_gap};
+use crate::ops::diff::stored_coverage::report_gap;
 
 /// A Shoot that gains or loses its namespace may well stay the same one. Takes it out of `pairs`,
 /// where it is a deletion and a creation.
@@ -18,14 +18,14 @@ pub(super) fn exclude_unclear_moves(
     pairs: &mut Vec<ObjectPair<'_>>,
     exports: &[DecodedObject<'_>],
     sources: &Sources,
-) -> InputGaps {
+) -> Diagnostics {
     let stored: HashSet<_> = exports.iter().map(DecodedObject::key).collect();
     let unpaired = pairs.iter().filter_map(|pair| {
         let is_unpaired = matches!(pair.state, ChangeState::Added | ChangeState::Removed);
         let shoot = pair.item().filter(|item| is_unpaired && item.is_shoot())?;
         pair.is_selected.then_some((*shoot.object.meta.name, *pair))
     });
-    let (mut gaps, mut excluded) = (InputGaps::default(), HashSet::new());
+    let (mut gaps, mut excluded) = (Diagnostics::default(), HashSet::new());
     for (_, namesakes) in group_by_key(unpaired) {
         let &[one, other] = namesakes.as_slice() else {
             continue;
@@ -50,14 +50,14 @@ pub(super) fn exclude_unclear_moves(
                 quoted(&old.object.qualified())
             );
             let help = advise_namespace(new, sources);
-            gaps.unknown.push(report_gap(MISSING_NAMESPACE, new, message, help));
+            gaps.unknown.push(report_namespace(new, message, help));
             continue;
         }
         let message = "the old manifest has no namespace, so cpcap cannot tell whether this is the \
                        same Shoot, and did not compare them";
         let help = "pass the live Shoots with `--stored` or `--live`, or change only the namespace \
                     and make sure that the Shoot is deployed there";
-        let gap = report_gap(MISSING_NAMESPACE, new, message.to_owned(), help);
+        let gap = report_namespace(new, message.to_owned(), help);
         if old.has_the_spec_of(new) {
             gaps.notes.push(gap);
         } else {
@@ -74,7 +74,7 @@ pub(super) fn find_unplaced_shoots(
     new: &Landscape<'_>,
     context: &Landscape<'_>,
     sources: &Sources,
-) -> Vec<Finding> {
+) -> Vec<Diagnostic> {
     let shoots = || new.items.iter().chain(&context.items).filter(|item| item.is_shoot());
     if shoots().all(lacks_namespace) {
         return Vec::new();
@@ -93,7 +93,14 @@ pub(super) fn find_unplaced_shoots(
     unplaced
         .map(|shoot| {
             let help = advise_namespace(shoot, sources);
-            report_gap(MISSING_NAMESPACE, shoot, message.to_owned(), help)
+            report_namespace(shoot, message.to_owned(), help)
         })
         .collect()
+}
+
+fn report_namespace(shoot: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
+    Diagnostic::gap(
+        CoverageGap::UndeterminedValue,
+        report_gap(MISSING_NAMESPACE, shoot, message, help),
+    )
 }

@@ -1,10 +1,10 @@
 //! Decodes two revisions, separates them from their context, and pairs their objects.
 
+use super::diagnostics::{Diagnostic, Diagnostics};
 use super::findings::ComparisonExtent;
 use super::objects::{ObjectPair, pair_objects};
 use super::selection::FileSelection;
 use super::shadows::RevisionFiles;
-use super::stored_coverage::InputGaps;
 use super::units::{RevisionObjects, UnitEffects};
 use super::unreadable::UnreadableDocuments;
 use super::{ParsedRevisions, namespaces};
@@ -27,7 +27,7 @@ pub(super) struct PairedRevisions<'a> {
     pub create_only: &'a [DecodedObject<'a>],
     pub selection: FileSelection<'a>,
     pub unreadable: UnreadableDocuments,
-    pub pairing_gaps: InputGaps,
+    pub pairing_gaps: Diagnostics,
 }
 
 /// Owns what [`PairedRevisions`] borrows.
@@ -64,7 +64,7 @@ pub(super) fn pair_revisions<'a>(
         let unplaced = namespaces::find_unplaced_shoots(&pairs, new, shared, sources);
         pairing_gaps.notes.extend(unplaced);
     }
-    pairing_gaps.notes.extend_from_slice(&effects.notes);
+    pairing_gaps.notes.extend(effects.notes.iter().cloned().map(Diagnostic::from_rule));
     let with_context =
         |files, objects| RevisionFiles { files, objects, context_files: context, context: shared };
     PairedRevisions {

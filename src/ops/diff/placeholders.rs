@@ -7,16 +7,16 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::{ObjectId, ObjectKey};
 use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, PlaceholderValue};
 use crate::analysis::messages::{describe_object, join_with_and, truncate_list};
-use crate::base::coverage::{PLACEHOLDER, UNCHANGED_PLACEHOLDER};
+use crate::base::coverage::{CoverageGap, PLACEHOLDER, UNCHANGED_PLACEHOLDER};
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::FieldPath;
 use crate::base::source::Substitution;
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::edited_value::is_within_any;
 use crate::ops::diff::field_edits::list_value_edits;
-use crate::ops::diff::missing_profiles::MISSING_PROFILE_RULES;
 use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::recreated::RecreatedShoots;
-use crate::ops::diff::stored_coverage::{InputGaps, report_gap};
+use crate::ops::diff::stored_coverage::report_gap;
 
 const MAX_LISTED: usize = 3;
 
@@ -116,7 +116,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         &self,
         pairs: &[ObjectPair<'a>],
         errors: &mut Vec<Finding>,
-        notes: &mut Vec<Finding>,
+        notes: &mut Vec<Diagnostic>,
     ) {
         let positions: HashMap<_, usize> =
             errors.iter().map(|error| error.place).zip(0..).collect();
@@ -162,7 +162,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                         let severity = Severity::Error;
                         errors.push(Finding { severity, ..finding });
                     } else {
-                        notes.push(finding);
+                        notes.push(Diagnostic::gap(CoverageGap::Placeholder, finding));
                     }
                 }
             }
@@ -175,7 +175,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         &self,
         pairs: &[ObjectPair<'a>],
         errors: &[Finding],
-        gaps: &mut InputGaps,
+        gaps: &mut Diagnostics,
     ) {
         let rejected: HashSet<_> = errors.iter().map(Finding::subject_id).collect();
         let mut explained = HashSet::new();
@@ -189,9 +189,9 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                 gaps.notes.extend(self.report_object(pair, new, profile));
             }
         }
-        gaps.unknown.retain(|finding| {
-            !MISSING_PROFILE_RULES.contains(&finding.rule)
-                || !explained.contains(&finding.subject_id())
+        gaps.unknown.retain(|unknown| {
+            !unknown.is_gap(CoverageGap::MissingProfile)
+                || !explained.contains(&unknown.finding.subject_id())
         });
     }
 
@@ -200,7 +200,7 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         pair: &ObjectPair<'a>,
         new: &'a DecodedObject<'a>,
         profile: Option<&'a DecodedObject<'a>>,
-    ) -> Option<Finding> {
+    ) -> Option<Diagnostic> {
         let (own, old) = (new.list_placeholders(), self.find_previous(pair));
         let before = old.map(DecodedObject::list_placeholders).unwrap_or_default();
         if own.is_empty() && before.is_empty() && profile.is_none() {
@@ -224,20 +224,24 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             !is_annotation(value)
                 && (is_edited_profile || old_values.lacks(value) || is_read(value))
         });
-        let (code, message, place) = if let Some(first) = relevant.first() {
+        let report = |code, message, place| Finding {
+            place,
+            ..report_gap(code, new, message, PLACEHOLDER_HELP)
+        };
+        let (message, place) = if let Some(first) = relevant.first() {
             let message = format!(
                 "{}, so the checks that need {} were skipped",
                 describe_values(&relevant, None),
                 if relevant.len() == 1 { "its value" } else { "their values" }
             );
-            (PLACEHOLDER, message, first.place)
+            (message, first.place)
         } else if let Some(profile) = profile.filter(|_| !is_edited_profile) {
             let values = profile.list_placeholders();
             let message = format!(
                 "{}, so the change was checked only against the rest of that profile",
                 describe_values(&Vec::from_iter(&values), Some(profile))
             );
-            (PLACEHOLDER, message, values.first()?.place)
+            (message, values.first()?.place)
         } else if let Some(replaced) = pair.old.and(before.iter().find(|value| {
             !is_metadata(value) && new_values.lacks(value) && new.find_node(&value.path).is_some()
         })) {
@@ -245,14 +249,14 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                 "{} was a placeholder, so its new value was not compared with the old one",
                 replaced.path
             );
-            (PLACEHOLDER, message, new.name_at())
+            (message, new.name_at())
         } else {
             let place = own.first()?.place;
             let values = describe_values(&Vec::from_iter(&own), None);
             let message = format!("{values}, which the change does not depend on");
-            (UNCHANGED_PLACEHOLDER, message, place)
+            return Some(Diagnostic::remark(report(UNCHANGED_PLACEHOLDER, message, place)));
         };
-        Some(Finding { place, ..report_gap(code, new, message, PLACEHOLDER_HELP) })
+        Some(Diagnostic::gap(CoverageGap::Placeholder, report(PLACEHOLDER, message, place)))
     }
 }
 

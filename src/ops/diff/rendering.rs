@@ -5,8 +5,10 @@ use std::collections::HashSet;
 use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{GapEffect, Place, Sources};
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::{Diff, ObjectDetails};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
@@ -31,6 +33,7 @@ impl Diff<'_> {
     /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
     pub(super) fn with_rendering(
         mut self,
+        diagnostics: &mut Diagnostics,
         details: &[ObjectDetails<'_>],
         sources: &Sources,
         affects_users: bool,
@@ -64,10 +67,11 @@ impl Diff<'_> {
                     gap.message.clone(),
                 )
             };
+            let kind = CoverageGap::from_code(gap.code).unwrap_or(CoverageGap::UnreadFile);
             match gap.effect {
-                GapEffect::Blocking => self.unchecked.push(finding),
+                GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
                 GapEffect::MayHideUsers if affects_users || may_harm_users => {
-                    self.unchecked.push(finding);
+                    diagnostics.unknown.push(Diagnostic::gap(kind, finding));
                 }
                 _ if gap.is_repeated => {}
                 GapEffect::MayHideUsers => ignored.push(Finding {
@@ -77,10 +81,12 @@ impl Diff<'_> {
                     ),
                     ..finding
                 }),
-                GapEffect::Note => self.notes.push(finding),
+                GapEffect::Note => diagnostics.notes.push(Diagnostic::from_rule(finding)),
             }
         }
-        self.notes.extend(summarize_gaps(ignored, sources));
+        diagnostics
+            .notes
+            .extend(summarize_gaps(ignored, sources).into_iter().map(Diagnostic::from_rule));
         // An unrendered patch may add the very entry that a Shoot was rejected for.
         let unreliable: HashSet<&str> =
             sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
@@ -89,7 +95,7 @@ impl Diff<'_> {
                 && finding.subject.kind() == "Shoot"
                 && unreliable.contains(sources.get(finding.place.file).path())
         });
-        self.unchecked.extend(doubtful.map(|finding| Finding {
+        let doubtful = doubtful.map(|finding| Finding {
             rule: "input/not-rendered",
             message: format!(
                 "{}: {}. This error may disappear once the Kustomize patches are applied",
@@ -99,12 +105,18 @@ impl Diff<'_> {
             help: None,
             error_type: None,
             ..finding
-        }));
+        });
+        diagnostics
+            .unknown
+            .extend(doubtful.map(|finding| Diagnostic::gap(CoverageGap::UnreadFile, finding)));
 
         let map = SourceMap::new(sources);
-        let rejections = self.refused.iter_mut();
-        let unknown = self.unchecked.iter_mut().chain(&mut self.unreadable);
-        for finding in rejections.chain(unknown).chain(&mut self.notes) {
+        let others = diagnostics
+            .unknown
+            .iter_mut()
+            .chain(&mut diagnostics.notes)
+            .map(|diagnostic| &mut diagnostic.finding);
+        for finding in self.refused.iter_mut().chain(&mut self.unreadable).chain(others) {
             map.relocate(finding);
         }
         self

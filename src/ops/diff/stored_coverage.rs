@@ -6,36 +6,18 @@ use std::sync::Arc;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{describe_object, join_truncated, quoted};
 use crate::analysis::namesakes::{StoredNamesakes, advise_key, describe_candidates, lacks_name};
-use crate::base::coverage::{EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
+use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::source::Sources;
 use crate::check::apply::OutdatedExports;
 use crate::ops::diff::deletions::decide_deletion;
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::objects::ObjectPair;
 use crate::ops::diff::{ChangeState, DeletionOutcome};
 
 /// The code of the note about an export that is older than the base.
 const OUTDATED_EXPORT: &str = "input/outdated-export";
 const MAX_LISTED: usize = 3;
-
-/// The findings about missing input.
-#[derive(Default)]
-pub(super) struct InputGaps {
-    /// Those that leave the result unknown.
-    pub unknown: Vec<Finding>,
-    pub notes: Vec<Finding>,
-}
-
-impl InputGaps {
-    pub(super) fn is_empty(&self) -> bool {
-        self.unknown.is_empty() && self.notes.is_empty()
-    }
-
-    pub(super) fn append(&mut self, other: Self) {
-        self.unknown.extend(other.unknown);
-        self.notes.extend(other.notes);
-    }
-}
 
 pub(super) fn report_gap(
     code: &'static str,
@@ -58,8 +40,8 @@ pub(super) fn find_missing_shoots(
     exports: &[DecodedObject<'_>],
     context: &Landscape<'_>,
     sources: &Sources,
-) -> InputGaps {
-    let mut gaps = InputGaps::default();
+) -> Diagnostics {
+    let mut gaps = Diagnostics::default();
     if sources.deployment().stored_files.is_empty() {
         return gaps;
     }
@@ -73,13 +55,21 @@ pub(super) fn find_missing_shoots(
             continue;
         }
         let candidates = namesakes.find_candidates(shoot);
-        let unmatched = || report_unmatched(shoot, &candidates, sources);
+        let unmatched = || {
+            Diagnostic::gap(
+                CoverageGap::ShootNotStored,
+                report_unmatched(shoot, &candidates, sources),
+            )
+        };
         let rejects_deletion = |export: &&DecodedObject<'_>| {
             matches!(decide_deletion(shoot, Some(export)), DeletionOutcome::Rejected(_))
         };
         match pair.state {
             ChangeState::Changed if candidates.is_empty() => {
-                gaps.notes.push(report_absent(shoot, namesakes.of(shoot), sources));
+                gaps.notes.push(Diagnostic::gap(
+                    CoverageGap::ShootNotStored,
+                    report_absent(shoot, namesakes.of(shoot), sources),
+                ));
             }
             ChangeState::Changed => gaps.unknown.push(unmatched()),
             _ if shoot.is_create_only(sources) => {}
@@ -144,8 +134,9 @@ pub(super) fn report_outdated_exports(
     outdated: &OutdatedExports<'_>,
     exports: &[DecodedObject<'_>],
     pairs: &[ObjectPair<'_>],
-) -> Vec<Finding> {
+) -> Vec<Diagnostic> {
     let mut notes = Vec::new();
+    let as_gap = |finding| Diagnostic::gap(CoverageGap::UnknownStoredState, finding);
     let changed = pairs.iter().filter(|pair| pair.is_selected_change());
     let changed: HashMap<_, _> =
         changed.filter_map(ObjectPair::item).map(|item| (item.key(), item)).collect();
@@ -159,7 +150,13 @@ pub(super) fn report_outdated_exports(
         );
         let place = exports[first].name_at();
         let (code, origin) = (OUTDATED_EXPORT, Origin::Input);
-        notes.push(Finding::without_rule(code, Severity::Note, origin, place, message));
+        notes.push(Diagnostic::remark(Finding::without_rule(
+            code,
+            Severity::Note,
+            origin,
+            place,
+            message,
+        )));
     }
     for (position, fields) in &outdated.unattributed {
         let fields = fields.iter().map(|field| quoted(&field.to_string()));
@@ -170,7 +167,7 @@ pub(super) fn report_outdated_exports(
         );
         let help = "export the Shoots again with `--show-managed-fields`, or use `--live`";
         let shoot = changed.get(&exports[*position].key());
-        notes.extend(shoot.map(|shoot| report_gap(EXPORT_DIFFERS, shoot, message, help)));
+        notes.extend(shoot.map(|shoot| as_gap(report_gap(EXPORT_DIFFERS, shoot, message, help))));
     }
     for position in &outdated.reverted {
         let message = "the change undoes an edit that the stored Shoot does not have. It was \
@@ -178,7 +175,7 @@ pub(super) fn report_outdated_exports(
         let help = "if it has been deployed, check again with a current export";
         let shoot = changed.get(&exports[*position].key());
         notes.extend(
-            shoot.map(|shoot| report_gap(UNDEPLOYED_EDIT, shoot, message.to_owned(), help)),
+            shoot.map(|shoot| as_gap(report_gap(UNDEPLOYED_EDIT, shoot, message.to_owned(), help))),
         );
     }
     notes

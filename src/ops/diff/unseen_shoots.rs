@@ -7,7 +7,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::config::risk::RiskKind;
-use crate::base::coverage::PARTIAL_FLEET;
+use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::lifecycle::Classification;
@@ -16,8 +16,9 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Strategy;
+use crate::ops::diff::diagnostics::{Diagnostic, Diagnostics};
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair, removes_entries};
-use crate::ops::diff::stored_coverage::{InputGaps, report_gap};
+use crate::ops::diff::stored_coverage::report_gap;
 use crate::ops::diff::{ChangeState, ChangedObject, ObjectDetails};
 
 const MAX_LISTED: usize = 3;
@@ -37,9 +38,9 @@ pub(super) fn find_unseen_users<'a>(
     details: &[ObjectDetails<'_>],
     revisions: &ComparedRevisions<'a>,
     rejections: &[Finding],
-) -> InputGaps {
+) -> Diagnostics {
     let (sources, after) = (revisions.sources, &revisions.snapshots.new);
-    let mut gaps = InputGaps::default();
+    let mut gaps = Diagnostics::default();
     if has_whole_fleet(sources) {
         return gaps;
     }
@@ -70,13 +71,13 @@ pub(super) fn find_unseen_users<'a>(
             if let Some(rollout) = rollout.filter(|_| !is_read && !has_users(item, revisions)) {
                 let message = format!("{rollout}; the input has no Shoots of this profile");
                 let help = "to see which Shoots, use `--stored FILE` or `--live`";
-                gaps.notes.push(report_gap(PARTIAL_FLEET, item, message, help));
+                gaps.notes.push(report_partial_fleet(item, message, help));
             }
             continue;
         };
         let report = |effect: &str| {
             let message = format!("{effect}; only the Shoots in {namespaces} were read");
-            report_gap(PARTIAL_FLEET, item, message, READ_ALL_HELP)
+            report_partial_fleet(item, message, READ_ALL_HELP)
         };
         let changes = &details.changes;
         if removes_entries(pair) {
@@ -93,6 +94,10 @@ pub(super) fn find_unseen_users<'a>(
         }
     }
     gaps
+}
+
+fn report_partial_fleet(profile: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
+    Diagnostic::gap(CoverageGap::PartialFleet, report_gap(PARTIAL_FLEET, profile, message, help))
 }
 
 /// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced

@@ -8,6 +8,8 @@ use crate::analysis::impact::{Change, ObjectImpact, ShootRisk, ShootUpdate};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
+use crate::check::apply::Decisions;
+use crate::ops::diff::diagnostics::Diagnostics;
 use crate::ops::diff::edited_value::FieldEdit;
 use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 
@@ -15,6 +17,9 @@ use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
 #[derive(Debug)]
 pub(crate) struct Comparison<'a> {
     pub diff: Diff<'a>,
+    /// The typed form of `diff.unchecked` and `diff.notes`.
+    pub diagnostics: Diagnostics,
+    pub decisions: Decisions,
     /// One entry for each of `diff.objects`.
     pub details: Vec<ObjectDetails<'a>>,
     /// The Shoots of the new revision. Unknown if a caller of the library has only the `diff`.

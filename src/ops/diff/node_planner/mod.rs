@@ -8,11 +8,12 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::coverage::NOT_APPLIED;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
+use crate::ops::diff::diagnostics::Diagnostics;
 use crate::ops::diff::harmless_edits::has_known_effect;
 use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::units::find_endangered_shoots;
@@ -47,10 +48,10 @@ impl<'a> NodePlan<'a> {
         }
     }
 
-    /// Removes the pools of the added Shoots that, according to `notes`, no deployer creates, and
+    /// Removes the pools of the added Shoots that, according to `gaps`, no deployer creates, and
     /// delays the edits that wait for a sync.
-    pub(super) fn account_for_unapplied(&mut self, notes: &[Finding], sources: &Sources) {
-        let unapplied = notes.iter().filter(|note| note.rule == NOT_APPLIED);
+    pub(super) fn account_for_unapplied(&mut self, gaps: &Diagnostics, sources: &Sources) {
+        let unapplied = gaps.list_notes(CoverageGap::NotApplied);
         let unapplied: HashSet<_> = unapplied.map(Finding::subject_id).collect();
         for shoot in &mut self.shoots {
             if !unapplied.contains(&shoot.item.subject_id()) {
