@@ -82,24 +82,16 @@ struct Proposer<'a> {
 pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let tree = FileTree::from_directory(directory, MAX_FILE_SIZE);
     let (mut sources, exclude) = (Sources::default(), Gitignore::empty());
-    let mut proposer = Proposer {
-        loader: ManifestLoader {
-            head: &tree,
-            base: None,
-            sources: &mut sources,
-            display_root: directory,
-            exclude: &exclude,
-            ignored: Vec::new(),
-            options: RenderOptions::new(None, MAX_FILE_SIZE, io),
-            cache: LoaderCache::default(),
-        },
-        landscapes: Vec::new(),
-        remarks: Vec::new(),
-        warnings: Vec::new(),
-        tried_values: BTreeMap::new(),
-        untried: HashSet::new(),
-        deployed: LoadedSources::default(),
-    };
+    let mut proposer = Proposer::new(ManifestLoader {
+        head: &tree,
+        base: None,
+        sources: &mut sources,
+        display_root: directory,
+        exclude: &exclude,
+        ignored: Vec::new(),
+        options: RenderOptions::new(None, MAX_FILE_SIZE, io),
+        cache: LoaderCache::default(),
+    });
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
     for (name, source) in proposer.loader.propose_applications() {
@@ -214,7 +206,19 @@ fn is_one_landscape(manifests: &[InputFile], sources: &Sources) -> bool {
     is_unique && !seen.is_empty()
 }
 
-impl Proposer<'_> {
+impl<'a> Proposer<'a> {
+    fn new(loader: ManifestLoader<'a>) -> Self {
+        Self {
+            loader,
+            landscapes: Vec::new(),
+            remarks: Vec::new(),
+            warnings: Vec::new(),
+            tried_values: BTreeMap::new(),
+            untried: HashSet::new(),
+            deployed: LoadedSources::default(),
+        }
+    }
+
     fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
         let landscape =
             LandscapeConfig { sources: vec![source.clone()], ..LandscapeConfig::default() };

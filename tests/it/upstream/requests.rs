@@ -28,10 +28,10 @@ fn responses_agree() {
                         if manual.contains(&format!("`{id}`"))
                             || is_label_of_missing_type(case, &difference) =>
                     {
-                        println!("known difference in {id}: {difference}")
+                        println!("known difference in {id}: {difference}");
                     }
                     Err(difference) => {
-                        differences.push(format!("{} {id}: {difference}", text(case, "gardener")))
+                        differences.push(format!("{} {id}: {difference}", text(case, "gardener")));
                     }
                 }
             }
