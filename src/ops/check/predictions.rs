@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use crate::base::finding::{Finding, Origin, Subject, SubjectId};
+use crate::base::finding::{ErrorType, Finding, Origin, Subject, SubjectId};
 use crate::base::source::Place;
 use crate::check::apply::{Decision, Decisions, ManifestId, is_rejection};
 use crate::check::lint::{LintOutcome, LintRequest};
@@ -51,7 +51,12 @@ impl Predictions {
         decisions: &Decisions,
     ) -> bool {
         match self.0.get(&identify(finding)).and_then(|(manifest, _)| decisions.get(manifest)) {
-            Some(Decision::Create | Decision::Update) => true,
+            Some(Decision::Create) => true,
+            // The stored object can supply a missing field. A mistake that the merge only hides,
+            // such as a duplicate list item, remains one.
+            Some(Decision::Update) => {
+                finding.origin != Origin::Static || finding.error_type == Some(ErrorType::Required)
+            }
             // A malformed value is a mistake even in a field that the deployer does not send.
             Some(Decision::NoRequest) => finding.origin == Origin::Admission,
             Some(Decision::ParentKept) => is_new,
