@@ -163,15 +163,16 @@ fn a_fault_during_verification_leaves_the_source_unchanged() {
     let original = fixture("profile.yaml");
     let (succeeded, edited) = add_with_faulty_renderer("true", 1);
     assert!(succeeded && edited.contains("version: 1.35.0"), "{edited}");
-    // Two calls load the landscapes, two transfer the edit, and four verify it.
-    for nth in 1..=8 {
+    // The renderer runs six times, so a fault in a seventh call has no effect.
+    assert_eq!(add_with_faulty_renderer("exit 1", 7), (true, edited));
+    for nth in 1..=6 {
         for fault in ["exit 1", "kill -KILL $PPID"] {
             let result = add_with_faulty_renderer(fault, nth);
             assert_eq!(result, (false, original.clone()), "{fault} in call {nth}");
         }
     }
     // Someone saves the file in the meantime.
-    let result = add_with_faulty_renderer("echo '# saved' >> \"$base\"", 8);
+    let result = add_with_faulty_renderer("echo '# saved' >> \"$base\"", 6);
     assert_eq!(result, (false, original + "# saved\n"));
 }
 
