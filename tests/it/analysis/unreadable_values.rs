@@ -264,8 +264,10 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                 // An alias repeats the replaced value.
                 let alias = reported.2 == name
                     && text.as_bytes().get(unmoved(reported.3) as usize) == Some(&b'*');
-                // Reporting that a Shoot was not checked is correct.
-                let unchecked = reported.0 == "shoot/unknown-profile";
+                // Reporting that a Shoot was not checked, or a stored one not compared, is correct.
+                let is_in_export = args.windows(2).any(|pair| pair == ["--stored", &reported.2]);
+                let unchecked = reported.0 == "shoot/unknown-profile"
+                    || reported.0 == "change/version-drift" && is_in_export;
                 if reported.0.starts_with("yaml/") || there || alias || unchecked {
                     continue;
                 }

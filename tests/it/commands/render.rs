@@ -170,6 +170,7 @@ fn recorded_cases() {
             "--with",
             "parent.yaml",
             "child.yaml",
+            "--gardener-version=1.150",
             "--now",
             case["now"].as_str().unwrap(),
         ];
