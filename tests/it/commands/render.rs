@@ -156,6 +156,7 @@ fn the_example_of_gep_25() {
 #[test]
 #[ignore = "slow sweep"]
 fn recorded_cases() {
+    let release = format!("--gardener-version={}", crate::common::recorded::RELEASE);
     let mut compared = 0;
     for case in cases() {
         let id = &case["id"];
@@ -170,7 +171,7 @@ fn recorded_cases() {
             "--with",
             "parent.yaml",
             "child.yaml",
-            "--gardener-version=1.150",
+            &release,
             "--now",
             case["now"].as_str().unwrap(),
         ];
@@ -219,7 +220,8 @@ fn recorded_cases() {
         );
         // Rendering the output again drops no further versions.
         dir.write("again.yaml", &plain.stdout);
-        let again = dir.run(&["render", "--with", "parent.yaml", "again.yaml", "-f", "json"]);
+        let again =
+            dir.run(&["render", "--with", "parent.yaml", "again.yaml", &release, "-f", "json"]);
         assert_eq!(serde_json::from_str::<Value>(&again.stdout).unwrap(), printed, "{id}");
     }
     assert!(compared > 5, "{compared}");
