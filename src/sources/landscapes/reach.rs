@@ -143,7 +143,8 @@ impl PathTracer<'_, '_> {
         }
         let is_reformatted =
             has_same_data(path, &texts.old, &texts.new) && !texts.new.contains(YTT_CODE);
-        if trees.iter().all(|tree| tree.contains(path))
+        if is_text_file(self.base, path)
+            && is_text_file(head, path)
             && (is_reformatted || !self.loader.has_changed_code(path))
         {
             return Ok(Evidence::Formatting);
@@ -241,6 +242,11 @@ impl PathTracer<'_, '_> {
         paths.extend(unrendered.filter(takes_any_input));
         OpaqueSources { paths, references }
     }
+}
+
+/// Different binary files can decode to the same text, so comparing that proves nothing.
+fn is_text_file(tree: &FileTree, path: &str) -> bool {
+    tree.read(path).is_ok_and(|bytes| std::str::from_utf8(&bytes).is_ok())
 }
 
 fn defines_objects(inventory: &SourceInventory, path: &str) -> bool {

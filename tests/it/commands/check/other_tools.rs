@@ -163,3 +163,12 @@ fn a_broken_link_is_not_unrelated() {
     assert_eq!(report["files"][0]["decision"], "unchecked");
     assert_eq!(report["status"], "attention");
 }
+
+#[test]
+fn a_change_to_a_binary_file_is_not_formatting() {
+    let dir = repository(&[("garden/web.yaml", &shoot("${VERSION}"))]);
+    dir.write("settings.gpg", [0x85, 0x90, 0x91]);
+    super::commit(&dir);
+    dir.write("settings.gpg", [0x85, 0x92, 0x93]);
+    assert_eq!(check_edits(&dir, &[])["status"], "attention");
+}

@@ -18,7 +18,7 @@ const RUN_BYTES: usize = 1 << 20;
 const MAX_REASON_LENGTH: usize = 200;
 
 /// Evaluates the templates `0` to `count - 1` for each parameter set. `require` takes a value and a
-/// chain of keys, and stands in for `missingkey=error`, which Helm has no flag for.
+/// chain of keys, and emulates `missingkey=error`, which Helm has no flag for.
 const DRIVER: &str = r#"
 {{- define "normalize" }}
   {{- regexReplaceAll "[^a-z0-9.-]" (lower .) "-" | trunc 253 | trimAll "-." }}
