@@ -96,6 +96,7 @@ fn rebuild_risk<'a>(change: &Change<'a>, label: Risk) -> ShootRisk<'a> {
     let entries: Vec<_> = change.entry.iter().cloned().chain(images).collect();
     let subject = entries.first().map(|entry| format!("{entry}: "));
     ShootRisk {
+        release: None,
         kind: label.kind,
         date: label.date,
         effect: subject.unwrap_or_default() + label.kind.summary(),

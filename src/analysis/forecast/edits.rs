@@ -91,7 +91,7 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// Whether any version of an image is edited, which can change the plan of any window.
-    pub(super) fn affects_image(&self, name: &str) -> bool {
+    pub(crate) fn affects_image(&self, name: &str) -> bool {
         self.images.iter().any(|image| image.eq_ignore_ascii_case(name))
     }
 
@@ -114,7 +114,7 @@ impl<'a> ProfileEdits<'a> {
     }
 
     /// Some providers match a version in `providerConfig` by its prefix.
-    fn is_edited(&self, (image, version): ImageVersion<'_>) -> bool {
+    pub(crate) fn is_edited(&self, (image, version): ImageVersion<'_>) -> bool {
         self.versions.iter().any(|(name, edited)| {
             name.eq_ignore_ascii_case(image)
                 && (version.starts_with(edited) || edited.starts_with(version))

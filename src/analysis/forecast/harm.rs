@@ -1,5 +1,8 @@
 //! The ways in which a Shoot's forecast can get worse.
 
+use std::sync::Arc;
+
+use super::flavors::FlavorChange;
 use super::images::{ArtifactFields, FlavorValues};
 use super::steps::{Component, UpdateStep};
 use crate::base::config::risk::RiskKind;
@@ -49,6 +52,8 @@ pub(crate) enum Harm<'a> {
     ConsecutiveUpgrades(VersionMove<'a>, &'a str),
     ForcedUpgrade(VersionMove<'a>),
     VariantChanged(VersionMove<'a>),
+    /// The target of an update has a worse flavor for the pool.
+    WorseFlavor(VersionMove<'a>, RiskKind, Arc<FlavorChange>),
     /// The old and the new flavors of a version.
     FlavorChanged(ImageVersion<'a>, Revisions<Vec<FlavorValues<'a>>>),
     /// The old and, if it is known, the new provider image of a version.
@@ -71,6 +76,7 @@ impl Harm<'_> {
             Self::ConsecutiveUpgrades(..) => RiskKind::ConsecutiveUpgrades,
             Self::ForcedUpgrade(_) => RiskKind::ForcedUpgrade,
             Self::VariantChanged(_) => RiskKind::VariantChanged,
+            Self::WorseFlavor(_, kind, _) => *kind,
             Self::FlavorChanged(..) => RiskKind::FlavorChanged,
             Self::ArtifactChanged(..) | Self::ArtifactSwapped(..) => RiskKind::ArtifactChanged,
         }

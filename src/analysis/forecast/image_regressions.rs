@@ -73,7 +73,41 @@ impl<'a> PoolComparison<'_, 'a> {
         {
             harms.push((date(step), Harm::VariantChanged(describe(step))));
         }
+        harms.extend(self.find_worse_flavor(steps));
         harms
+    }
+
+    /// Returns the first update to a worse flavor that the old forecast does not have by then.
+    fn find_worse_flavor(
+        &self,
+        steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
+    ) -> Option<(Option<Time>, Harm<'a>)> {
+        steps.new.iter().filter(|step| !step.fails()).find_map(|step| {
+            let target = step.target()?;
+            let change =
+                self.new.compare_flavors(self.forecasters.new, self.pool, step.from.1, target)?;
+            let kind = change.risk()?;
+            let fields = self.new.find_image(self.pool, target)?.fields();
+            let is_known = |known: &UpdateStep<'_, 'a>| {
+                let Some(target) = known.target() else { return false };
+                let image = self.old.find_image(self.previous, target);
+                fields.is_some() && image.is_some_and(|image| image.fields() == fields)
+                    || self
+                        .old
+                        .compare_flavors(self.forecasters.old, self.previous, known.from.1, target)
+                        .is_some_and(|known| change.is_covered_by(&known))
+            };
+            if steps
+                .old
+                .iter()
+                .filter(|old| !old.fails() && old.time() <= step.time())
+                .any(is_known)
+            {
+                return None;
+            }
+            let update = describe_step(Component::Image(self.pool), *step);
+            Some((step.window.simulated.date, Harm::WorseFlavor(update, kind, change)))
+        })
     }
 
     fn compare_current_image(&self) -> Vec<Harm<'a>> {

@@ -11,6 +11,9 @@ use crate::gardener::provider::lookup::architectures::{self, ArchitectureUse};
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
 use crate::gardener::shoot::ImageVersion;
 
+/// Azure enables it for a pair of machine type and provider image, also without capabilities.
+pub(super) const ACCELERATED_NETWORKING: &str = "accelerated networking";
+
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
 
@@ -24,6 +27,8 @@ pub(super) type SelectionKey<'a> = (ImageVersion<'a>, [&'a str; 3], WorkerRequir
 #[derive(Debug)]
 pub(crate) struct SelectedImage<'a> {
     pub version: ImageVersion<'a>,
+    /// Whether the profile has the version, and the machine type can run it.
+    pub is_compatible: bool,
     /// The selected flavor, or several that tie. Empty in the legacy format.
     pub flavors: Vec<FlavorValues<'a>>,
     /// `None` if the provider or its `providerConfig` is not known.
@@ -51,9 +56,11 @@ impl<'a> Forecaster<'_, 'a> {
     ) -> Arc<SelectedImage<'a>> {
         let names = [region, pool.machine_type, pool.architecture];
         let select = || {
+            let flavors = self.select_flavors(pool, version);
             Arc::new(SelectedImage {
                 version,
-                flavors: self.select_flavors(pool, version).unwrap_or_default(),
+                is_compatible: flavors.is_some(),
+                flavors: flavors.unwrap_or_default(),
                 artifact: self.find_artifact(pool, version, region),
             })
         };
@@ -69,6 +76,9 @@ impl<'a> Forecaster<'_, 'a> {
         let machine = catalog.machine_at(catalog.machine(pool.machine_type)?);
         let entry = catalog.version_at(catalog.version(image, version)?);
         let compatibility = catalog.matcher.answer_for(machine, entry, pool.demand);
+        if !compatibility.compatible {
+            return None;
+        }
         let (selected, tied) = compatibility.selected.parts();
         let flavors = self.list_flavors((image, version));
         let indexes = selected.iter().chain(tied);
@@ -138,7 +148,7 @@ pub(crate) fn list_artifact_fields<'a>(
     if let (Some(artifacts), Some(machine_type)) = (&profile.artifacts, machine_type)
         && artifacts.accelerates(&profile.profile, machine_type, artifact)
     {
-        fields.push(("accelerated networking", "on"));
+        fields.push((ACCELERATED_NETWORKING, "on"));
     }
     fields
 }

@@ -1,5 +1,8 @@
 //! Finds the updates that a change adds to a Shoot's forecast.
 
+use std::sync::Arc;
+
+use super::flavors::FlavorChange;
 use super::harm::{Harm, Regression};
 use super::regressions::ForecastComparison;
 use super::steps::{Component, UpdateStep};
@@ -18,7 +21,7 @@ pub(crate) struct ForecastDifference<'a> {
 }
 
 /// What consecutive windows do to one version of a Shoot.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct ScheduledUpdate<'a> {
     pub component: Component,
     /// The lifecycle date after which it happens. `None` means in the next windows.
@@ -26,19 +29,25 @@ pub(crate) struct ScheduledUpdate<'a> {
     pub from: ImageVersion<'a>,
     pub to: &'a str,
     pub is_forced: bool,
+    /// A target of these windows that is not available yet.
+    pub unavailable: Option<&'a str>,
+    pub flavor: Option<Arc<FlavorChange>>,
     /// The Kubernetes minor version that a minor upgrade reaches.
     minor: Option<(u64, u64)>,
 }
 
 impl ScheduledUpdate<'_> {
     /// Whether nodes are drained. A Kubernetes patch only restarts kubelet.
-    pub(crate) fn drains_nodes(self) -> bool {
+    pub(crate) fn drains_nodes(&self) -> bool {
         matches!(self.component, Component::Image(_)) || self.minor.is_some()
     }
 
     /// Whether the old forecast has this update too. A later one may get a newer target, or be
     /// postponed, without being new.
-    fn is_covered_by(self, old: Self) -> bool {
+    fn is_covered_by(&self, old: &Self) -> bool {
+        if self.unavailable.is_some() && self.unavailable != old.unavailable {
+            return false;
+        }
         match self.date {
             None => old.date.is_none() && old.to == self.to,
             Some(_) if self.minor.is_some() => old.date <= self.date && old.minor >= self.minor,
@@ -62,6 +71,7 @@ impl<'a> Forecast<'a> {
             match updates.last_mut().filter(|last| last.date == date) {
                 Some(last) => {
                     last.to = to;
+                    last.unavailable = last.unavailable.or(step.unavailable_target());
                     last.is_forced |= step.is_forced();
                     last.minor = step.reached_minor().or(last.minor);
                 }
@@ -71,6 +81,8 @@ impl<'a> Forecast<'a> {
                     from: step.from,
                     to,
                     is_forced: step.is_forced(),
+                    unavailable: step.unavailable_target(),
+                    flavor: None,
                     minor: step.reached_minor(),
                 }),
             }
@@ -87,7 +99,7 @@ impl<'a> ForecastComparison<'_, 'a> {
 
     /// Every forced upgrade among `regressions` is included.
     fn find_new_updates(&self, regressions: &[Regression<'a>]) -> Vec<ScheduledUpdate<'a>> {
-        let is_regression = |update: ScheduledUpdate<'a>| {
+        let is_regression = |update: &ScheduledUpdate<'a>| {
             regressions.iter().any(|regression| {
                 matches!(
                     regression.harm,
@@ -102,13 +114,37 @@ impl<'a> ForecastComparison<'_, 'a> {
                 continue;
             };
             let known = self.old.list_updates(previous);
-            let mut scheduled = self.new.list_updates(component);
-            scheduled.retain(|&update| {
-                is_regression(update) || !known.iter().any(|old| update.is_covered_by(*old))
-            });
-            updates.extend(scheduled);
+            for mut update in self.new.list_updates(component) {
+                if let Component::Image(pool) = component {
+                    update.flavor = self.new.compare_flavors(
+                        self.forecasters.new,
+                        pool,
+                        update.from.1,
+                        update.to,
+                    );
+                }
+                let is_known =
+                    |old| update.is_covered_by(old) && self.has_same_flavor(old, &update);
+                if is_regression(&update) || !known.iter().any(is_known) {
+                    updates.push(update);
+                }
+            }
         }
         updates
+    }
+
+    /// Whether the `old` update changes the flavor as the `new` one does, if that changes it at all.
+    fn has_same_flavor(&self, old: &ScheduledUpdate<'a>, new: &ScheduledUpdate<'a>) -> bool {
+        let (Some(change), Component::Image(previous), Component::Image(pool)) =
+            (&new.flavor, old.component, new.component)
+        else {
+            return true;
+        };
+        let before = self.old.find_image(previous, old.to).and_then(|image| image.fields());
+        let after = self.new.find_image(pool, new.to).and_then(|image| image.fields());
+        let known = self.old.compare_flavors(self.forecasters.old, previous, old.from.1, old.to);
+        before.is_some() && before == after
+            || known.is_some_and(|known| change.is_covered_by(&known))
     }
 
     /// Whether both revisions plan the same update for the next window.
@@ -128,6 +164,20 @@ impl<'a> ForecastComparison<'_, 'a> {
 }
 
 impl<'a> Forecaster<'_, 'a> {
+    /// The target of the next window, without admission, if it is not available yet.
+    pub(crate) fn find_unavailable_target(
+        &self,
+        cluster: Cluster<'a>,
+        component: Component,
+    ) -> Option<ImageVersion<'a>> {
+        let window = super::ForecastWindow {
+            simulated: self.plan_window(cluster, None),
+            rejections: Vec::new(),
+        };
+        let step = UpdateStep::find(&window, component)?;
+        Some((step.from.0, step.unavailable_target()?))
+    }
+
     /// The version that the window after `date` forces a cluster to, without admission.
     pub(crate) fn find_forced_target(
         &self,

@@ -1,6 +1,7 @@
 //! Follows one version of a Shoot through the windows of its forecast.
 
 use super::{Forecast, ForecastWindow};
+use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Outcome, UpdateCause};
@@ -72,6 +73,12 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
     /// The planned version, even if the window is rejected.
     pub(crate) fn target(self) -> Option<&'a str> {
         Some(self.outcome.moves()?.to)
+    }
+
+    /// The target, if its lifecycle has not started yet.
+    pub(crate) fn unavailable_target(self) -> Option<&'a str> {
+        let update = self.outcome.moves()?;
+        (update.state? == Classification::Unavailable).then_some(update.to)
     }
 
     pub(crate) fn is_forced(self) -> bool {

@@ -1,6 +1,8 @@
 //! Compares compatibility, flavor selection and default images. Equivalent machine types and image
 //! versions are grouped and compared once.
 
+use std::collections::HashSet;
+
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
 use crate::analysis::impact::revision::{machine_key, select_flavor, version_key};
 use crate::analysis::impact::{
@@ -73,12 +75,14 @@ fn group_machine_types<'a>(
         let row = catalog.map(|catalog| catalog.machine_row(machine.machine_type, architecture));
         (machine.class, machine.architecture, row)
     };
+    let accelerated = Revisions::new(old, new).map(list_accelerated_types);
     let keyed = new.machines.iter().filter_map(|(&name, &index)| {
         let previous = *old.machines.get(name)?;
         let machine_type = new.machine_type(index);
         let keys = Revisions::new(old.machine_type(previous), machine_type).map(machine_key);
         let own = !machine_type.name.span.is_elsewhere();
-        let key = (describe(old, previous), describe(new, index), keys, own);
+        let classes = Revisions::new(describe(old, previous), describe(new, index));
+        let key = (classes, accelerated.as_ref().map(|names| names.contains(name)), keys, own);
         Some((key, (name, previous, index)))
     });
     let groups = group_by_key(keyed).into_iter();
@@ -90,6 +94,19 @@ fn group_machine_types<'a>(
             changed: keys.is_changed(),
             own,
         })
+        .collect()
+}
+
+/// The machine types that Azure's `providerConfig` marks, which counts only without capabilities.
+fn list_accelerated_types<'a>(revision: &ProfileRevision<'a>) -> HashSet<&'a str> {
+    revision
+        .usable
+        .artifacts
+        .iter()
+        .filter(|_| revision.spec().machine_capabilities.is_empty())
+        .flat_map(|artifacts| artifacts.config.machine_types.iter())
+        .filter(|entry| *entry.accelerated_networking == Some(true))
+        .map(|entry| *entry.name)
         .collect()
 }
 

@@ -9,11 +9,13 @@ mod compatibility;
 mod entries;
 mod forecasts;
 mod invalid_pools;
+mod machine_releases;
 mod merging;
 mod pools;
 mod profile_entries;
 mod properties;
 mod released;
+mod releases;
 mod revision;
 mod risk;
 mod risk_messages;
@@ -35,6 +37,10 @@ pub(crate) use entries::format_lifecycle;
 pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use merging::ChangeMerger;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
+pub(crate) use releases::{
+    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, format_value_changes, merge_release_impacts,
+    name_flavor, name_machine_types,
+};
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
@@ -348,6 +354,7 @@ pub(crate) struct ObjectImpact<'a> {
     pub changes: Vec<Change<'a>>,
     pub risks: Vec<ShootRisk<'a>>,
     pub updates: Vec<ShootUpdate<'a>>,
+    pub releases: Vec<ReleaseImpact<'a>>,
 }
 
 /// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
@@ -363,16 +370,19 @@ pub(crate) fn profile_changes<'a>(
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
     entries::compare_entries(old, new, &vocabulary, now, &mut changes);
     properties::compare_properties(old, new, &mut changes);
+    let mut machines = Vec::new();
     if edits.may_change_images() {
-        let machines = compatibility::compare_compatibility(comparison, &mut changes);
+        machines = compatibility::compare_compatibility(comparison, &mut changes);
         artifacts::compare_artifacts(comparison, &machines, &mut changes);
     }
     upgrade_paths::compare_upgrade_paths(comparison, &mut changes);
-    let (risks, updates) = pools::compare_pools(comparison, users, &mut changes);
+    let ObjectImpact { risks, updates, mut releases, .. } =
+        pools::compare_pools(comparison, users, &mut changes);
+    releases.extend(machine_releases::compare_releases(comparison, &machines));
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);
-    ObjectImpact { changes, risks, updates }
+    ObjectImpact { changes, risks, updates, releases: merge_release_impacts(releases) }
 }
 
 // Names from earlier releases.

@@ -1,7 +1,7 @@
 //! Finds the worker pools that a profile change affects, their risks, and the changes to their next
 //! maintenance window.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::forecast::Harm;
 use crate::analysis::impact::causes::ProfileComparison;
@@ -10,17 +10,19 @@ use crate::analysis::impact::invalid_pools::add_invalid_pools;
 use crate::analysis::impact::merging::ChangeMerger;
 use crate::analysis::impact::profile_entries::version_entry;
 use crate::analysis::impact::properties::ZONE_PINNING;
+use crate::analysis::impact::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
 use crate::analysis::impact::risk::PoolRegression;
 use crate::analysis::impact::unknown_users::add_forced_targets;
 use crate::analysis::impact::updates::{PoolUpdate, add_update_changes};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
-    Change, ImpactEntryKind, ImpactKind, ProfileRevision, ShootRisk, ShootUpdate,
+    Change, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk, ShootUpdate,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::base::model::shoot::Shoot;
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
 use crate::gardener::shoot::{ProfileAvailability, default_shoot};
@@ -164,14 +166,15 @@ pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
     changes: &mut Vec<Change<'a>>,
-) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
+) -> ObjectImpact<'a> {
     if users.is_empty() {
         add_forced_targets(comparison, changes);
-        return Default::default();
+        return ObjectImpact::default();
     }
     let forecasts = ProfileForecasts::new(comparison);
     let (mut index, mut regressions, mut updates) = (PoolIndex::default(), Vec::new(), Vec::new());
     let mut scheduled = Vec::new();
+    let mut releases = Vec::new();
     let mut users: Vec<_> = users
         .iter()
         .filter(|user| !user.new.object.meta.is_deleted())
@@ -186,6 +189,11 @@ pub(super) fn compare_pools<'a>(
         index.add_shoot(&stored, changed.as_ref(), whole);
         let cluster = Cluster::new(&stored);
         if !loses_assumed_version(comparison, user, &cluster) {
+            releases.extend(list_left_behind(
+                comparison,
+                changed.as_ref().unwrap_or(&stored),
+                whole,
+            ));
             let outcome = forecasts.compare(user, &stored);
             regressions.extend(outcome.regressions);
             scheduled.extend(outcome.updates);
@@ -202,7 +210,48 @@ pub(super) fn compare_pools<'a>(
     updates.extend(regressions.iter().filter_map(PoolUpdate::from_later_window));
     add_update_changes(comparison, &updates, &mut merger);
     changes.extend(merger.finish());
-    (collect_risks(&regressions, comparison.new), scheduled)
+    let risks = collect_risks(&regressions, comparison.new);
+    drop_stated_by_risks(&mut releases, &risks);
+    releases
+        .extend(scheduled.iter().filter_map(|update| report_early_update(update, comparison.new)));
+    ObjectImpact { changes: Vec::new(), risks, updates: scheduled, releases }
+}
+
+/// Returns one impact for each pool of a Shoot that cannot follow a release.
+fn list_left_behind<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    shoot: &Shoot<'a>,
+    whole: AffectedPool<'a>,
+) -> Vec<ReleaseImpact<'a>> {
+    if !comparison.edits.may_change_images() {
+        return Vec::new();
+    }
+    let report = |pool: &MaintainedPool<'a>| {
+        pool.image.filter(|image| comparison.edits.may_change_updates(image.name))?;
+        let impact = find_left_behind(Revisions::new(comparison.old, comparison.new), pool)?;
+        Some(ReleaseImpact { pools: vec![AffectedPool { pool: pool.name, ..whole }], ..impact })
+    };
+    Cluster::new(shoot).pools.iter().filter_map(report).collect()
+}
+
+/// A pool that loses its upgrade path for want of a flavor is reported as a risk only.
+fn drop_stated_by_risks(releases: &mut Vec<ReleaseImpact<'_>>, risks: &[ShootRisk<'_>]) {
+    let stated: HashSet<_> = risks
+        .iter()
+        .filter(|risk| risk.release.as_ref().is_some_and(|release| release.effect.lacks_flavor()))
+        .flat_map(|risk| risk.pools.iter().map(|pool| (pool.at, pool.pool)))
+        .collect();
+    releases
+        .retain(|impact| !impact.pools.iter().all(|pool| stated.contains(&(pool.at, pool.pool))));
+}
+
+fn report_early_update<'a>(
+    located: &ShootUpdate<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<ReleaseImpact<'a>> {
+    let target = (located.update.from.0, located.update.unavailable?);
+    let impact = ReleaseImpact::new(ReleaseEffectKind::Unavailable, target, profile);
+    Some(ReleaseImpact { pools: vec![located.shoot], ..impact })
 }
 
 /// Defaults the old revision of a Shoot and, if it changes, the new one.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{AffectedPool, ImpactEntry, Risk};
+use super::{AffectedPool, ImpactEntry, ReleaseImpact, Risk, name_machine_types};
 use crate::analysis::forecast::Regression;
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
@@ -10,6 +10,9 @@ use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
+
+const UNMAPPED_FLAVOR: &str =
+    "the provider's webhook keeps only the flavors that `providerConfig` maps to an image";
 
 /// A way in which some Shoots are worse off after a change.
 #[derive(Clone, Debug)]
@@ -28,9 +31,44 @@ pub(crate) struct ShootRisk<'a> {
     pub place: Option<Place>,
     /// Empty if the profile's Shoots are not in the input.
     pub pools: Vec<AffectedPool<'a>>,
+    /// What is wrong with the version that maintenance updates to, if that leads to the risk.
+    pub release: Option<ReleaseImpact<'a>>,
 }
 
-impl ShootRisk<'_> {
+impl<'a> ShootRisk<'a> {
+    /// The risk to any pool of the machine types that a release concerns.
+    pub(crate) fn for_release(release: &ReleaseImpact<'a>) -> Option<Self> {
+        Some(Self {
+            kind: release.effect.risk()?,
+            date: None,
+            effect: release.effect.describe(&name_machine_types(&release.machine_types)),
+            reason: release.effect.explain(),
+            entries: Vec::new(),
+            place: release.place,
+            pools: Vec::new(),
+            release: Some(release.clone()),
+        })
+    }
+
+    /// Records the release that leads to the risk, and adds what it explains.
+    pub(crate) fn attribute_to(&mut self, release: ReleaseImpact<'a>) {
+        if release.is_unmapped() {
+            self.effect = format!("{}, because {}", self.effect, release.effect.describe(""));
+            self.reason = Some(UNMAPPED_FLAVOR.to_owned());
+            self.place = release.place;
+        } else if let Some(reason) = release.effect.explain() {
+            self.reason = Some(reason);
+        }
+        self.release = Some(release);
+    }
+
+    /// The version whose flavors cause the risk, whichever other edit sets it off.
+    pub(crate) fn causing_release(&self) -> Option<&ReleaseImpact<'_>> {
+        self.release
+            .as_ref()
+            .filter(|release| release.is_unmapped() || release.effect.risk().is_some())
+    }
+
     pub(crate) fn risk(&self) -> Risk {
         Risk { kind: self.kind, date: self.date }
     }
@@ -47,6 +85,11 @@ pub(crate) fn merge_risks<'a>(
     let merge = |(_, risks): (_, Vec<ShootRisk<'a>>)| {
         risks.into_iter().reduce(|mut merged, risk| {
             merged.pools.extend(risk.pools);
+            // A release explains the risk only if it does so for every pool.
+            match (&mut merged.release, risk.release) {
+                (Some(own), Some(other)) if own.effect == other.effect => own.merge(other),
+                (release, _) => *release = None,
+            }
             merged
         })
     };

@@ -1,6 +1,7 @@
 //! Describes a regression of a forecast, and names the profile entries that it involves.
 
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
+use super::releases::{ReleaseImpact, format_value_changes};
 use super::risk::PoolRegression;
 use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
 use crate::analysis::forecast::{Component, FlavorValues, Harm, VersionMove};
@@ -11,7 +12,9 @@ use crate::analysis::messages::artifacts::{
 use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
 use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{ExcludedTargets, MaintainedPool, PoolImage, just_after};
+use crate::gardener::maintenance::{
+    CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
+};
 use crate::gardener::shoot::RejectionCause;
 
 pub(super) fn describe_regression<'a>(
@@ -20,7 +23,7 @@ pub(super) fn describe_regression<'a>(
 ) -> ShootRisk<'a> {
     let mut entries = list_entries(located);
     entries.dedup();
-    ShootRisk {
+    let mut risk = ShootRisk {
         kind: located.regression.harm.kind(),
         date: located.regression.date,
         effect: describe_effect(located),
@@ -28,6 +31,37 @@ pub(super) fn describe_regression<'a>(
         place: entries.first().and_then(|entry| find_version(profile, entry)),
         entries,
         pools: vec![located.affected],
+        release: None,
+    };
+    if let Some(release) = find_release_impact(located, profile) {
+        risk.attribute_to(release);
+    }
+    risk
+}
+
+/// Traces a regression to the flavors of the version that the pool is, or should be, updated to.
+fn find_release_impact<'a>(
+    located: &PoolRegression<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<ReleaseImpact<'a>> {
+    let machine_type = located.pool()?.machine_type;
+    match &located.regression.harm {
+        Harm::WorseFlavor(update, _, change) => {
+            let target = (update.from.0, update.to?);
+            Some(ReleaseImpact::for_flavor_change(change, target, machine_type, profile))
+        }
+        Harm::UpdateFails(update, _) | Harm::NoUpgradePath(update, _) => {
+            let excluded = find_excluded_targets(located, *update, profile)?;
+            let (
+                version,
+                CandidateExclusion::By(ImageFilter::Architecture(_) | ImageFilter::Capabilities),
+            ) = excluded.versions.first()?
+            else {
+                return None;
+            };
+            Some(ReleaseImpact::for_missing_flavor((update.from.0, version), machine_type, profile))
+        }
+        _ => None,
     }
 }
 
@@ -79,6 +113,11 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
         Harm::VariantChanged(update) => format!(
             "maintenance will update {}, a variant for other hardware",
             describe_update(*update)
+        ),
+        Harm::WorseFlavor(update, _, change) => format!(
+            "{} changes the flavor ({})",
+            describe_target(*update),
+            format_value_changes(&change.values)
         ),
         Harm::FlavorChanged(version, Revisions { old, new }) => {
             let (old, new) = (describe_flavors(old, new), describe_flavors(new, old));
@@ -148,6 +187,7 @@ fn describe_reason<'a>(
         | Harm::Unavailable(_)
         | Harm::ImagesBlocked(_)
         | Harm::ForcedUpgrade(_)
+        | Harm::WorseFlavor(..)
         | Harm::FlavorChanged(..) => return None,
     })
 }
@@ -204,6 +244,7 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         | Harm::WrongArchitecture(update, ..)
         | Harm::ArtifactSwapped(update, _)
         | Harm::ConsecutiveUpgrades(update, _)
+        | Harm::WorseFlavor(update, ..)
         | Harm::VariantChanged(update) => versions(update, true).collect(),
         Harm::UpdateFails(update, _)
         | Harm::NoUpgradePath(update, _)

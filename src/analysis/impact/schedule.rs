@@ -10,6 +10,7 @@ use crate::gardener::nodes::{NodeRange, PoolState, is_hibernated};
 #[derive(Clone, Debug)]
 pub(crate) struct ShootUpdate<'a> {
     pub update: ScheduledUpdate<'a>,
+    /// The Shoot, with the name of the pool unless the control plane is updated.
     pub shoot: AffectedPool<'a>,
     /// Empty if the update drains no nodes, or the Shoot is hibernated.
     pub drained: Vec<DrainedPool>,
@@ -42,7 +43,12 @@ pub(super) fn locate_updates<'a>(
             .enumerate()
             .filter(|(index, pool)| is_drained(*index) && pool.size.maximum > 0)
             .map(|(_, pool)| DrainedPool { nodes: pool.size, is_in_place: pool.is_in_place() });
-        ShootUpdate { update, shoot: AffectedPool::whole(item), drained: drained.collect() }
+        let pool = update.component.pool().map_or("", |index| *shoot.workers[index].name);
+        ShootUpdate {
+            shoot: AffectedPool { pool, ..AffectedPool::whole(item) },
+            drained: drained.collect(),
+            update,
+        }
     };
     updates.into_iter().map(locate).collect()
 }

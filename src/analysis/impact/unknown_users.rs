@@ -10,7 +10,9 @@ use crate::analysis::messages::rejections::format_version;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
+use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::shoot::ImageVersion;
 
 /// Finds the targets of the versions that expire earlier, for a Shoot without special requirements.
 pub(super) fn add_forced_targets<'a>(
@@ -64,20 +66,28 @@ fn list_typical_users<'a>(
             continue;
         }
         classes.push(class);
-        let pool = MaintainedPool {
-            name: "",
-            machine_type: *machine.machine_type.name,
-            architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
-            image: Some(PoolImage { name, version }),
-            cri: "containerd",
-            container_runtimes: Vec::new(),
-            in_place: false,
-            kubernetes: None,
-            demand: Default::default(),
-        };
+        let pool = build_typical_pool(machine, (name, version));
         users.push((build_cluster(*kubernetes, vec![pool]), Component::Image(0)));
     }
     users
+}
+
+/// Returns a pool without special requirements.
+pub(super) fn build_typical_pool<'a>(
+    machine: &IndexedMachineType<'_, 'a>,
+    (name, version): ImageVersion<'a>,
+) -> MaintainedPool<'a> {
+    MaintainedPool {
+        name: "",
+        machine_type: *machine.machine_type.name,
+        architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+        image: Some(PoolImage { name, version }),
+        cri: "containerd",
+        container_runtimes: Vec::new(),
+        in_place: false,
+        kubernetes: None,
+        demand: Default::default(),
+    }
 }
 
 /// Returns the harm that a change would do to any Shoot that uses its entry.
@@ -117,5 +127,6 @@ pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'
         entries: vec![entry.clone()],
         place: change.new,
         pools: Vec::new(),
+        release: None,
     })
 }

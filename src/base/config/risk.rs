@@ -51,6 +51,9 @@ risk_kinds! {
     WrongArchitecture = 3, "wrongArchitecture",
         "A pool gets a provider image that was built for another architecture.",
         "Give each architecture its own image reference in `providerConfig`.";
+    CapabilityOmitted = 23, "capabilityOmitted",
+        "Maintenance moves a pool to a flavor that it gets only because the flavor omits a capability.",
+        "State the capability in every flavor of the version, also in `providerConfig`. If the image supports all values, list them.";
     MaintenanceFails = 4, "maintenanceFails",
         "A maintenance window fails to update the Shoot.",
         "Remove the obstacle from the Shoot before the update is due. `cpcap maintain` shows each window.";
@@ -66,6 +69,9 @@ risk_kinds! {
     VariantChanged = 8, "variantChanged",
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
         "Release every variant of the version together, or replace the suffixes with capabilities (`cpcap migrate`).";
+    FlavorDowngraded = 22, "flavorDowngraded",
+        "Maintenance moves a pool to a less preferred flavor, such as from gen2 to gen1, or without accelerated networking.",
+        "Give the new version the flavors of its predecessor, or classify it as `preview` until they exist.";
     FlavorChanged = 9, "flavorChanged",
         "A pool gets a different flavor of the same image version.",
         "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match` explains the selection.";
@@ -114,6 +120,11 @@ impl RiskKind {
             self,
             Self::NodesReplaced | Self::ShootRemoved | Self::PoolRemoved | Self::ShootHibernated
         )
+    }
+
+    /// Whether the harm is a single update, so that a report names its maintenance window.
+    pub(crate) fn is_update(self) -> bool {
+        matches!(self, Self::ForcedUpgrade | Self::FlavorDowngraded | Self::CapabilityOmitted)
     }
 
     /// Returns the kind with this name.

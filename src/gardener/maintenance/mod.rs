@@ -11,6 +11,7 @@ mod deprecated_targets;
 mod excluded_targets;
 mod image;
 mod kubernetes;
+mod missed_releases;
 mod plan_cache;
 mod sweep;
 mod target_removal;

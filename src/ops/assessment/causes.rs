@@ -83,9 +83,12 @@ impl<'a> CauseFinder<'a> {
         let number = edit.unwrap_or_else(|| {
             let next = self.object.details.changes.len() + self.unlisted.len();
             let key = match cause {
-                Some(ImpactCause::ChangedProviderPart) => UnlistedEdit::ImageMapping {
-                    is_removal: matches!(kind, RiskKind::UpdatesBlocked | RiskKind::NoArtifact),
-                },
+                // A flavor shares its entry with the provider image that it selects.
+                Some(ImpactCause::ChangedProviderPart) if kind != RiskKind::FlavorChanged => {
+                    UnlistedEdit::ImageMapping {
+                        is_removal: matches!(kind, RiskKind::UpdatesBlocked | RiskKind::NoArtifact),
+                    }
+                }
                 _ => UnlistedEdit::Entry(entries.into_iter().next(), pool),
             };
             *self.unlisted.entry(key).or_insert(next)
@@ -167,5 +170,6 @@ fn list_suspected_entries<'a>(effect: &RiskEffect<'a>) -> Vec<ImpactEntry<'a>> {
         Some(ImpactEntry::nested(entry.list, entry.of, target.to_owned()))
     });
     let entries = effect.risk.entries.iter().cloned();
-    machines.chain(entries).chain(previous).collect()
+    let release = effect.risk.causing_release().map(|release| release.effect.entry());
+    release.into_iter().chain(machines).chain(entries).chain(previous).collect()
 }

@@ -160,6 +160,7 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
         ItemContent::NodeRisk(_)
         | ItemContent::NodeStep(_)
         | ItemContent::SkippedStage(..)
+        | ItemContent::Release(..)
         | ItemContent::Change(..)
         | ItemContent::Object(_) => None,
     }

@@ -2,12 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use super::causes::RiskEffect;
 use super::edit_keys::EntryName;
+use super::releases::ReleaseTotals;
+use super::slips::summarize_finding;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, ItemContent};
-use crate::analysis::impact::{AffectedPool, ImpactEntry, ImpactEntryKind};
+use crate::analysis::impact::{AffectedPool, ImpactCause, ImpactEntry, ImpactEntryKind};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::Place;
 use crate::ops::changed_files::DELETED_IN_USE;
@@ -16,10 +20,13 @@ use crate::ops::diff::NodeRisk;
 /// The errors and risks of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Failures {
-    failing: BTreeMap<FailureKind, FailureScope>,
+    failing: Consequences,
     /// The risks that the policy accepts, unless the timeline or the node plan states them.
-    accepted: BTreeMap<FailureKind, FailureScope>,
+    accepted: Consequences,
 }
+
+/// The scopes by kind, and by whether they are updates after the next window.
+type Consequences = BTreeMap<(FailureKind, bool), FailureScope>;
 
 /// Most important first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,6 +48,12 @@ pub(crate) struct FailureScope {
     /// The profile entries that risks are about.
     pub entries: BTreeSet<EntryName>,
     pub shoots: BTreeSet<ShootId>,
+    /// What is wrong with the first profile that has an error.
+    pub profile_error: Option<String>,
+    /// The most likely cause of each risk.
+    pub causes: BTreeSet<Option<ImpactCause>>,
+    /// The releases that lead to risks.
+    pub releases: ReleaseTotals,
     /// The lifecycle date of each risk. `None` means now, or in the next window.
     dates: BTreeSet<Option<Time>>,
 }
@@ -51,7 +64,22 @@ impl FailureScope {
         self.dates.first().copied().flatten()
     }
 
+    fn for_risk(landscape: Option<&str>, RiskEffect { risk, changes }: &RiskEffect<'_>) -> Self {
+        let mut scope = Self::default();
+        scope.dates.insert(risk.date);
+        scope.causes.insert(changes.first().and_then(|change| change.causes.first().copied()));
+        scope.entries.extend(risk.entries.first().map(EntryName::new));
+        scope.shoots.extend(risk.pools.iter().map(|pool| ShootId::new(landscape, pool)));
+        if let Some(release) = &risk.release {
+            scope.releases.add_impact(landscape, release, &risk.pools);
+        }
+        scope
+    }
+
     fn merge(&mut self, other: Self) {
+        self.profile_error = self.profile_error.take().or(other.profile_error);
+        self.causes.extend(other.causes);
+        self.releases.merge(other.releases);
         self.objects.extend(other.objects);
         self.entries.extend(other.entries);
         self.shoots.extend(other.shoots);
@@ -77,8 +105,15 @@ impl Failures {
                 ItemContent::SkippedStage(..) => &mut failures.accepted,
                 _ => continue,
             };
-            if let Some((kind, scope)) = find_consequence(assessment, item, &rejections) {
-                consequences.entry(kind).or_default().merge(scope);
+            if let ItemContent::Risk(risk) = &item.content {
+                for effect in &risk.effects {
+                    let is_later = risk.kind.is_update() && effect.risk.date.is_some();
+                    let key = (FailureKind::Risk(risk.kind), is_later);
+                    let scope = FailureScope::for_risk(assessment.policy.landscape, effect);
+                    consequences.entry(key).or_default().merge(scope);
+                }
+            } else if let Some((kind, scope)) = find_consequence(assessment, item, &rejections) {
+                consequences.entry((kind, false)).or_default().merge(scope);
             }
         }
         failures
@@ -96,12 +131,20 @@ impl Failures {
     }
 
     pub(crate) fn most_important(&self) -> Option<(&FailureKind, &FailureScope)> {
-        self.failing.first_key_value()
+        find_earliest(&self.failing)
     }
 
     pub(crate) fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
-        self.accepted.first_key_value()
+        find_earliest(&self.accepted)
     }
+}
+
+/// Returns the earliest harm, and of several at the same time the most severe one.
+fn find_earliest(consequences: &Consequences) -> Option<(&FailureKind, &FailureScope)> {
+    consequences
+        .iter()
+        .map(|((kind, _), scope)| (kind, scope))
+        .min_by_key(|(kind, scope)| (**kind == FailureKind::NewError, scope.first_date(), *kind))
 }
 
 /// The rule and the place of each error that makes the API server reject an object.
@@ -117,19 +160,18 @@ fn find_consequence<'a>(
         ItemContent::Finding(error) if item.category == Category::Error => {
             let (kind, name) = (error.subject.kind.clone(), error.subject.qualified());
             scope.objects.extend(kind.map(|kind| (kind, name)));
+            // An error in the merged profile follows from another one.
+            if error.subject.kind().ends_with(ObjectKind::CloudProfile.as_str())
+                && error.field.after(["status"]).is_none()
+            {
+                scope.profile_error = summarize_finding(error);
+            }
             classify_error(assessment, error, rejections)
         }
         ItemContent::Change(object, change) if item.category == Category::Error => {
             let object = &object.item.object;
             scope.objects.insert((object.kind.as_str().to_owned(), object.qualified()));
             (FailureKind::DeletedInUse, change.pools.as_slice())
-        }
-        ItemContent::Risk(risk) => {
-            for effect in &risk.effects {
-                scope.dates.insert(effect.risk.date);
-                scope.entries.extend(effect.risk.entries.first().map(EntryName::new));
-            }
-            (FailureKind::Risk(risk.kind), risk.pools.as_slice())
         }
         ItemContent::NodeRisk(node) => {
             if let NodeRisk::Handover(shoots) = &node.risk {

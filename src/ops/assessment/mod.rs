@@ -10,6 +10,7 @@ mod failures;
 mod fleet;
 mod nodes;
 mod policy;
+mod releases;
 mod removals;
 mod risk_index;
 mod risks;
@@ -22,7 +23,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::impact::{Change, ImpactKind};
+use crate::analysis::impact::{Change, ImpactKind, ReleaseImpact};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
@@ -40,6 +41,7 @@ pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use slips::{SkippedStage, Slip};
 pub(crate) use summary::{Summary, Verdict};
@@ -134,6 +136,7 @@ pub(crate) enum ItemContent<'a> {
     NodeRisk(AssessedNodeRisk<'a>),
     NodeStep(NodeStep<'a>),
     SkippedStage(Box<SkippedStage>, RiskDecision<'a>),
+    Release(ComparedObject<'a>, &'a ReleaseImpact<'a>),
     Change(ComparedObject<'a>, &'a Change<'a>),
     /// An object that is added, removed or renamed, or whose modification has no other item.
     Object(ComparedObject<'a>),
@@ -206,6 +209,7 @@ impl<'a> Assessment<'a> {
         }
         assessment.add_objects();
         assessment.add_risks_and_changes(sources);
+        assessment.add_releases();
         assessment.summary.coverage = Some(Coverage::from_items(&assessment.items, sources));
         assessment
     }
@@ -330,6 +334,20 @@ impl<'a> Assessment<'a> {
         }
     }
 
+    fn add_releases(&mut self) {
+        let landscape = self.policy.landscape;
+        for object in self.comparison.objects() {
+            for impact in &object.details.releases {
+                self.summary.timeline.releases.add_impact(landscape, impact, &impact.pools);
+                self.add(Category::Advice, ItemContent::Release(object, impact));
+            }
+            let potential = object.details.risks.iter().filter(|risk| risk.pools.is_empty());
+            for impact in potential.filter_map(|risk| risk.release.as_ref()) {
+                self.summary.timeline.releases.add_impact(landscape, impact, &[]);
+            }
+        }
+    }
+
     fn add_risks_and_changes(&mut self, sources: &Sources) {
         let risks::AssessedChanges {
             index,
@@ -345,7 +363,7 @@ impl<'a> Assessment<'a> {
         timeline.add_node_plan(landscape, &self.comparison.nodes);
         self.rejected_removals.extend(rejected_removals);
         let mut at_risk = self.summary.count_shoots(&risks);
-        for risk in risks::order_by_severity(risks) {
+        for risk in risks::order_by_urgency(risks) {
             let category = match risk.decision {
                 RiskDecision::Unaccepted | RiskDecision::Denied => Category::Risk,
                 _ => Category::Accepted,

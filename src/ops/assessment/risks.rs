@@ -331,13 +331,17 @@ pub(crate) fn unite_pools<'p, 'a: 'p>(
     pools
 }
 
-/// Orders the causes by their most severe risk, and keeps the risks of one cause together.
-pub(super) fn order_by_severity(mut risks: Vec<AssessedRisk<'_>>) -> Vec<AssessedRisk<'_>> {
-    let mut worst = BTreeMap::new();
+/// Orders the causes by their earliest and then their most severe risk, and keeps the risks of one
+/// cause together.
+pub(super) fn order_by_urgency(mut risks: Vec<AssessedRisk<'_>>) -> Vec<AssessedRisk<'_>> {
+    let rank = |risk: &AssessedRisk<'_>| {
+        (risk.effects.iter().map(|effect| effect.risk.date).min(), risk.kind)
+    };
+    let mut first = BTreeMap::new();
     for risk in &risks {
-        let kind = worst.entry(risk.cause).or_insert(risk.kind);
-        *kind = risk.kind.min(*kind);
+        let lowest = first.entry(risk.cause).or_insert(rank(risk));
+        *lowest = rank(risk).min(*lowest);
     }
-    risks.stable_sort_by_key(|risk| (worst.get(&risk.cause).copied(), risk.cause, risk.kind));
+    risks.stable_sort_by_key(|risk| (first.get(&risk.cause).copied(), risk.cause, rank(risk)));
     risks
 }

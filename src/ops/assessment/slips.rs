@@ -3,9 +3,22 @@
 use super::{Assessment, Category, ItemContent, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
-use crate::check::rules::design::implausible_machine_type;
+use crate::check::rules::Rule;
+use crate::check::rules::design::{boolean_values, implausible_machine_type};
 use crate::check::rules::provider::{misnamed_artifact, shared_artifact};
 use crate::check::rules::schema::memory_without_unit;
+use crate::check::rules::size::near_limit;
+
+/// The design rules of Gardener's operator guide whose violation no forecast shows.
+static DESIGN_RULES: [&Rule; 2] = [&boolean_values::RULE, &near_limit::RULE];
+
+const MAX_SUMMARY_LENGTH: usize = 140;
+
+/// Returns the first sentence of a message, if it fits into the first line of a report.
+pub(super) fn summarize_finding(finding: &Finding) -> Option<String> {
+    let sentence = finding.message.split(". ").next()?;
+    (sentence.len() <= MAX_SUMMARY_LENGTH).then(|| sentence.to_owned())
+}
 
 /// What a new warning is about, if it rules out a green verdict. The most important kind sorts first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,10 +30,15 @@ pub(crate) enum Slip {
     EmptyRegion(String),
     /// The name of an image or Kubernetes, and the version.
     EarlyPromotion(String),
+    /// The summary of a warning about the design of capabilities, or about the size limit.
+    Design(String),
 }
 
 impl Slip {
     pub(crate) fn from_lint(finding: &Finding) -> Option<Self> {
+        if DESIGN_RULES.iter().any(|rule| rule.name == finding.rule) {
+            return summarize_finding(finding).map(Self::Design);
+        }
         let build = match finding.rule {
             rule if rule == shared_artifact::RULE.name => Self::ProviderImage,
             rule if rule == misnamed_artifact::RULE.name => Self::ProviderImage,

@@ -2,8 +2,11 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
-use crate::analysis::impact::{AffectedPool, ShootUpdate};
+use super::releases::ReleaseTotals;
+use crate::analysis::forecast::FlavorChange;
+use crate::analysis::impact::{AffectedPool, ReleaseEffect, ReleaseEffectKind, ShootUpdate};
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
@@ -17,6 +20,8 @@ use crate::ops::diff::{DeletionOutcome, NodePlan, ShootEvent, ShootPlan};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timeline {
     events: BTreeMap<(EventTime, EventKind), EventScope>,
+    /// What sets the updates apart from routine ones, except for the risks to known pools.
+    pub releases: ReleaseTotals,
 }
 
 /// When something happens, earliest first.
@@ -65,6 +70,8 @@ pub(crate) struct EventScope {
     /// The versions that an update starts from.
     pub from: BTreeSet<String>,
     pub shoots: BTreeMap<ShootId, ShootNodes>,
+    /// The names of the pools that an update moves to another flavor.
+    pub flavors: BTreeMap<Arc<FlavorChange>, Vec<(ShootId, String)>>,
 }
 
 /// Identifies a Shoot across landscapes.
@@ -173,7 +180,7 @@ impl TimelineEvent<'_> {
 impl Timeline {
     pub(super) fn add_updates(&mut self, landscape: Option<&str>, updates: &[&ShootUpdate<'_>]) {
         for located in updates {
-            let update = located.update;
+            let update = &located.update;
             let (image, from) = update.from;
             let time = update.date.map_or(EventTime::NEXT_WINDOW, EventTime::After);
             let kind = EventKind::Update(VersionUpdate {
@@ -185,6 +192,22 @@ impl Timeline {
             let scope = self.events.entry((time, kind)).or_default();
             scope.from.insert(from.to_owned());
             let shoot = ShootId::new(landscape, &located.shoot);
+            if let Some(change) = &update.flavor {
+                let pools = scope.flavors.entry(Arc::clone(change)).or_default();
+                pools.push((shoot.clone(), located.shoot.pool.to_owned()));
+                if change.risk().is_none() {
+                    let effect = ReleaseEffect::new(
+                        ReleaseEffectKind::for_flavor(change),
+                        (image, update.to),
+                    );
+                    let reached = self.releases.add(landscape, effect, &[located.shoot]);
+                    reached.omitted_by_machines.extend(change.omitted_by_machine.iter().cloned());
+                }
+            }
+            if let Some(version) = update.unavailable {
+                let effect = ReleaseEffect::new(ReleaseEffectKind::Unavailable, (image, version));
+                self.releases.add(landscape, effect, &[located.shoot]);
+            }
             let nodes = scope.shoots.entry(shoot).or_default();
             for pool in &located.drained {
                 nodes.add(pool.nodes, pool.is_in_place);
@@ -209,7 +232,11 @@ impl Timeline {
             let scope = self.events.entry(key.clone()).or_default();
             scope.from.extend(added.from.iter().cloned());
             scope.shoots.extend(added.shoots.clone());
+            for (change, pools) in &added.flavors {
+                scope.flavors.entry(Arc::clone(change)).or_default().extend_from_slice(pools);
+            }
         }
+        self.releases.merge(other.releases.clone());
     }
 
     /// Ordered by time, and then by the number of Shoots.
@@ -232,7 +259,7 @@ impl Timeline {
 
     /// Whether an event drains nodes, or is an upgrade that the Shoot's owner did not ask for.
     pub(crate) fn is_disturbing(&self) -> bool {
-        self.events().into_iter().any(TimelineEvent::is_disturbing)
+        !self.releases.0.is_empty() || self.events().into_iter().any(TimelineEvent::is_disturbing)
     }
 }
 

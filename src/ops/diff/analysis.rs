@@ -136,6 +136,7 @@ pub(super) fn analyze_pairs<'a>(
     let assumptions = stored_coverage::report_outdated_exports(simulated.outdated, exports, pairs);
     gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
+        unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
         let notes = missing_shoots::add_potential_risks(object, details, after);
         gaps.notes.extend(notes);
     }

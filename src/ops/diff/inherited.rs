@@ -3,7 +3,9 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::impact::{Change, ChangeMerger, ImpactKind, merge_risks};
+use crate::analysis::impact::{
+    Change, ChangeMerger, ImpactKind, merge_release_impacts, merge_risks,
+};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
@@ -39,11 +41,14 @@ pub(super) fn merge_into_parents<'m, 'p>(
             merger.take_inherited(&mut details.changes, |change| entries.is_involved_in(change));
             let risks = std::mem::take(&mut details.risks);
             let updates = std::mem::take(&mut details.updates);
+            let releases = std::mem::take(&mut details.releases);
+            objects[parent].1.releases.extend(releases);
             objects[parent].1.risks.extend(risks);
             objects[parent].1.updates.extend(updates);
         }
         let details = &mut objects[parent].1;
         details.changes = merger.finish();
+        details.releases = merge_release_impacts(std::mem::take(&mut details.releases));
         details.risks = merge_risks(std::mem::take(&mut details.risks));
     }
     objects.retain(|(object, details)| object.state != ChangeState::Same || details.has_impact());

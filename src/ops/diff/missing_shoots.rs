@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
-use crate::analysis::impact::{find_potential_risk, merge_risks};
+use crate::analysis::impact::{Change, ReleaseImpact, ShootRisk, find_potential_risk, merge_risks};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::ops::diff::diagnostics::{Diagnostic, DiagnosticKind};
 use crate::ops::diff::{ChangedObject, ObjectDetails};
@@ -19,10 +19,26 @@ pub(super) fn add_potential_risks(
     revision: &Snapshot<'_>,
 ) -> Option<Diagnostic> {
     object.profiles?;
-    let risks = merge_risks(details.changes.iter().filter_map(find_potential_risk));
+    let find_risk = |change| {
+        let mut risk = find_potential_risk(change)?;
+        if let Some(release) =
+            details.releases.iter().find(|release| ends_upgrade_path(release, change))
+        {
+            risk.attribute_to(release.clone());
+        }
+        Some(risk)
+    };
+    let mut risks = merge_risks(details.changes.iter().filter_map(find_risk));
+    risks.extend(details.releases.iter().filter_map(ShootRisk::for_release));
     if risks.is_empty() || revision.has_shoots(object.item) {
         return None;
     }
+    details.releases.retain(|release| {
+        !risks
+            .iter()
+            .filter_map(ShootRisk::causing_release)
+            .any(|cause| cause.effect == release.effect)
+    });
     details.risks.extend(risks);
     let finding = Finding {
         subject: Arc::clone(object.item.subject()),
@@ -36,4 +52,12 @@ pub(super) fn add_potential_risks(
         )
     };
     Some(Diagnostic { finding, kind: DiagnosticKind::NoShoots })
+}
+
+/// Whether `change` is the loss of an upgrade path for the machine types that a release lacks.
+fn ends_upgrade_path(release: &ReleaseImpact<'_>, change: &Change<'_>) -> bool {
+    release.is_unmapped()
+        && change.missing_upgrade_path().is_some()
+        && change.images.iter().any(|(image, _)| *image == release.effect.image)
+        && change.machine_types.iter().all(|name| release.machine_types.contains(name))
 }

@@ -61,6 +61,11 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
             }
             _ => Default::default(),
         };
-        ObjectImpact { changes: impact::shoot_changes(old, new, forecasters), risks, updates }
+        ObjectImpact {
+            changes: impact::shoot_changes(old, new, forecasters),
+            risks,
+            updates,
+            releases: Vec::new(),
+        }
     }
 }

@@ -83,7 +83,10 @@ pub(super) fn find_unseen_users<'a>(
         if removes_entries(pair) {
             let effect = "Shoots of other projects may use what the change removes";
             gaps.unknown.push(report(effect));
-        } else if changes.iter().any(may_harm_users) || changes_node_settings(pair) {
+        } else if changes.iter().any(may_harm_users)
+            || details.releases.iter().any(|release| release.effect.risk().is_some())
+            || changes_node_settings(pair)
+        {
             let effect = "the change may put Shoots of other projects at risk";
             gaps.unknown.push(report(effect));
         } else if changes.iter().find_map(find_potential_risk).is_some() {
@@ -94,6 +97,31 @@ pub(super) fn find_unseen_users<'a>(
         }
     }
     gaps
+}
+
+/// Keeps the effects of a release by machine type only if the Shoots in the input cannot stand for
+/// all users. A rejected profile releases nothing.
+pub(super) fn select_release_impacts<'a>(
+    pairs: &[ObjectPair<'a>],
+    object: &ChangedObject<'_>,
+    details: &mut ObjectDetails<'_>,
+    revisions: &ComparedRevisions<'a>,
+    rejections: &[Finding],
+) {
+    if details.releases.is_empty() {
+        return;
+    }
+    if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
+        details.releases.clear();
+    }
+    let profile =
+        pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));
+    if profile.is_some_and(|profile| {
+        has_users(profile, revisions)
+            && describe_partial_fleet(profile, revisions.sources).is_none()
+    }) {
+        details.releases.retain(|release| !release.pools.is_empty());
+    }
 }
 
 fn report_partial_fleet(profile: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {

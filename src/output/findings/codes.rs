@@ -69,6 +69,11 @@ const CODES: &[CodeDescription] = &[
         "Review the edit to the settings, baseline, suppressions or exports, because it applies to this change too.",
     ),
     row(
+        "check/release",
+        "A released version changes the flavor of some machine types, has none for them, or is installed before it is available.",
+        "Check that this is intended. `cpcap match` shows the flavor that a machine type gets.",
+    ),
+    row(
         "check/renamed",
         "An object is compared with one of a different name.",
         "A name cannot be changed. Applying the manifest creates a new object.",

@@ -1,6 +1,6 @@
 //! Rules for profiles that are valid but poorly designed.
 
-mod boolean_values;
+pub(crate) mod boolean_values;
 mod capability_in_version_suffix;
 mod heavy_flavors;
 mod image_names_in_other_case;

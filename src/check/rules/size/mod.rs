@@ -4,7 +4,7 @@ mod budget;
 pub(crate) mod client_side_apply;
 mod large_status;
 pub(super) mod measure;
-mod near_limit;
+pub(crate) mod near_limit;
 mod too_large;
 
 pub(crate) use budget::add_size_budgets;

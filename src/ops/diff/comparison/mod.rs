@@ -4,7 +4,7 @@ mod locations;
 
 use std::ops::Deref;
 
-use crate::analysis::impact::{Change, ObjectImpact, ShootRisk, ShootUpdate};
+use crate::analysis::impact::{Change, ObjectImpact, ReleaseImpact, ShootRisk, ShootUpdate};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -36,6 +36,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub risks: Vec<ShootRisk<'a>>,
     /// The maintenance updates that the change of this object schedules.
     pub updates: Vec<ShootUpdate<'a>>,
+    /// What the released versions do besides, unless a risk or the timeline states it.
+    pub releases: Vec<ReleaseImpact<'a>>,
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
     /// the question that it raises unless the policy accepts it.
     pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
@@ -55,6 +57,7 @@ impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
             changes: impact.changes,
             risks: impact.risks,
             updates: impact.updates,
+            releases: impact.releases,
             ..Self::default()
         }
     }
@@ -62,7 +65,10 @@ impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
 
 impl ObjectDetails<'_> {
     pub(super) fn has_impact(&self) -> bool {
-        !(self.changes.is_empty() && self.risks.is_empty() && self.updates.is_empty())
+        !(self.changes.is_empty()
+            && self.risks.is_empty()
+            && self.updates.is_empty()
+            && self.releases.is_empty())
     }
 }
 

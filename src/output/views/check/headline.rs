@@ -1,5 +1,6 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
+use crate::analysis::impact::{ImpactCause, name_machine_types};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -8,7 +9,8 @@ use crate::ops::assessment::{
 };
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
-    describe_maintenance, describe_restarts, describe_unapplied_files, name_shoots,
+    describe_maintenance, describe_release, describe_restarts, describe_unapplied_files,
+    name_shoots,
 };
 
 /// The result of a check in one or more landscapes.
@@ -129,6 +131,7 @@ fn describe_slip(slip: &Slip) -> String {
         }
         Slip::MachineType(name) => format!("machine type {name} may have wrong values"),
         Slip::MemoryWithoutUnit(number) => format!("a machine type has {number} bytes of memory"),
+        Slip::Design(summary) => summary.clone(),
         Slip::EmptyRegion(name) => format!("the new region {name} has no provider images"),
         Slip::EarlyPromotion(version) => {
             format!("{version} becomes supported while it is a preview in another landscape")
@@ -145,22 +148,45 @@ fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
         }
         _ => "the input".to_owned(),
     };
+    let error = scope.profile_error.as_ref().filter(|_| scope.objects.len() == 1);
+    let error = error.map(|error| format!(": {error}")).unwrap_or_default();
     match kind {
         FailureKind::RemovedInUse(name) => {
             let entry = describe_entry(&name.entry(), 1);
             format!("{entry} is removed, but still used by {shoots}")
         }
-        FailureKind::Rejected => format!("the API server would reject {objects}"),
+        FailureKind::Rejected => format!("the API server would reject {objects}{error}"),
         FailureKind::DeletedInUse => format!("the change deletes {objects} while still in use"),
-        FailureKind::NewError => format!("the change adds an error to {objects}"),
+        FailureKind::NewError => format!("the change adds an error to {objects}{error}"),
         FailureKind::Risk(RiskKind::ShootRenamed) if !scope.objects.is_empty() => {
             format!("the change to {objects} can delete {shoots}")
         }
-        FailureKind::Risk(kind) => {
-            let date = scope.first_date();
-            let date = date.map(|date| format!(" after {}", date.date()));
-            describe_risk(*kind, scope, &shoots) + &date.unwrap_or_default()
+        FailureKind::Risk(kind) => describe_timed_risk(*kind, scope, &shoots),
+    }
+}
+
+/// Adds the time, and the release that leads to the risk.
+fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
+    let when = match scope.first_date() {
+        Some(date) => format!(" after {}", date.date()),
+        None if kind.is_update() => " in the next window".to_owned(),
+        None => String::new(),
+    };
+    let harm = describe_risk(kind, scope, shoots);
+    match scope.releases.0.iter().max_by_key(|(_, reached)| reached.shoots.len()) {
+        Some((effect, reached)) if effect.risk().is_some() => {
+            let clause = describe_release(effect, reached);
+            if reached.shoots.len() < scope.shoots.len() {
+                format!("{harm}{when}; for example, {clause}")
+            } else {
+                format!("{clause}{when}")
+            }
         }
+        Some((effect, reached)) if reached.shoots.len() == scope.shoots.len() => {
+            let cause = effect.describe(&name_machine_types(&reached.machine_types));
+            format!("{cause}, so {harm}{when}")
+        }
+        _ => format!("{harm}{when}"),
     }
 }
 
@@ -184,7 +210,23 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
             format!("{shoots} would get two forced minor upgrades in a row")
         }
         RiskKind::ForcedUpgrade => format!("{shoots} would be upgraded without enough notice"),
-        RiskKind::VariantChanged => format!("{shoots} would get an image for other hardware"),
+        RiskKind::VariantChanged => match scope.entries.first() {
+            Some(name) if scope.entries.len() == 1 => {
+                format!("{shoots} would get an image for other hardware ({})", name.entry())
+            }
+            _ => format!("{shoots} would get an image for other hardware"),
+        },
+        RiskKind::FlavorDowngraded => format!("{shoots} would get a less preferred flavor"),
+        RiskKind::CapabilityOmitted => {
+            format!("{shoots} would get a flavor that omits a capability")
+        }
+        RiskKind::FlavorChanged
+            if scope.causes.iter().eq([&Some(ImpactCause::ReorderedVocabulary)]) =>
+        {
+            format!(
+                "the new order of `machineCapabilities` gives {shoots} a different image flavor"
+            )
+        }
         RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
         RiskKind::ArtifactChanged => {
             format!("{shoots} would get a different provider image for the same version")

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::ReportEntry;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
+use super::flavor_edits::{describe_flavor_edit, name_edited_version};
 use super::messages::{MAX_NAMES, object_title};
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::revisions::Revisions;
@@ -40,7 +41,11 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         .map(|((category, ..), group)| {
             let (object, first) = group[0];
             let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
-            let text = format!("{}{}", combine_paths(&fields), describe_values(first));
+            let path = combine_paths(&fields);
+            let text = match name_edited_version(&path).zip(describe_flavor_edit(first)) {
+                Some((version, edit)) => format!("{version}: {edit}"),
+                None => format!("{path}{}", describe_values(first)),
+            };
             ReportEntry {
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),

@@ -70,13 +70,18 @@ impl ReportFinding {
         mut finding: Finding,
     ) -> Self {
         finding.help = (item.category == Category::Risk).then(|| kind.advice().to_owned());
+        Self { risk: Some(kind), ..Self::for_pools(item, pools, finding) }
+    }
+
+    /// `pools` are ordered by Shoot.
+    pub(super) fn for_pools(
+        item: &AssessedItem<'_>,
+        pools: &[AffectedPool<'_>],
+        finding: Finding,
+    ) -> Self {
         let shoots = pools.chunk_by(|a, b| a.at == b.at);
         let shoots = shoots.map(|pools| qualified_name(pools[0].namespace, pools[0].shoot));
-        Self {
-            risk: Some(kind),
-            shoots: shoots.collect(),
-            ..Self::new(item.category, item.fails, finding)
-        }
+        Self { shoots: shoots.collect(), ..Self::new(item.category, item.fails, finding) }
     }
 
     pub(crate) fn json(&self, sources: &Sources) -> FindingJson {

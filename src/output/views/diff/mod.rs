@@ -10,6 +10,7 @@ mod coverage;
 mod entry;
 mod fields;
 mod findings;
+mod flavor_edits;
 mod impacts;
 mod json;
 mod markdown;
@@ -18,6 +19,7 @@ mod merge;
 mod messages;
 mod nodes;
 mod released;
+mod releases;
 mod report;
 mod risks;
 mod routine;
@@ -38,6 +40,7 @@ pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
+pub(crate) use releases::describe_release;
 pub(crate) use report::{
     ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices,
 };

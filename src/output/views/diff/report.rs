@@ -7,7 +7,8 @@ use super::entry::EntrySubject;
 use super::matrix::ChangeMatrix;
 use super::{
     EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus, TimelineTable,
-    describe_entry, fields, merge_entries, messages, nodes, risks, routine, stages, summary,
+    describe_entry, fields, merge_entries, messages, nodes, releases, risks, routine, stages,
+    summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -258,6 +259,9 @@ impl<'a> ReportContext<'a> {
                 }
                 .failing(item.fails)
             }
+            ItemContent::Release(object, impact) => {
+                releases::describe_impact(self, item.category, object, impact)
+            }
             ItemContent::SkippedStage(ref stage, ref decision) => {
                 stages::describe_stage(self, item, stage, decision)
             }
@@ -292,6 +296,11 @@ impl<'a> ReportContext<'a> {
         let mut finding = match &item.content {
             ItemContent::Finding(finding) => wrap(Finding::clone(finding)),
             ItemContent::Risk(risk) => risks::build_finding(self, item, risk),
+            ItemContent::Release(object, impact) => ReportFinding::for_pools(
+                item,
+                &impact.pools,
+                releases::build_finding(*object, impact),
+            ),
             ItemContent::SkippedStage(stage, _) => stages::build_finding(item, stage),
             ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),

@@ -88,7 +88,7 @@ fn describe_risks<'a>(
 ) -> ReportEntry {
     let object = risks[0].object;
     let mut effects: Vec<_> = risks.iter().flat_map(|risk| &risk.effects).collect();
-    effects.stable_sort_by_key(|effect| (effect.risk.kind, effect.risk.date));
+    effects.stable_sort_by_key(|effect| (effect.risk.date, effect.risk.kind));
     let title = object_title(&object, context.sources);
     let mut entry = ReportEntry::new(category, title, "");
     entry.edits = collect_distinct(risks.iter().map(|risk| EditKey::for_risk(risk)));
@@ -141,7 +141,7 @@ fn describe_risks<'a>(
 
 /// The line of a changed flavor or provider image is more precise than that of its version.
 fn locate_effect(effect: &RiskEffect<'_>) -> Option<Place> {
-    let change = effect.changes.first();
+    let change = effect.changes.first().filter(|_| effect.risk.causing_release().is_none());
     change.and_then(|change| change.new).or(effect.risk.place)
 }
 

@@ -74,13 +74,20 @@ fn count_edits(object: ComparedObject<'_>) -> usize {
 }
 
 /// Whether the timeline or a parent profile states a change, or it only names the provider image
-/// that a Shoot's edit selects.
+/// that a Shoot's edit, or another flavor, selects.
 fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Change<'_>) -> bool {
     match change.kind() {
         ImpactKind::Maintenance => {
             matches!(change.after, Some(ChangeValue::Target(_))) && change.missing().is_none()
         }
-        ImpactKind::Artifact => object.is_shoot(),
+        ImpactKind::Artifact => {
+            let is_cause = |other: &Change<'_>| {
+                other.kind() == ImpactKind::Flavor
+                    && change.images.iter().all(|image| other.images.contains(image))
+                    && change.machine_types.iter().all(|name| other.machine_types.contains(name))
+            };
+            object.is_shoot() || object.details.changes.iter().any(is_cause)
+        }
         ImpactKind::Default if object.state == ChangeState::Same => {
             let objects = context.assessment.comparison.objects();
             let parents = objects.take_while(|parent| parent.state != ChangeState::Same);

@@ -55,6 +55,9 @@ impl ChangeReport {
         for row in &self.timeline.rows {
             let nodes = counts_nodes.then_some(&row.node_count);
             table.row([&row.when, &row.what].into_iter().chain(nodes).chain(&row.shoots));
+            for flavor in &row.flavors {
+                table.row([&String::new(), &format!("with {flavor}")]);
+            }
         }
         let heading = match (counts_nodes, self.timeline.shoot_columns.len() > 1) {
             (true, true) => {

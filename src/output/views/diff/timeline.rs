@@ -1,10 +1,12 @@
 //! Describes the timeline: as a table, as a clause of the first line, and as JSON.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::releases::describe_release;
+use crate::analysis::impact::format_value_changes;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
@@ -16,6 +18,7 @@ use crate::ops::assessment::{EventKind, EventTime, ShootId, ShootNodes, Timeline
 const MAX_LANDSCAPE_COLUMNS: usize = 4;
 /// More versions than this are shown as a range.
 const MAX_LISTED_VERSIONS: usize = 2;
+const MAX_RELEASE_CLAUSES: usize = 2;
 
 /// The timeline as text. The last columns count Shoots.
 #[derive(Clone, Debug, Default)]
@@ -28,6 +31,8 @@ pub(crate) struct TimelineTable {
 pub(crate) struct TimelineRow {
     pub when: String,
     pub what: String,
+    /// Each change of flavor, with the number of its pools.
+    pub flavors: Vec<String>,
     /// The nodes that an update drains, such as `3–9`. May be empty.
     pub node_count: String,
     /// The same as a clause, such as `replaces 3–9 nodes`.
@@ -43,7 +48,7 @@ pub(crate) struct TimelineRow {
 impl TimelineRow {
     /// What happens, and then what that means for the nodes.
     pub(crate) fn lines(&self) -> Vec<String> {
-        std::iter::once(&self.what).chain(&self.nodes).cloned().collect()
+        std::iter::once(&self.what).chain(&self.flavors).chain(&self.nodes).cloned().collect()
     }
 }
 
@@ -91,6 +96,7 @@ impl TimelineTable {
         let rows = events.iter().map(|event| TimelineRow {
             when: describe_time(event.time),
             what: describe_event(*event),
+            flavors: describe_flavors(*event),
             node_count: count_drained(*event),
             nodes: event.update().and_then(|_| describe_drained(event.nodes())),
             shoots: count_shoots(event),
@@ -147,6 +153,18 @@ fn describe_event(event: TimelineEvent<'_>) -> String {
     format!("{from} → {} ({trigger})", update.to)
 }
 
+fn describe_flavors(event: TimelineEvent<'_>) -> Vec<String> {
+    let counts = event
+        .scope
+        .flavors
+        .iter()
+        .map(|(change, pools)| (format_value_changes(&change.values), pools.len()));
+    group_by_key(counts)
+        .into_iter()
+        .map(|(values, counts)| format!("{values} in {}", pluralize(counts.iter().sum(), "pool")))
+        .collect()
+}
+
 fn count_drained(event: TimelineEvent<'_>) -> String {
     let nodes = event.nodes();
     let counts = [(nodes.replaced, ""), (nodes.updated_in_place, " in place")].into_iter();
@@ -180,9 +198,20 @@ pub(crate) fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> 
     }
 }
 
+/// Returns the most important effects of the released versions, and then the updates.
+pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
+    let releases = timeline.releases.0.iter().take(MAX_RELEASE_CLAUSES);
+    let mut clauses: Vec<_> =
+        releases.map(|(effect, scope)| describe_release(effect, scope)).collect();
+    if clauses.is_empty() || timeline.events().into_iter().any(TimelineEvent::is_disturbing) {
+        clauses.extend(describe_updates(timeline));
+    }
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
 /// Returns what the next window does and, unless that drains nodes, the first later update that
 /// disturbs a Shoot.
-pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
+fn describe_updates(timeline: &Timeline) -> Option<String> {
     let mut updates = timeline.events();
     updates.retain(|event| event.update().is_some());
     let later = || updates.iter().filter(|event| event.time != EventTime::NEXT_WINDOW);
@@ -262,6 +291,41 @@ struct UpdateJson {
     to: String,
     /// Whether it happens regardless of `maintenance.autoUpdate`.
     forced: bool,
+    /// The worker pools that get another flavor.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    flavors: Vec<PoolFlavorJson>,
+}
+
+/// A worker pool that an update moves to another flavor.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "TimelineFlavor")]
+struct PoolFlavorJson {
+    /// The name of the landscape, or null if none are configured.
+    landscape: Option<String>,
+    /// The Shoot as `namespace/name`.
+    shoot: String,
+    /// The name of the worker pool.
+    pool: String,
+    /// The capabilities that the new flavor states.
+    flavor: BTreeMap<String, Vec<String>>,
+    /// The difference in words.
+    description: String,
+}
+
+impl PoolFlavorJson {
+    fn list(event: TimelineEvent<'_>) -> Vec<Self> {
+        let mut list = Vec::new();
+        for (change, pools) in &event.scope.flavors {
+            list.extend(pools.iter().map(|(shoot, pool)| Self {
+                landscape: shoot.landscape.clone(),
+                shoot: shoot.name.clone(),
+                pool: pool.clone(),
+                flavor: change.flavor.iter().cloned().collect(),
+                description: format_value_changes(&change.values),
+            }));
+        }
+        list
+    }
 }
 
 /// The Shoots of one landscape.
@@ -310,6 +374,7 @@ impl EventJson {
                 from: sort_versions(event).into_iter().map(str::to_owned).collect(),
                 to: update.to.clone(),
                 forced: update.is_forced,
+                flavors: PoolFlavorJson::list(event),
             }),
             nodes: event.nodes().replaced,
             nodes_in_place: event.nodes().updated_in_place,

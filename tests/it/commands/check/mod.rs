@@ -19,6 +19,7 @@ mod quarter;
 mod removals;
 #[cfg(unix)]
 mod renderers;
+mod size_limit;
 mod sources;
 #[cfg(unix)]
 mod template_mutation;

@@ -188,14 +188,8 @@ fn provider_image_changes_from_a_flavor_switch_are_one_impact() {
         ])
     );
     let findings = text(&old, &new, &[], &[]);
-    assert!(
-        findings.contains(
-            "provider image changed for m5.large with 12 image versions (gardenlinux \
-             1.1.0, gardenlinux 1.10.0, gardenlinux 1.11.0, …) in eu, us: ami-1-eu-uefi → \
-             ami-1-eu-bios (gardenlinux 1.1.0 in eu), …"
-        ),
-        "{findings}"
-    );
+    assert!(findings.contains("flavor changed for m5.large with 12 image versions"), "{findings}");
+    assert!(!findings.contains("provider image changed"), "{findings}");
     assert!(
         text(&old, &new, &[], &["--expand"])
             .contains("ami-12-us-uefi → ami-12-us-bios (gardenlinux 1.12.0 in us)")

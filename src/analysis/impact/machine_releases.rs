@@ -1,0 +1,140 @@
+//! Compares each released version with its predecessor by machine type. That answers for the Shoots
+//! that are not in the input.
+
+use super::ProfileRevision;
+use super::causes::ProfileComparison;
+use super::compatibility::{MachineTypeGroup, is_defined_locally};
+use super::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
+use super::unknown_users::build_typical_pool;
+use crate::analysis::forecast::{Component, Forecaster};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
+use crate::gardener::maintenance::{AutoUpdate, Cluster, MaintainedPool, PoolImage};
+use crate::gardener::shoot::ImageVersion;
+
+pub(super) fn compare_releases<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    machines: &[MachineTypeGroup<'a>],
+) -> Vec<ReleaseImpact<'a>> {
+    let profiles = Revisions::new(comparison.old, comparison.new);
+    let forecasters = profiles.map(|profile| profile.forecaster(comparison.now));
+    let releases = ReleaseComparison { profiles, forecasters };
+    let mut impacts = releases.find_early_kubernetes();
+    for (&version, &index) in &profiles.new.versions {
+        if !is_defined_locally(profiles.new.image_version(index))
+            || !comparison.edits.affects_image(version.0)
+            || !is_released(profiles.new, version)
+            || is_released(profiles.old, version) && !comparison.edits.is_edited(version)
+        {
+            continue;
+        }
+        for group in machines {
+            for mut impact in releases.compare_version(version, group.new) {
+                impact.machine_types.extend(&group.names);
+                impacts.push(impact);
+            }
+        }
+    }
+    impacts
+}
+
+fn is_released<'a>(profile: &ProfileRevision<'a>, version: ImageVersion<'a>) -> bool {
+    let index = profile.versions.get(&version);
+    index.is_some_and(|index| profile.maintenance.is_released(*index, profile.offer.now))
+}
+
+struct ReleaseComparison<'c, 'a> {
+    profiles: Revisions<&'c ProfileRevision<'a>>,
+    forecasters: Revisions<Forecaster<'c, 'a>>,
+}
+
+impl<'a> ReleaseComparison<'_, 'a> {
+    fn find_early_kubernetes(&self) -> Vec<ReleaseImpact<'a>> {
+        let Revisions { old, new } = self.profiles;
+        let has_unavailable = new.kubernetes.values().any(|version| {
+            !version.version.span.is_elsewhere()
+                && version.classification_at(new.offer.now) == Classification::Unavailable
+        });
+        if !has_unavailable {
+            return Vec::new();
+        }
+        old.kubernetes.keys().filter_map(|version| self.find_early_update(version, None)).collect()
+    }
+
+    /// Checks the automatic update of the image of `pool`, or else of Kubernetes.
+    fn find_early_update(
+        &self,
+        kubernetes: &'a str,
+        pool: Option<&MaintainedPool<'a>>,
+    ) -> Option<ReleaseImpact<'a>> {
+        let component = pool.map_or(Component::ControlPlane, |_| Component::Image(0));
+        let targets = self.forecasters.as_ref().map(|forecaster| {
+            let auto_update = AutoUpdate { kubernetes: true, images: true };
+            let cluster = Cluster { kubernetes, auto_update, pools: Vec::from_iter(pool.cloned()) };
+            forecaster.find_unavailable_target(cluster, component)
+        });
+        let target = targets.new.filter(|_| targets.is_changed())?;
+        Some(ReleaseImpact::new(ReleaseEffectKind::Unavailable, target, self.profiles.new))
+    }
+
+    fn compare_version(&self, version: ImageVersion<'a>, machine: usize) -> Vec<ReleaseImpact<'a>> {
+        let profile = self.profiles.new;
+        let mut pool = build_typical_pool(&profile.matcher.machines()[machine], version);
+        let Some(predecessor) = self.find_predecessor(version, &pool) else {
+            return Vec::new();
+        };
+        pool.image = Some(PoolImage { name: version.0, version: predecessor });
+        let region = profile.spec().regions.first().map_or("", |region| *region.name);
+        let versions = Revisions::new((version.0, predecessor), version);
+        let Revisions { old, new } = self
+            .forecasters
+            .as_ref()
+            .map(|forecaster| forecaster.compare_version_flavors(&pool, versions, region));
+        let known = old.filter(|_| is_released(self.profiles.old, version));
+        // A migration only labels the images that the machine types got before.
+        let is_labelled = is_released(self.profiles.old, version)
+            && self.profiles.old.spec().machine_capabilities.len()
+                < profile.spec().machine_capabilities.len();
+        let flavor = new
+            .filter(|change| {
+                !is_labelled && known.is_none_or(|known| !change.is_covered_by(&known))
+            })
+            .map(|change| {
+                ReleaseImpact::new(ReleaseEffectKind::for_flavor(&change), version, profile)
+            });
+        let kubernetes = profile.kubernetes.keys().next_back();
+        let early = kubernetes.and_then(|version| self.find_early_update(version, Some(&pool)));
+        [flavor, find_left_behind(self.profiles, &pool), early].into_iter().flatten().collect()
+    }
+
+    /// Returns the highest earlier version that the pool can run. There is none if maintenance
+    /// prefers a higher version of the same minor to `version`.
+    fn find_predecessor(
+        &self,
+        (image, version): ImageVersion<'a>,
+        pool: &MaintainedPool<'a>,
+    ) -> Option<&'a str> {
+        let Revisions { old, new } = self.profiles;
+        let target = Version::parse(version)?;
+        let mut predecessor = None;
+        let versions = new.versions.range((image, "")..).take_while(|(key, _)| key.0 == image);
+        for (&key, &index) in versions {
+            let number =
+                Version::parse(key.1).filter(|_| new.maintenance.has_flavor_for(index, pool));
+            let Some(number) = number else { continue };
+            let is_same_minor = number.major == target.major && number.minor == target.minor;
+            if number > target && is_same_minor && is_released(new, key) {
+                return None;
+            }
+            let was_usable = old.versions.get(&key).is_some_and(|index| {
+                let state = old.matcher.current(*index, old.offer.now);
+                state.is_active() && state != Classification::Preview
+            });
+            if number < target && was_usable {
+                predecessor = predecessor.max(Some((number, key.1)));
+            }
+        }
+        predecessor.map(|(_, version)| version)
+    }
+}

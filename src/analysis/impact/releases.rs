@@ -1,0 +1,238 @@
+//! What sets the release of a version apart from a routine one, and which pools that concerns.
+
+use std::collections::BTreeSet;
+
+use super::profile_entries::{find_version, version_entry};
+use super::{AffectedPool, ImpactEntry, ProfileRevision};
+use crate::analysis::forecast::{FlavorChange, ValueChange};
+use crate::analysis::messages::rejections::format_version;
+use crate::analysis::messages::{group_by_key, join_truncated, join_with_and};
+use crate::base::config::risk::RiskKind;
+use crate::base::model::lifecycle::Classification;
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::shoot::ImageVersion;
+
+const MAX_MACHINE_TYPES: usize = 3;
+
+/// Something that a version does to the pools that maintenance would update to it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ReleaseEffect {
+    pub kind: ReleaseEffectKind,
+    /// Empty for Kubernetes.
+    pub image: String,
+    pub version: String,
+}
+
+/// Most important first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ReleaseEffectKind {
+    /// The flavor with this name is declared, but `providerConfig` does not have it.
+    UnmappedFlavor(String),
+    WorseFlavor(RiskKind, Vec<ValueChange>),
+    /// Maintenance selects the version before it is available.
+    Unavailable,
+    NoFlavor,
+    OtherFlavor(Vec<ValueChange>),
+}
+
+/// An effect with the pools or machine types that it reaches.
+#[derive(Clone, Debug)]
+pub(crate) struct ReleaseImpact<'a> {
+    pub effect: ReleaseEffect,
+    pub place: Option<Place>,
+    pub machine_types: BTreeSet<&'a str>,
+    /// Empty if the impact is derived from the profile alone, or belongs to a risk.
+    pub pools: Vec<AffectedPool<'a>>,
+}
+
+impl ReleaseEffectKind {
+    pub(crate) fn for_flavor(change: &FlavorChange) -> Self {
+        let mut values = change.values.clone();
+        let Some(risk) = change.risk() else {
+            return Self::OtherFlavor(values);
+        };
+        values.retain(|value| value.risk == Some(risk));
+        Self::WorseFlavor(risk, values)
+    }
+}
+
+impl ReleaseEffect {
+    pub(crate) fn new(kind: ReleaseEffectKind, (image, version): ImageVersion<'_>) -> Self {
+        Self { kind, image: image.to_owned(), version: version.to_owned() }
+    }
+
+    pub(crate) fn entry(&self) -> ImpactEntry<'_> {
+        version_entry((&self.image, &self.version))
+    }
+
+    pub(crate) fn risk(&self) -> Option<RiskKind> {
+        match self.kind {
+            ReleaseEffectKind::WorseFlavor(risk, _) => Some(risk),
+            _ => None,
+        }
+    }
+
+    /// Whether the version lacks the flavor that the pools need.
+    pub(crate) fn lacks_flavor(&self) -> bool {
+        matches!(self.kind, ReleaseEffectKind::NoFlavor | ReleaseEffectKind::UnmappedFlavor(_))
+    }
+
+    /// Returns a clause about `users`, which names pools or machine types.
+    pub(crate) fn describe(&self, users: &str) -> String {
+        let version = format_version((&self.image, &self.version));
+        match &self.kind {
+            ReleaseEffectKind::UnmappedFlavor(flavor) => {
+                format!("`providerConfig` has no image for flavor {flavor} of {version}")
+            }
+            ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values) => {
+                let names: Vec<_> = values.iter().map(|value| value.capability.clone()).collect();
+                format!("{version} moves {users} to a flavor that omits {}", join_with_and(&names))
+            }
+            ReleaseEffectKind::WorseFlavor(_, values) => {
+                let values = format_value_changes(values);
+                format!("{version} moves {users} to a less preferred flavor ({values})")
+            }
+            ReleaseEffectKind::OtherFlavor(values) => {
+                let values = format_value_changes(values);
+                format!("{version} moves {users} to another flavor ({values})")
+            }
+            ReleaseEffectKind::Unavailable => {
+                format!("maintenance selects {version} for {users} while it is still unavailable")
+            }
+            ReleaseEffectKind::NoFlavor => format!("{version} has no flavor for {users}"),
+        }
+    }
+
+    /// Explains a risk that the description does not make obvious.
+    pub(crate) fn explain(&self) -> Option<String> {
+        let ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values) = &self.kind else {
+            return None;
+        };
+        let change = values.first()?;
+        Some(format!(
+            "without `{}`, the flavor claims every value, so it replaces the {} flavor even if its \
+             image cannot boot there",
+            change.capability,
+            change.value.old.as_ref()?
+        ))
+    }
+}
+
+/// Returns `bootMode: uefi → bios`.
+pub(crate) fn format_value_changes(changes: &[ValueChange]) -> String {
+    let changes = changes.iter().map(|change| {
+        let Revisions { old, new } =
+            change.value.as_ref().map(|value| value.as_deref().unwrap_or("any"));
+        format!("{}: {old} → {new}", change.capability)
+    });
+    changes.collect::<Vec<_>>().join(", ")
+}
+
+/// Names the users of a version if their Shoots are not known.
+pub(crate) fn name_machine_types(names: &BTreeSet<impl AsRef<str>>) -> String {
+    let list = join_truncated(names, MAX_MACHINE_TYPES - 1, MAX_MACHINE_TYPES);
+    match names.len() {
+        0 => "automatic updates".to_owned(),
+        1 => format!("machine type {list}"),
+        _ => format!("machine types {list}"),
+    }
+}
+
+/// Returns `amd64/gen2`.
+pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
+    if capabilities.is_empty() {
+        return "without capabilities".to_owned();
+    }
+    capabilities.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
+}
+
+impl<'a> ReleaseImpact<'a> {
+    pub(super) fn new(
+        kind: ReleaseEffectKind,
+        version: ImageVersion<'a>,
+        profile: &ProfileRevision<'a>,
+    ) -> Self {
+        Self {
+            effect: ReleaseEffect::new(kind, version),
+            place: find_version(profile, &version_entry(version)),
+            machine_types: BTreeSet::new(),
+            pools: Vec::new(),
+        }
+    }
+
+    /// Says why a version lacks the flavor that a machine type needs.
+    pub(super) fn for_missing_flavor(
+        version: ImageVersion<'a>,
+        machine_type: &'a str,
+        profile: &ProfileRevision<'a>,
+    ) -> Self {
+        let mut impact = Self::new(ReleaseEffectKind::NoFlavor, version, profile);
+        impact.machine_types.insert(machine_type);
+        let forecaster = profile.forecaster(profile.offer.now);
+        if let Some((flavor, place)) = forecaster.find_unmapped_flavor(machine_type, version) {
+            impact.effect.kind = ReleaseEffectKind::UnmappedFlavor(name_flavor(&flavor));
+            impact.place = Some(place);
+        }
+        impact
+    }
+
+    /// Describes a change of flavor, or the missing mapping that causes it.
+    pub(super) fn for_flavor_change(
+        change: &FlavorChange,
+        version: ImageVersion<'a>,
+        machine_type: &'a str,
+        profile: &ProfileRevision<'a>,
+    ) -> Self {
+        let mut impact = Self::for_missing_flavor(version, machine_type, profile);
+        if !impact.is_unmapped() {
+            impact.effect.kind = ReleaseEffectKind::for_flavor(change);
+        }
+        impact
+    }
+
+    pub(crate) fn is_unmapped(&self) -> bool {
+        matches!(self.effect.kind, ReleaseEffectKind::UnmappedFlavor(_))
+    }
+
+    pub(super) fn merge(&mut self, other: Self) {
+        self.machine_types.extend(other.machine_types);
+        self.pools.extend(other.pools);
+    }
+}
+
+/// Unites the impacts that have the same effect.
+pub(crate) fn merge_release_impacts(impacts: Vec<ReleaseImpact<'_>>) -> Vec<ReleaseImpact<'_>> {
+    let keyed = impacts
+        .into_iter()
+        .map(|impact| ((impact.effect.clone(), impact.pools.is_empty()), impact));
+    let merged = group_by_key(keyed).into_iter().filter_map(|(_, group)| {
+        group.into_iter().reduce(|mut merged, impact| {
+            merged.merge(impact);
+            merged
+        })
+    });
+    merged.collect()
+}
+
+/// Reports a pool that cannot follow the newest release. If it could not before either, that is
+/// news only when its version becomes deprecated.
+pub(super) fn find_left_behind<'a>(
+    profiles: Revisions<&ProfileRevision<'a>>,
+    pool: &MaintainedPool<'a>,
+) -> Option<ReleaseImpact<'a>> {
+    let now = profiles.new.offer.now;
+    let missed = profiles.new.maintenance.find_missed_release(pool, now)?;
+    let image = pool.image?;
+    let is_deprecated = profiles.map(|profile| {
+        let index = profile.versions.get(&(image.name, image.version));
+        index
+            .is_some_and(|index| profile.matcher.current(*index, now) == Classification::Deprecated)
+    });
+    let is_new = is_deprecated.new && !is_deprecated.old
+        || profiles.old.maintenance.find_missed_release(pool, now).is_none();
+    is_new.then(|| {
+        ReleaseImpact::for_missing_flavor((image.name, missed), pool.machine_type, profiles.new)
+    })
+}

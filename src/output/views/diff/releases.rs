@@ -1,0 +1,87 @@
+//! Describes the effects of a release: other flavors, pools that are left behind, and early updates.
+
+use std::collections::BTreeSet;
+
+use super::ReportEntry;
+use super::context::{ReportContext, object_finding};
+use super::entry::EntrySubject;
+use super::messages::object_title;
+use crate::analysis::impact::{
+    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types,
+};
+use crate::analysis::messages::pluralize;
+use crate::base::finding::Finding;
+use crate::ops::assessment::{Category, EditKey, ReleaseScope, unite_pools};
+use crate::ops::diff::ComparedObject;
+
+const CODE: &str = "check/release";
+
+/// Returns a clause for the first line.
+pub(crate) fn describe_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> String {
+    let machines = name_machine_types(&scope.machine_types);
+    let shoots = match scope.shoots.first_key_value() {
+        None => return effect.describe(&machines),
+        Some(((_, name), _)) if scope.shoots.len() == 1 => name.clone(),
+        Some(_) => pluralize(scope.shoots.len(), "Shoot"),
+    };
+    let pools = pluralize(scope.shoots.values().map(BTreeSet::len).sum(), "pool");
+    if effect.kind == ReleaseEffectKind::Unavailable {
+        effect.describe(&shoots)
+    } else if effect.lacks_flavor() {
+        format!("{}, which leaves {pools} of {shoots} behind", effect.describe(&machines))
+    } else {
+        let mut clause = effect.describe(&format!("{pools} of {shoots}"));
+        if let Some(capability) = scope.omitted_by_machines.first() {
+            clause += &format!(", also on machine types that omit {capability}");
+        }
+        clause
+    }
+}
+
+pub(super) fn describe_impact(
+    context: ReportContext<'_>,
+    category: Category,
+    object: ComparedObject<'_>,
+    impact: &ReleaseImpact<'_>,
+) -> ReportEntry {
+    let finding = build_finding(object, impact);
+    let mut entry = ReportEntry {
+        location: context.location(impact.place),
+        edits: vec![EditKey::for_finding(context.assessment, &finding)],
+        subject: EntrySubject::if_unique(object),
+        ..ReportEntry::new(category, object_title(&object, context.sources), finding.message)
+    };
+    entry.add_detail("reason", impact.effect.explain());
+    if context.expand && !impact.machine_types.is_empty() {
+        let names = Vec::from_iter(impact.machine_types.iter().copied());
+        entry.add_detail("machine types", Some(names.join(", ")));
+    }
+    let pools = unite_pools(std::iter::once(impact.pools.as_slice()));
+    entry.add_affected(&pools, context.sources, context.expand);
+    entry.add_detail("help", finding.help);
+    entry
+}
+
+pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'_>) -> Finding {
+    let effect = &impact.effect;
+    let machines = name_machine_types(&impact.machine_types);
+    let mut message = effect.describe(&machines);
+    let help = match effect.kind {
+        ReleaseEffectKind::NoFlavor => {
+            message += ", so those pools stay on an older version";
+            Some("add the flavor, or move the pools to another machine type")
+        }
+        ReleaseEffectKind::UnmappedFlavor(_) => {
+            message += &format!(", so pools with {machines} stay on an older version");
+            Some("add the flavor to `providerConfig.machineImages`")
+        }
+        ReleaseEffectKind::Unavailable => {
+            Some("start its `lifecycle` with a `preview` stage, which maintenance skips")
+        }
+        ReleaseEffectKind::WorseFlavor(..) | ReleaseEffectKind::OtherFlavor(_) => None,
+    };
+    Finding {
+        help: help.map(str::to_owned),
+        ..object_finding(CODE, object.item, impact.place, message)
+    }
+}

@@ -1,0 +1,3 @@
+check:
+  accept:
+  - {risk: flavorDowngraded, reason: the UEFI image is broken}

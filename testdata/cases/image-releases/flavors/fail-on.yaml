@@ -1,0 +1,2 @@
+check:
+  fail-on: [flavorChanged, variantChanged]
