@@ -94,6 +94,11 @@ fn is_secret_key(key: &str) -> bool {
     SECRET_KEYS.iter().any(|word| key.ends_with(word))
 }
 
+/// Whether the value of a key is secret, however the key is spelled.
+pub(crate) fn names_credential(key: &str) -> bool {
+    is_secret_key(&normalize_key(key))
+}
+
 /// Returns for each line of `source` whether it may hold a secret.
 pub(crate) fn find_secret_lines(source: &Source) -> Vec<bool> {
     let lines: Vec<Line<'_>> = source.text().split_inclusive('\n').map(Line::new).collect();

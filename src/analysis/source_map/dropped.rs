@@ -1,15 +1,17 @@
 //! Locates a removal whose effect shows in a file that the change does not touch.
 
-use std::path::{Component, Path, PathBuf};
+use std::path::Path;
 
-use super::{Reach, SourceMap};
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::base::source::{FileChange, FileId, Place};
+use super::overlays::{find_directory, resolve_path};
+use super::value_edits::EditedValue;
+use super::{Reach, SourceMap, contains, rate_field};
+use crate::base::source::{FileChange, Place};
 
 impl SourceMap<'_> {
-    /// Returns the line at which `manifest` drops its part of an entry that another object has too,
+    /// Returns the line at which `object` drops its part of an entry that another object has too,
     /// such as the parent profile or the stored Shoot. `entry` is the name in that object.
-    pub(crate) fn locate_dropped_entry(&self, manifest: FileId, entry: Place) -> Option<Place> {
+    pub(crate) fn locate_dropped_entry(&self, object: Place, entry: Place) -> Option<Place> {
+        let manifest = object.file;
         let FileChange::After { old } = self.sources.change_of(manifest)? else {
             return None;
         };
@@ -21,7 +23,8 @@ impl SourceMap<'_> {
         let mentions =
             |file, span| list_words(self.sources.get(file).slice(span)).any(|word| word == name);
         let edits = self.files.edits(manifest)?;
-        let mut removals = edits.iter().filter(|edit| edit.new.is_none());
+        let mut removals =
+            edits.iter().filter(|edit| edit.new.is_none() && is_in_object(edit, object));
         let edit = removals
             .clone()
             .find(|edit| edit.old.is_some_and(|extent| mentions(old, extent.whole)))
@@ -29,6 +32,49 @@ impl SourceMap<'_> {
                 removals.find(|edit| edit.parent.is_some_and(|span| mentions(manifest, span)))
             })?;
         self.locate_value_edit(edit, old, manifest)
+    }
+
+    /// Returns the line at which the change edits one of `fields` in `object`.
+    pub(crate) fn locate_field_edit(&self, object: Place, fields: &[&str]) -> Option<Place> {
+        let FileChange::After { old } = self.sources.change_of(object.file)? else {
+            return None;
+        };
+        let edits = self.files.edits(object.file)?;
+        let (_, edit) = edits
+            .iter()
+            .filter(|edit| is_in_object(edit, object))
+            .filter_map(|edit| Some((rate_field(&edit.key, fields)?, edit)))
+            .max_by_key(|(rating, _)| *rating)?;
+        self.locate_value_edit(edit, old, object.file)
+    }
+
+    /// Returns the line at which one of a removed Shoot's own kustomizations renames it, or stops
+    /// listing its overlay.
+    pub(super) fn find_dropped_overlay(&self, old: Place) -> Option<Place> {
+        let inputs = self.sources.get(old.file).rendered_from()?;
+        let own = self.search(old, old.file, |_, path| {
+            Some(self.files.list_own_files(inputs, path.last()?))
+        })?;
+        let directories: Vec<_> = own
+            .iter()
+            .filter_map(|file| find_directory(self.sources.get(*file)))
+            .map(Path::new)
+            .collect();
+        own.iter().find_map(|&file| {
+            let FileChange::Before { new } = self.sources.change_of(file)? else {
+                return None;
+            };
+            let source = self.sources.get(file);
+            let directory = find_directory(source)?;
+            let edits = self.files.edits(file)?;
+            let edit = edits.iter().find(|edit| {
+                let removed = edit.old.map_or("", |extent| source.slice(extent.whole));
+                matches!(&*edit.key, "namePrefix" | "nameSuffix" | "namespace")
+                    || list_words(removed)
+                        .any(|word| directories.contains(&resolve_path(directory, word).as_path()))
+            })?;
+            self.locate_value_edit(edit, file, new)
+        })
     }
 
     /// Returns the line at which a kustomization stops listing the unchanged origin of `old`.
@@ -42,10 +88,7 @@ impl SourceMap<'_> {
             let (FileChange::Before { new }, source) = (change, self.sources.get(file)) else {
                 return None;
             };
-            let (directory, name) = source.path().rsplit_once('/')?;
-            if !KUSTOMIZATION_FILE_NAMES.contains(&name) {
-                return None;
-            }
+            let directory = find_directory(source)?;
             let lists_origin = |text: &str| {
                 list_words(text).any(|word| origin.starts_with(resolve_path(directory, word)))
             };
@@ -57,19 +100,12 @@ impl SourceMap<'_> {
     }
 }
 
+fn is_in_object(edit: &EditedValue, object: Place) -> bool {
+    let span = edit.new.map(|new| new.whole).or(edit.parent);
+    span.is_some_and(|span| contains(object.span, span))
+}
+
 fn list_words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|character: char| character.is_whitespace() || ",[]{}\"'".contains(character))
         .filter(|word| !word.is_empty())
-}
-
-fn resolve_path(directory: &str, relative: &str) -> PathBuf {
-    let mut path = PathBuf::from(directory);
-    for component in Path::new(relative).components() {
-        match component {
-            Component::ParentDir => drop(path.pop()),
-            Component::Normal(name) => path.push(name),
-            _ => {}
-        }
-    }
-    path
 }

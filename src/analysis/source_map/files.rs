@@ -1,12 +1,13 @@
 //! Parses, compares and indexes each file at most once, and only if a location needs it.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::hash::Hash;
 use std::rc::Rc;
 
 use super::changed_lines::ChangedLines;
 use super::index::SourceIndex;
+use super::overlays::OverlayGraph;
 use super::rendered_value::{RenderedValue, Word};
 use super::value_edits::{EditedValue, find_edited_values};
 use crate::base::source::{FileChange, FileId, Place, Sources};
@@ -48,6 +49,9 @@ pub(super) struct FileCache<'s> {
     indexes: Cache<FileId, SourceIndex>,
     /// The objects of a job share one list of inputs, so its address serves as the key.
     groups: Cache<usize, InputGroups>,
+    overlays: Cache<usize, OverlayGraph>,
+    /// By job, name and namespace.
+    own_files: Cache<(usize, Word, Option<Word>), BTreeSet<FileId>>,
 }
 
 impl<'s> FileCache<'s> {
@@ -59,6 +63,8 @@ impl<'s> FileCache<'s> {
             edits: Cache::new(),
             indexes: Cache::new(),
             groups: Cache::new(),
+            overlays: Cache::new(),
+            own_files: Cache::new(),
         }
     }
 
@@ -104,6 +110,37 @@ impl<'s> FileCache<'s> {
         inputs: &[FileId],
         value: &RenderedValue<'_>,
     ) -> Vec<FileId> {
+        let mut selected = self.select_by_name(inputs, value);
+        let own = self.list_own_files(inputs, value);
+        if !own.is_empty() {
+            let overlays = self.overlays(inputs);
+            selected.retain(|file| own.contains(file) || !overlays.is_listed(*file));
+        }
+        selected
+    }
+
+    /// Returns the files of the overlays that produce the Shoot of `value`, if they are known.
+    pub(super) fn list_own_files(
+        &self,
+        inputs: &[FileId],
+        value: &RenderedValue<'_>,
+    ) -> Rc<BTreeSet<FileId>> {
+        let Some(shoot) = value.shoot.filter(|_| inputs.len() > 1 && self.sources.has_revisions())
+        else {
+            return Rc::default();
+        };
+        let key = (inputs.as_ptr().addr(), value.object_name, shoot.namespace.map(Word::new));
+        self.own_files.get(key, || {
+            self.overlays(inputs)
+                .list_own_files(shoot, &|file, name| self.index(file).mentions(name))
+        })
+    }
+
+    fn overlays(&self, inputs: &[FileId]) -> Rc<OverlayGraph> {
+        self.overlays.get(inputs.as_ptr().addr(), || OverlayGraph::new(self.sources, inputs))
+    }
+
+    fn select_by_name(&self, inputs: &[FileId], value: &RenderedValue<'_>) -> Vec<FileId> {
         if inputs.len() <= MAX_INPUTS {
             return inputs.to_vec();
         }

@@ -106,6 +106,11 @@ impl SourceIndex {
         self.select(equal.map_or(&[], Vec::as_slice), value)
     }
 
+    /// Whether a scalar has this text.
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        self.by_text.contains_key(&Word::new(text))
+    }
+
     /// The scalars on changed lines.
     pub(super) fn find_edited(
         &self,

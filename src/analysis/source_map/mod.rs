@@ -11,6 +11,7 @@ mod dropped;
 mod files;
 mod index;
 mod origins;
+mod overlays;
 mod rendered_value;
 mod value_edits;
 mod wrapper;
@@ -114,7 +115,7 @@ impl<'s> SourceMap<'s> {
         }
         self.find_deleted_origin(old).or_else(|| {
             let FileChange::Before { new } = change else {
-                return self.find_dropped_resource(old);
+                return self.find_dropped_overlay(old).or_else(|| self.find_dropped_resource(old));
             };
             self.search(old, new, |search, path| search.guess_edit(path.last()?))
         })

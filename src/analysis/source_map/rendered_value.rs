@@ -2,6 +2,8 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use super::overlays::OutputName;
+use crate::base::model::object::ObjectKind;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
 
@@ -28,6 +30,8 @@ pub(super) struct RenderedValue<'t> {
     pub key: &'t str,
     pub kind: Word,
     pub object_name: Word,
+    /// Set if the object is a Shoot.
+    pub shoot: Option<OutputName<'t>>,
     /// The keys on the way to the value.
     pub keys: Vec<Word>,
     /// The namespace, the provider, and the names or versions of the enclosing maps.
@@ -93,6 +97,8 @@ impl<'t> RenderedValue<'t> {
             key: "",
             kind: Word::new(field(&["kind"]).unwrap_or_default()),
             object_name: Word::new(name),
+            shoot: (field(&["kind"]) == Some(ObjectKind::Shoot.as_str()))
+                .then(|| OutputName { name, namespace: field(&["metadata", "namespace"]) }),
             keys: Vec::new(),
             names: names.into_iter().flatten().map(Word::new).collect(),
             name_parts: split_name(name),

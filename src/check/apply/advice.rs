@@ -11,6 +11,7 @@ use crate::check::apply::object::{ApplyRequest, ObjectName, StoredObject, object
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::request::merge_request;
 use crate::check::apply::slots::Slot;
+use crate::check::apply::steps::retain_edited;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::check::base_findings::{ManifestState, find_in_base};
 use crate::check::rules::change::{apply_order, circular_dependency, removed_in_use};
@@ -188,6 +189,7 @@ fn created_profiles<'a>(
 pub(super) fn report_order<'a>(
     results: &[AppliedObject<'a>],
     before: &Store<'a>,
+    edited: &HashSet<usize>,
     findings: &mut Vec<Finding>,
 ) {
     let stored: Vec<_> =
@@ -201,7 +203,7 @@ pub(super) fn report_order<'a>(
             steps.push(step.map(|result| result.request).collect());
         }
     }
-    steps.retain(|step| !step.is_empty());
+    retain_edited(&mut steps, edited);
     let created = created_profiles(results, before);
     let depends_on_earlier_step = |batch: &[ApplyRequest<'a>]| {
         let needs_creation = |request: &&ApplyRequest<'a>| request.refers_to_any(&created);

@@ -10,6 +10,7 @@ use crate::check::apply::admission::is_rejection;
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::slots::Slot;
+use crate::check::apply::steps::retain_edited;
 use crate::check::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::check::rules::change::{dry_run_order, rejected_on_reapply};
 
@@ -43,6 +44,7 @@ pub(super) fn dry_run_all<'a>(
 pub(super) fn split_change<'a>(
     mut store: Store<'a>,
     mut pending: Vec<ApplyRequest<'a>>,
+    edited: &HashSet<usize>,
 ) -> Vec<Vec<&'a DecodedObject<'a>>> {
     let mut steps = Vec::new();
     while !pending.is_empty() {
@@ -58,11 +60,11 @@ pub(super) fn split_change<'a>(
             ready = std::mem::take(&mut blocked);
         }
         store.apply_revision(&ready);
-        steps.push(ready.iter().map(|request| request.manifest).collect());
+        steps.push(ready);
         pending = blocked;
     }
-    steps.retain(|step: &Vec<_>| !step.is_empty());
-    steps
+    retain_edited(&mut steps, edited);
+    steps.iter().map(|step| step.iter().map(|request| request.manifest).collect()).collect()
 }
 
 /// Sends the NamespacedCloudProfiles to their webhook as updates that change nothing.

@@ -24,6 +24,7 @@ mod retained;
 mod simulation;
 mod slots;
 mod snapshot;
+mod steps;
 mod store;
 mod uncompared;
 mod update;

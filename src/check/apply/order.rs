@@ -45,7 +45,11 @@ struct Round<'a> {
 }
 
 /// Rejects the objects of an otherwise accepted change that their deployers never get applied.
-pub(super) fn require_order<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+pub(super) fn require_order<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    edited: &HashSet<usize>,
+) {
     let sources = before.sources;
     if sources.units.new.is_empty() && before.mode != ApplyMode::Flux {
         return;
@@ -75,7 +79,7 @@ pub(super) fn require_order<'a>(results: &mut [AppliedObject<'a>], before: &Stor
     while !rollout.pending.is_empty() {
         let round = rollout.send();
         if !rollout.commit(&round) {
-            return rollout.report(&round, results);
+            return rollout.report(&round, edited, results);
         }
     }
 }
@@ -154,7 +158,12 @@ impl<'a> Rollout<'a> {
     }
 
     /// Reports why `round` applied nothing.
-    fn report(&self, round: &Round<'a>, results: &mut [AppliedObject<'a>]) {
+    fn report(
+        &self,
+        round: &Round<'a>,
+        edited: &HashSet<usize>,
+        results: &mut [AppliedObject<'a>],
+    ) {
         if round.failures().next().is_none() {
             return;
         }
@@ -176,7 +185,7 @@ impl<'a> Rollout<'a> {
         // If a unit needs a part of itself, the failures in other units only follow from that.
         let mut failures = round.failures();
         let has_mixed = failures.any(|(object, _)| fails_dry_run(object) && is_mixed(object));
-        let steps = split_change(self.store.clone(), list_requests(&self.pending));
+        let steps = split_change(self.store.clone(), list_requests(&self.pending), edited);
         let help = dry_run_order::describe_split(&steps);
         for (object, response) in round.failures() {
             let (manifest, rejection) =

@@ -166,9 +166,10 @@ pub(super) fn simulate<'a>(
     let mut before = store;
     let AppliedRevision { results: mut objects, store: after, possible_users } =
         assumptions::apply_without_guessing(&mut before, &requests);
+    let edited = (0..changes.len()).filter(|id| changes[*id].is_changed).collect();
     let mut drifted_versions = HashSet::new();
     if is_merging {
-        explain_results(&mut objects, &before, &after, is_existing, &mut findings);
+        explain_results(&mut objects, &before, &after, &edited, is_existing, &mut findings);
         let settled = drift::reapply_shoots(&mut objects, &after);
         drifted_versions = drift::report_version_changes(&mut objects, &before, &settled);
         drift::report_likely_drift(&mut objects, &before);
@@ -185,7 +186,7 @@ pub(super) fn simulate<'a>(
             }
         }
     } else if !objects.iter().any(AppliedObject::is_rejected) {
-        order::require_order(&mut objects, &before);
+        order::require_order(&mut objects, &before, &edited);
     }
     // An unchanged Shoot in the context is affected by a selected profile, so it is reported too.
     objects.retain(|object| {
@@ -208,6 +209,7 @@ fn explain_results<'a>(
     objects: &mut [AppliedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
+    edited: &HashSet<usize>,
     is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
     findings: &mut Vec<Finding>,
 ) {
@@ -221,14 +223,14 @@ fn explain_results<'a>(
         advice::explain_profile_restrictions(objects, before);
         advice::explain_existing_errors(objects, before);
     } else {
-        order::require_order(objects, before);
+        order::require_order(objects, before, edited);
         // A deployer retries by itself.
         let is_applied_by_hand = |object: &AppliedObject<'a>| {
             object.status == ApplyStatus::Stored
                 && object.request.manifest.membership(before.sources).is_none()
         };
         if after.mode != ApplyMode::Flux && objects.iter().any(is_applied_by_hand) {
-            advice::report_order(objects, before, findings);
+            advice::report_order(objects, before, edited, findings);
         }
     }
     advice::point_to_old_manifests(objects, after);

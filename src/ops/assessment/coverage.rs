@@ -29,6 +29,8 @@ pub(crate) struct RecordedGap {
     pub subject: String,
     /// Whether it fails the command.
     pub fails: bool,
+    /// Whether `check.allow-missing` accepts it.
+    pub is_allowed: bool,
 }
 
 /// Proof that every coverage question has a positive answer.
@@ -36,12 +38,12 @@ pub(crate) struct RecordedGap {
 pub(crate) struct CompleteCoverage(());
 
 impl Coverage {
-    pub(super) fn from_items(items: &[AssessedItem<'_>], sources: &Sources) -> Self {
+    pub(super) fn new(assessment: &Assessment<'_>, sources: &Sources) -> Self {
         let mut coverage = Self { gaps: Vec::new() };
-        coverage.extend(items.iter().filter_map(|item| {
+        coverage.extend(assessment.items.iter().filter_map(|item| {
             let (kind, subject) = find_gap(item, sources)?;
-            let fails = item.fails;
-            Some(RecordedGap { kind, subject, fails })
+            let is_allowed = !item.fails && assessment.allows_missing(item.gap, &item.content);
+            Some(RecordedGap { kind, subject, fails: item.fails, is_allowed })
         }));
         coverage
     }
@@ -62,14 +64,15 @@ impl Coverage {
                     CoverageGap::UntracedEdit
                 }
             };
-            Some(RecordedGap { kind, subject: file.path.clone(), fails: false })
+            Some(RecordedGap { kind, subject: file.path.clone(), fails: false, is_allowed: false })
         }));
     }
 
     pub(crate) fn extend(&mut self, gaps: impl IntoIterator<Item = RecordedGap>) {
         self.gaps.extend(gaps);
         self.gaps.stable_sort_by(RecordedGap::cmp);
-        self.gaps.dedup();
+        // A gap is allowed only if all its occurrences are, and those that are not come first.
+        self.gaps.dedup_by(|a, b| (a.kind, &a.subject, a.fails) == (b.kind, &b.subject, b.fails));
     }
 
     pub(crate) fn gaps(&self) -> &[RecordedGap] {

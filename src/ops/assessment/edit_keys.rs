@@ -41,6 +41,8 @@ pub(crate) enum EditKey {
         is_accepted: bool,
         cause: RiskCause,
     },
+    /// A step of one Shoot's node plan, by its description.
+    NodeStep(Vec<String>),
     /// An action in the pools of several Shoots.
     Rollout {
         action: NodeAction,

@@ -14,6 +14,7 @@ mod releases;
 mod removals;
 mod risk_index;
 mod risks;
+mod shoot_edits;
 mod slips;
 mod summary;
 mod timeline;
@@ -43,6 +44,7 @@ pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
+pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
 pub(crate) use slips::{SkippedStage, Slip};
 pub(crate) use summary::{Summary, Verdict};
 pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
@@ -210,7 +212,8 @@ impl<'a> Assessment<'a> {
         assessment.add_objects();
         assessment.add_risks_and_changes(sources);
         assessment.add_releases();
-        assessment.summary.coverage = Some(Coverage::from_items(&assessment.items, sources));
+        assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
+        assessment.summary.shoots = ShootEdits::new(&assessment);
         assessment
     }
 

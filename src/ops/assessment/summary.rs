@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, RecordedGap, RiskDecision,
-    Slip, Timeline,
+    ShootEdits, Slip, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
-use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::ops::changed_files::ChangedFile;
 use crate::ops::diff::{
@@ -57,7 +56,7 @@ pub(crate) struct Summary {
     /// Whether the objects must be applied in a particular order.
     pub needs_order: bool,
     pub changed_objects: usize,
-    pub removed_shoots: usize,
+    pub shoots: ShootEdits,
     /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
     pub lacks_shoots: bool,
     pub nodes: NodeTotals,
@@ -86,10 +85,6 @@ impl Summary {
                 .iter()
                 .any(|note| note.kind == DiagnosticKind::ApplyOrder),
             changed_objects: objects().filter(|object| object.state != ChangeState::Same).count(),
-            removed_shoots: objects()
-                .filter(|object| object.state == ChangeState::Removed)
-                .filter(|object| object.item.object.kind == ObjectKind::Shoot)
-                .count(),
             ..Self::default()
         }
     }
@@ -103,7 +98,7 @@ impl Summary {
     /// Rules out a green verdict, without failing the command.
     pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
         if let Some(coverage) = &mut self.coverage {
-            coverage.extend([RecordedGap { kind, subject, fails: false }]);
+            coverage.extend([RecordedGap { kind, subject, fails: false, is_allowed: false }]);
         }
     }
 
@@ -163,7 +158,7 @@ impl Summary {
         self.slips.extend(other.slips.iter().cloned());
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
-        self.removed_shoots += other.removed_shoots;
+        self.shoots.merge(&other.shoots);
         self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
         self.nodes.merge(&other.nodes);
         self.timeline.merge(&other.timeline);
@@ -199,7 +194,7 @@ impl Summary {
     fn needs_attention(&self) -> bool {
         let caveats = [Category::Risk, Category::Accepted, Category::Blocker];
         caveats.into_iter().any(|category| self.count(category) > 0)
-            || self.removed_shoots > 0
+            || !self.shoots.removed.is_empty()
             || self.nodes.is_disruptive()
             || self.timeline.is_disturbing()
             || self.side_effect.is_some()

@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 
+use serde_json::{Map, Value};
+
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
@@ -11,10 +13,13 @@ use crate::analysis::neighbors::references::{
     ExtensionType, ShootReference, is_registration, list_registered_types, list_required_types,
 };
 use crate::analysis::neighbors::{Neighbors, ObjectIndex};
-use crate::analysis::source_map::SourceMap;
+use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::ops::assessment::{Assessment, Category};
+use crate::base::model::cursor::Cursor;
+use crate::base::revisions::Revisions;
+use crate::base::source::Embedding;
+use crate::ops::assessment::{Assessment, Category, EditedNeighbor};
 use crate::ops::changed_files::DELETED_IN_USE;
 
 /// The code of a changed object that could not be checked.
@@ -53,19 +58,24 @@ pub(super) struct NeighborChange {
     category: Category,
     gap: Option<CoverageGap>,
     pub finding: Finding,
+    /// Set if the edit is to be reviewed by hand.
+    review: Option<EditedNeighbor>,
 }
 
 impl NeighborChange {
     /// `is_failing` says whether the object has an error already.
-    pub(super) fn add_to(self, assessment: &mut Assessment<'_>, is_failing: bool) {
+    pub(super) fn add_to(mut self, assessment: &mut Assessment<'_>, is_failing: bool) {
         let is_unanalyzed = self.gap == Some(CoverageGap::UnanalyzedField);
         if is_failing && (is_unanalyzed || self.category == Category::Routine) {
             return;
         }
-        if let Some(gap) = self.gap {
+        if let Some(review) = self.review {
+            self.finding.place = review.place;
+            assessment.summary.record_gap(CoverageGap::UnanalyzedField, review.gap.clone());
+            assessment.summary.shoots.neighbors.push(review);
+        } else if let Some(gap) = self.gap {
             let subject = &self.finding.subject;
-            let prefix = if is_unanalyzed { "the change to " } else { "" };
-            let name = format!("{prefix}{} {}", subject.kind(), subject.qualified());
+            let name = format!("{} {}", subject.kind(), subject.qualified());
             assessment.summary.record_gap(gap, name);
         }
         assessment.add_findings(self.category, [self.finding]);
@@ -95,6 +105,9 @@ pub(super) fn list_changed_neighbors(
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
         let mut change = describe_edit(neighbors, &users)?;
         map.relocate(&mut change.finding);
+        if let Some(review) = &mut change.review {
+            review.place = map.locate_edit(review.place, &[], Reach::Entry);
+        }
         if change.category == Category::Warning && request.deny <= Severity::Warning {
             change.category = Category::Error;
         }
@@ -336,5 +349,43 @@ fn describe_edit(
         help: help.map(str::to_owned),
         ..Finding::without_rule(code, severity, Origin::Change, object.name_place(), message)
     };
-    Some(NeighborChange { category, gap, finding })
+    let is_unanalyzed = gap == Some(CoverageGap::UnanalyzedField);
+    let review = is_unanalyzed.then(|| prepare_review(worst, names)).flatten();
+    Some(NeighborChange { category, gap, finding, review })
+}
+
+fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<EditedNeighbor> {
+    let objects = Revisions::new(dependency.old?, dependency.object);
+    let paths = objects.new.list_effective_edits(objects.old);
+    // The key of a ConfigMap can contain dots.
+    let first = paths.first()?.splitn(2, '.').fold(objects.new.cursor(), Cursor::field);
+    let is_public = objects.iter().all(|object| {
+        !object.source.is_confidential && !matches!(object.source.embedding, Some(Embedding::Text))
+    });
+    Some(EditedNeighbor {
+        subject: objects.new.subject(),
+        gap: format!("the change to {} {}", objects.new.kind, objects.new.qualified()),
+        place: objects.new.place(first.span()),
+        role: dependency.role,
+        shoots,
+        content: is_public.then(|| objects.map(|object| select_fields(object, &paths))),
+    })
+}
+
+/// Returns the part of an object that has the given paths, which are at most two keys long.
+fn select_fields(object: InputObject<'_>, paths: &[String]) -> Value {
+    let mut fields = Map::new();
+    for path in paths {
+        let field = path.splitn(2, '.').fold(object.cursor(), Cursor::field);
+        let Some(node) = field.node().filter(|_| field.is_set()) else { continue };
+        let value = field.tree().to_json(node);
+        if let Some((section, key)) = path.split_once('.') {
+            if let Value::Object(section) = fields.entry(section).or_insert(Map::new().into()) {
+                section.insert(key.to_owned(), value);
+            }
+        } else {
+            fields.insert(path.clone(), value);
+        }
+    }
+    Value::Object(fields)
 }

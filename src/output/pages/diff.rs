@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 use serde::Serialize;
+use similar::ChangeTag;
 
 use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::{pluralize, quoted, quoted_list};
@@ -267,6 +268,18 @@ fn entry_body(entry: &ReportEntry) -> Markup {
         b.kind { (entry.marker.symbol()) } " " (render_message(&entry.text))
         @if !entry.location.is_empty() { " " span.place { "(" (escape_line(&entry.location)) ")" } }
         @for detail in &entry.details { div.impact-detail { (render_message(&detail.line())) } }
+        @if !entry.diff.is_empty() {
+            pre.value-diff {
+                @for line in &entry.diff {
+                    @match line.tag {
+                        ChangeTag::Delete => del { (escape_line(&line.line())) },
+                        ChangeTag::Insert => ins { (escape_line(&line.line())) },
+                        ChangeTag::Equal => (escape_line(&line.line())),
+                    }
+                    "\n"
+                }
+            }
+        }
         @if entry.abbreviates_shoots() {
             @let shoots: Vec<_> = entry.affected.iter().map(|shoot| shoot.describe(true)).collect();
             (collapsed_list(&format!("All {} affected Shoots", shoots.len()), &shoots))

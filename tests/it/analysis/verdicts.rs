@@ -360,9 +360,10 @@ fn unchecked_shoot_fields_are_listed() {
                     && output.contains("Checks that need cluster access were skipped"),
                 "{output}"
             );
-            // Once in the verdict and once under the Shoot.
+            // The verdict says so, and a section lists the fields.
             let times = output.to_lowercase().matches("not analyzed").count();
-            assert_eq!(times, if fields.is_empty() { 0 } else { 2 }, "{output}");
+            assert_eq!(times, usize::from(!fields.is_empty()), "{output}");
+            assert_eq!(output.contains("Review by hand"), !fields.is_empty(), "{output}");
         }
     }
 }

@@ -2,9 +2,10 @@
 
 use super::{Comparison, ObjectDetails};
 use crate::analysis::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Place, Sources};
+use crate::base::source::{Place, Sources};
 use crate::ops::diff::{NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
@@ -17,19 +18,31 @@ impl Comparison<'_> {
         let mut removals = Vec::new();
         for (object, details) in self.diff.objects.iter().zip(&mut self.details) {
             details.origin = locate_name(object.item.name_at(), &map);
+            let manifest = locate_object(object.item);
+            let name = details.origin.unwrap_or_else(|| object.item.name_at());
+            // The reader can edit only the manifest of a Shoot, and not its export.
+            let is_exported = |place: Place| {
+                object.item.is_shoot() && is_stored(place, sources) && !is_stored(manifest, sources)
+            };
             removals.extend(details.changes.iter().map(|change| {
                 let removed = change.old.filter(|_| change.new.is_none())?;
                 map.locate_removal(removed)
-                    .or_else(|| map.locate_dropped_entry(object.item.file, removed))
+                    .or_else(|| map.locate_dropped_entry(manifest, removed))
+                    .or_else(|| is_exported(removed).then_some(name))
             }));
             let reach = match object.item.object.kind {
                 ObjectKind::Shoot => Reach::Entry,
                 _ => Reach::Surroundings,
             };
             if object.item.object.kind == ObjectKind::NamespacedCloudProfile {
-                locate_dropped_overrides(details, object.item.file, &map);
+                locate_dropped_overrides(details, manifest, &map);
             }
             locate_details(details, reach, &map);
+            let changes = details.changes.iter_mut().flat_map(|change| &mut change.new);
+            let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
+            for place in changes.chain(risks).filter(|place| is_exported(**place)) {
+                *place = map.locate_dropped_entry(manifest, *place).unwrap_or(name);
+            }
         }
         for question in &mut self.diff.open {
             locate_question(question, &map);
@@ -45,17 +58,26 @@ impl Comparison<'_> {
     }
 }
 
+/// The whole text of an object, which may share its file with others.
+fn locate_object(item: &DecodedObject<'_>) -> Place {
+    Place { file: item.file, span: item.document.tree.span(item.object.node) }
+}
+
+fn is_stored(place: Place, sources: &Sources) -> bool {
+    sources.deployment().stored_files.contains(&place.file.0)
+}
+
 /// Locates the name of an object, or the place of its removal.
 fn locate_name(name: Place, map: &SourceMap<'_>) -> Option<Place> {
     map.locate_removal(name).or_else(|| map.trace(name))
 }
 
 /// Without its override, an entry is located in the parent, which may not have changed.
-fn locate_dropped_overrides(details: &mut ObjectDetails<'_>, file: FileId, map: &SourceMap<'_>) {
+fn locate_dropped_overrides(details: &mut ObjectDetails<'_>, child: Place, map: &SourceMap<'_>) {
     let changes = details.changes.iter_mut().flat_map(|change| &mut change.new);
     let risks = details.risks.iter_mut().flat_map(|risk| &mut risk.place);
-    for place in changes.chain(risks).filter(|place| place.file != file) {
-        *place = map.locate_dropped_entry(file, *place).unwrap_or(*place);
+    for place in changes.chain(risks).filter(|place| place.file != child.file) {
+        *place = map.locate_dropped_entry(child, *place).unwrap_or(*place);
     }
 }
 
@@ -99,16 +121,24 @@ fn locate_question(question: &mut OpenQuestion, map: &SourceMap<'_>) {
 }
 
 fn locate_nodes(plan: &mut NodePlan<'_>, map: &SourceMap<'_>, sources: &Sources) {
-    let is_stored = |place: Place| sources.deployment().stored_files.contains(&place.file.0);
     for shoot in &mut plan.shoots {
         shoot.place = locate_name(shoot.place, map).unwrap_or(shoot.place);
-        let (manifest, name) = (shoot.item.file, shoot.place);
+        let manifest = locate_object(shoot.item);
+        let name = shoot.place;
         let is_deleted = shoot.deleted_export.is_some();
         // What the change removes is known from the export, but was edited in the manifest.
-        let locate = |place: Place, fields: &[&str]| match is_stored(place) {
-            true if is_deleted => name,
-            true => map.locate_dropped_entry(manifest, place).unwrap_or(place),
-            false => map.locate_edit(place, fields, Reach::Entry),
+        let locate = |place: Place, fields: &[&str]| {
+            if !is_stored(place, sources) {
+                map.locate_edit(place, fields, Reach::Entry)
+            } else if is_deleted {
+                name
+            } else if is_stored(manifest, sources) {
+                place
+            } else {
+                map.locate_dropped_entry(manifest, place)
+                    .or_else(|| map.locate_field_edit(manifest, fields))
+                    .unwrap_or(name)
+            }
         };
         for removal in &mut shoot.removed_pools {
             removal.place = locate(removal.place, &["maximum"]);

@@ -46,6 +46,11 @@ impl<'a> PlannedPool<'a> {
             && self.change.nodes.maximum > 0
     }
 
+    /// Whether the pool can still have nodes after the change.
+    pub(crate) fn keeps_nodes(self) -> bool {
+        !matches!(self.shoot.event, ShootEvent::Deleted(_)) && self.change.sizes().new.maximum > 0
+    }
+
     /// Whether added zones take running nodes from a zone, although neither bound is lowered.
     fn shrinks_zone(self) -> bool {
         let Revisions { old: before, new: after } = self.change.sizes();

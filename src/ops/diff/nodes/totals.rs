@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{NodePlan, PlannedHibernation, PlannedPool, ShootEvent, ShootPlan};
+use super::{NodePlan, PlannedHibernation, PlannedPool, ShootPlan};
 use crate::base::finding::Finding;
 use crate::base::model::cron::Recurrence;
 use crate::check::rules::shoot::hazards::find_hazard_kind;
@@ -123,11 +123,7 @@ impl<'a> FromIterator<PlannedPool<'a>> for NodeTotals {
 impl<'a> NodePlan<'a> {
     /// Leaves out deleted Shoots, which the headline counts instead of their nodes.
     pub(crate) fn totals(&'a self) -> NodeTotals {
-        let keeps_nodes = |pool: &PlannedPool<'_>| {
-            !matches!(pool.shoot.event, ShootEvent::Deleted(_))
-                && pool.change.sizes().new.maximum > 0
-        };
-        let mut totals: NodeTotals = self.pools().filter(keeps_nodes).collect();
+        let mut totals: NodeTotals = self.pools().filter(|pool| pool.keeps_nodes()).collect();
         for plan in &self.shoots {
             for removal in &plan.removed_pools {
                 totals.removed_pools.push(RemovedPoolName::new(plan, removal));

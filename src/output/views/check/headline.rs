@@ -1,5 +1,6 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
+use super::passing_line::PassingLine;
 use crate::analysis::impact::{ImpactCause, name_machine_types};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
@@ -8,9 +9,8 @@ use crate::ops::assessment::{
     Category, FailureKind, FailureScope, Failures, Slip, Summary, Verdict,
 };
 use crate::output::views::diff::{
-    EntryMarker, ReportEntry, ReportStatus, describe_effects, describe_entry, describe_gaps,
-    describe_maintenance, describe_release, describe_restarts, describe_unapplied_files,
-    name_shoots,
+    EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_release,
+    describe_unapplied_files, name_shoots,
 };
 
 /// The result of a check in one or more landscapes.
@@ -66,58 +66,38 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_pass(self, lead: &str) -> String {
-        let summary = self.summary;
-        let effects = describe_effects(summary);
-        let mut clauses = Vec::new();
-        if summary.count(Category::Blocker) > 0 {
-            clauses.push("an existing error blocks the deployment".to_owned());
+        let mut warnings = Vec::new();
+        if self.summary.count(Category::Blocker) > 0 {
+            warnings.push("an existing error blocks the deployment".to_owned());
         }
         let accepted = self.failures.most_important_accepted();
-        clauses.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
-        clauses.extend(summary.slips.first().map(describe_slip));
-        if !effects.is_empty() {
-            clauses.push(format!("the change {}", join_with_and(&effects)));
-        }
-        clauses.extend(describe_maintenance(&summary.timeline));
-        let separator = if clauses.is_empty() { ", but" } else { ":" };
-        clauses.extend(describe_gaps(summary, |gap| {
-            // The effects already say that the change may harm Shoots that are not in the input.
-            !(gap.kind == CoverageGap::NoShoots && summary.may_harm_others)
-        }));
-        let counts = [(Category::Accepted, "accepted risk"), (Category::Warning, "new warning")];
-        let counts = counts.into_iter().filter_map(|(section, noun)| {
-            let count = self.entries.iter().filter(|entry| entry.section == section).count();
-            (count > 0).then(|| pluralize(count, noun))
-        });
-        let lead = match &counts.collect::<Vec<_>>()[..] {
-            [] => lead.to_owned(),
-            counts => format!("{lead} with {}", join_with_and(counts)),
+        warnings.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
+        warnings.extend(self.summary.slips.first().map(describe_slip));
+        let line = PassingLine {
+            summary: self.summary,
+            entries: self.entries,
+            hazards: Vec::new(),
+            warnings,
+            all_clear: (self.status() == ReportStatus::Passed).then(|| self.describe_all_clear()),
         };
-        if !clauses.is_empty() {
-            return format!("{lead}{separator} {}", clauses.join("; "));
+        line.describe(lead)
+    }
+
+    fn describe_all_clear(self) -> &'static str {
+        let summary = self.summary;
+        if summary.changed_objects > 0 && summary.lacks_shoots {
+            "no new errors; there were no Shoots to check"
+        } else if summary.changed_objects > 0 {
+            "no new errors, and no Shoot in the input is disturbed"
+        } else if self.ignores_templates {
+            "no manifest changed; the output of templates was not checked"
+        } else if self.touches_objects {
+            "the edits leave every Gardener object as it is"
+        } else if summary.linted_objects == 0 {
+            "no Gardener object changed, and none was found"
+        } else {
+            "no Gardener object changed"
         }
-        if let Some(restarts) = describe_restarts(&summary.timeline) {
-            return format!("{lead}: {restarts}");
-        }
-        let reason = match self.status() {
-            ReportStatus::Passed if summary.changed_objects == 0 => {
-                if self.ignores_templates {
-                    "no manifest changed; the output of templates was not checked"
-                } else if self.touches_objects {
-                    "the edits leave every Gardener object as it is"
-                } else if summary.linted_objects == 0 {
-                    "no Gardener object changed, and none was found"
-                } else {
-                    "no Gardener object changed"
-                }
-            }
-            ReportStatus::Passed if summary.lacks_shoots => {
-                "no new errors; there were no Shoots to check"
-            }
-            ReportStatus::Passed => "no new errors, and no Shoot in the input is disturbed",
-            _ => return lead,
-        };
-        format!("{lead}: {reason}")
     }
 }
 

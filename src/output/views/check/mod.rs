@@ -4,6 +4,8 @@ mod dry_run;
 mod files;
 mod headline;
 mod json;
+mod passing_line;
+mod shoot_edits;
 mod summary;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;

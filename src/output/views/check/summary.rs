@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::dry_run::describe_dry_run;
+use super::passing_line::belongs_in_footer;
 use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
+use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{Category, Verdict};
 use crate::ops::changed_files::{ChangedFile, Evidence, Reach};
-use crate::output::views::diff::{ChangeReport, ReportStatus, TimelineTable, merge_entries};
+use crate::output::views::diff::{
+    ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
+};
 
 /// The hint names up to this many Shoots.
 const MAX_ACCEPTED_NAMES: usize = 3;
@@ -41,6 +45,7 @@ impl CheckReport {
             timeline: TimelineTable::new(&self.summary.timeline, &names),
             coverage: self.describe_shoots(),
             summary: self.totals(),
+            plan: self.describe_plan().unwrap_or_default(),
             hint: self.hint().unwrap_or_default(),
             title: match names.as_slice() {
                 [] => format!("Changes since {}", self.base),
@@ -66,7 +71,39 @@ impl CheckReport {
         let dry_run = self.dry_run.as_deref();
         report.coverage.extend(dry_run.map(describe_dry_run));
         report.entries = entries;
+        self.move_allowed_gaps(&mut report);
         report
+    }
+
+    /// States the gaps that the settings accept in the footer.
+    fn move_allowed_gaps(&self, report: &mut ChangeReport) {
+        let summary = &self.summary;
+        let gaps = describe_gaps(summary, |gap| belongs_in_footer(summary, gap));
+        if gaps.is_empty() {
+            return;
+        }
+        report.coverage.push(format!("Allowed by `check.allow-missing`: {}", gaps.join("; ")));
+        // The entry for a missing profile is the same in every pull request.
+        let lacks_only_profiles = summary.failing(Category::Unknown) == 0
+            && summary
+                .gaps()
+                .iter()
+                .all(|gap| !gap.is_allowed || gap.kind == CoverageGap::MissingProfile);
+        if lacks_only_profiles && !self.expand {
+            report.entries.retain(|entry| entry.section != Category::Unknown);
+        }
+    }
+
+    fn describe_plan(&self) -> Option<String> {
+        let shoots = &self.summary.shoots;
+        shoots.has_manifests().then(|| {
+            format!(
+                "Plan: {} to add, {} to change, {} to remove",
+                pluralize(shoots.added, "Shoot"),
+                shoots.changed,
+                shoots.removed.len()
+            )
+        })
     }
 
     fn landscape_names(&self) -> Vec<String> {

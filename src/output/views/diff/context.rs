@@ -17,9 +17,15 @@ pub(super) struct ReportContext<'a> {
 }
 
 impl ReportContext<'_> {
-    /// Returns `file:line:column`, or an empty string.
+    /// Returns `file:line:column`, or an empty string. Objects that were read from a cluster or a
+    /// stream have no line that a reader could open.
     pub(crate) fn location(self, place: Option<Place>) -> String {
-        place.map(|place| self.sources.place_of(place)).unwrap_or_default()
+        let Some(place) = place else { return String::new() };
+        let name = self.sources.get(place.file).name();
+        if name.starts_with('<') && self.sources.deployment().stored_files.contains(&place.file.0) {
+            return name.to_owned();
+        }
+        self.sources.place_of(place)
     }
 }
 

@@ -4,6 +4,7 @@ use super::EntryMarker;
 use super::affected::{AffectedShoot, describe_shoots};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
+use super::value_diff::ValueDiffLine;
 use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -31,6 +32,8 @@ pub(crate) struct ReportEntry {
     /// Where other profiles or landscapes have the same edit.
     pub other_locations: Vec<String>,
     pub details: Vec<EntryDetail>,
+    /// The edit itself, if it does not fit in `text`.
+    pub diff: Vec<ValueDiffLine>,
     pub affected: Vec<AffectedShoot>,
     /// The regions that the entry is limited to.
     pub regions: Vec<String>,
@@ -109,6 +112,7 @@ impl ReportEntry {
             location: String::new(),
             other_locations: Vec::new(),
             details: Vec::new(),
+            diff: Vec::new(),
             affected: Vec::new(),
             regions: Vec::new(),
             similar: Vec::new(),

@@ -7,18 +7,15 @@ use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::flavor_edits::{describe_flavor_edit, name_edited_version};
 use super::messages::{MAX_NAMES, object_title};
-use crate::analysis::messages::{group_by_key, join_truncated};
+use super::secrets::redact_values;
+use super::value_diff::{ValueDiffLine, diff_values};
+use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
-use crate::ops::assessment::{EditKey, ItemContent};
+use crate::ops::assessment::{Category, EditKey, EditedNeighbor, ItemContent};
 use crate::ops::diff::FieldEdit;
 
-/// Longer values, such as certificates, are shortened.
+/// Longer values are shown as a diff.
 const MAX_VALUE_CHARS: usize = 60;
-/// The characters shown before the first difference of two long values.
-const LEADING_CHARS: usize = 10;
-/// The endings of keys whose values are never printed.
-const SECRET_KEYS: [&str; 4] = ["secret", "password", "token", "privatekey"];
-const HIDDEN: &str = "(hidden)";
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let items = context.assessment.items.iter().enumerate();
@@ -36,24 +33,65 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         };
         Some(((item.category, object.item.name_at(), key), (object, field)))
     });
-    let groups = group_by_key(fields).into_iter();
-    groups
+    let neighbors = &context.assessment.summary.shoots.neighbors;
+    group_by_key(fields)
+        .into_iter()
         .map(|((category, ..), group)| {
             let (object, first) = group[0];
             let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
             let path = combine_paths(&fields);
-            let text = match name_edited_version(&path).zip(describe_flavor_edit(first)) {
-                Some((version, edit)) => format!("{version}: {edit}"),
-                None => format!("{path}{}", describe_values(first)),
+            let mut diff = Vec::new();
+            let text = if let Some((version, edit)) =
+                name_edited_version(&path).zip(describe_flavor_edit(first))
+            {
+                format!("{version}: {edit}")
+            } else if let Some(values) = describe_values(first, object.is_shoot()) {
+                format!("{path}{values}")
+            } else if let Some(lengths) =
+                count_lines(first).filter(|_| category == Category::Routine && !context.expand)
+            {
+                format!("{path}: {} → {} (use --expand)", lengths.old, lengths.new)
+            } else {
+                diff = diff_values(&first.path, &first.values, context.expand);
+                path
             };
             ReportEntry {
+                diff,
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),
                 subject: EntrySubject::if_unique(object),
                 ..ReportEntry::new(category, object_title(&object, context.sources), text)
             }
         })
+        .chain(neighbors.iter().map(|neighbor| describe_neighbor(context, neighbor)))
         .collect()
+}
+
+fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> ReportEntry {
+    let subject = EntrySubject {
+        kind: neighbor.subject.kind().to_owned(),
+        name: neighbor.subject.qualified(),
+    };
+    let heading = format!("{} {}", subject.kind, subject.name);
+    let shown = if context.expand { neighbor.shoots.len() } else { MAX_NAMES - 1 };
+    let shoots = join_truncated(&neighbor.shoots, shown, shown + 1);
+    let role = neighbor.role;
+    let mut entry = ReportEntry {
+        location: context.location(Some(neighbor.place)),
+        subject: Some(subject),
+        merged_text: Some(format!("the {role} of their Shoots")),
+        ..ReportEntry::new(Category::Unanalyzed, heading, format!("the {role} of {shoots}"))
+    };
+    let Some(content) = &neighbor.content else {
+        let note = "the edit is not shown, because it may have values from a Secret";
+        entry.add_detail("note", Some(note.to_owned()));
+        return entry;
+    };
+    let values = content.clone().map(Some);
+    let lines = diff_values("", &values, true).iter().map(ValueDiffLine::line).map(Some).collect();
+    entry.edits.push(EditKey::Field { path: role.to_owned(), values: lines });
+    entry.diff = diff_values("", &values, context.expand);
+    entry
 }
 
 /// Returns `workers[a, b].priority` for the same field in several entries of a list.
@@ -66,59 +104,41 @@ fn combine_paths(fields: &[&FieldEdit]) -> String {
     format!("{list}[{}].{suffix}", join_truncated(&names, MAX_NAMES - 1, MAX_NAMES))
 }
 
-/// Returns `: evaluation → production`.
-fn describe_values(field: &FieldEdit) -> String {
+/// Returns `: evaluation → production`, or `None` if the values need a diff. The short lists of a
+/// profile, such as capabilities, stay on one line.
+fn describe_values(field: &FieldEdit, is_shoot: bool) -> Option<String> {
     if field.is_reordering() {
-        return ": reordered".to_owned();
+        return Some(": reordered".to_owned());
     }
-    let Revisions { old, new } = printable_values(field).map(|value| match value? {
-        Value::String(text) if !text.is_empty() => Some(text),
-        value => Some(value.to_string()),
-    });
-    if old.is_none() && new.is_none() {
-        return String::new();
+    if field.values.iter().all(Option::is_none) {
+        return Some(String::new());
     }
-    let common = old.iter().zip(&new).map(|(old, new)| {
-        let pairs = old.chars().zip(new.chars());
-        pairs.take_while(|(old, new)| old == new).count()
+    let texts = printable_values(field).map(|value| {
+        let text = match value {
+            None => "unset".to_owned(),
+            Some(Value::Array(_) | Value::Object(_)) if is_shoot => return None,
+            Some(Value::String(text)) if !text.is_empty() => text,
+            Some(value) => value.to_string(),
+        };
+        (text.chars().count() <= MAX_VALUE_CHARS && !text.contains('\n')).then_some(text)
     });
-    let skipped = common.sum::<usize>().saturating_sub(LEADING_CHARS);
-    let [old, new] = [old, new].map(|text| match text {
-        None => "unset".to_owned(),
-        Some(text) => shorten_value(&text, skipped),
-    });
-    format!(": {old} → {new}")
+    let Revisions { old, new } = texts.transpose()?;
+    Some(format!(": {old} → {new}"))
 }
 
-/// Cuts a long value down to the part that starts at `skipped` characters.
-fn shorten_value(text: &str, skipped: usize) -> String {
-    let length = text.chars().count();
-    let start = skipped.min(length.saturating_sub(MAX_VALUE_CHARS));
-    let part = text.chars().skip(start).take(MAX_VALUE_CHARS);
-    let part: String = part.map(|c| if c == '\n' { ' ' } else { c }).collect();
-    let mark = |is_cut| if is_cut { "…" } else { "" };
-    format!("{}{part}{}", mark(start > 0), mark(start + MAX_VALUE_CHARS < length))
+/// Describes texts of several lines, such as certificates, by their length.
+fn count_lines(field: &FieldEdit) -> Option<Revisions<String>> {
+    let lengths = field.values.as_ref().map(|value| match value {
+        None => Some("unset".to_owned()),
+        Some(Value::String(text)) if text.contains('\n') => {
+            Some(pluralize(text.lines().count(), "line"))
+        }
+        Some(_) => None,
+    });
+    lengths.transpose()
 }
 
 /// Returns the old and the new value without credentials.
 pub(super) fn printable_values(field: &FieldEdit) -> Revisions<Option<Value>> {
-    field.values.clone().map(|value| {
-        let mut value = value?;
-        hide_secrets(&field.path, &mut value);
-        Some(value)
-    })
-}
-
-fn hide_secrets(key: &str, value: &mut Value) {
-    let lowercase = key.to_ascii_lowercase();
-    match value {
-        Value::String(text) if SECRET_KEYS.iter().any(|end| lowercase.ends_with(end)) => {
-            HIDDEN.clone_into(text);
-        }
-        Value::Array(items) => items.iter_mut().for_each(|item| hide_secrets(key, item)),
-        Value::Object(fields) => {
-            fields.iter_mut().for_each(|(key, item)| hide_secrets(key, item));
-        }
-        _ => {}
-    }
+    redact_values(&field.path, &field.values)
 }

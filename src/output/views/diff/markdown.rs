@@ -4,8 +4,10 @@
 use std::collections::HashSet;
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportStatus};
+use crate::base::sanitize::escape_line;
 use crate::ops::assessment::Category;
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_comment_cell};
+use crate::output::runner_commands::escape_runner_commands;
 
 /// The maximum size of the comment in bytes.
 pub const LIMIT: usize = COMMENT_LIMIT;
@@ -79,11 +81,12 @@ impl ChangeReport {
         entries: &[&ReportEntry],
         budget: usize,
     ) -> String {
-        let (shown, omitted) = entries.split_at(count_within(entries, budget));
-        let mut body = String::from(if is_table(section) { EDIT_TABLE_HEADER } else { "" });
+        let is_table = is_table(section, entries);
+        let (shown, omitted) = entries.split_at(count_within(entries, is_table, budget));
+        let mut body = String::from(if is_table { EDIT_TABLE_HEADER } else { "" });
         for (object, entries) in ReportEntry::group_by_object(shown) {
-            body += &object_heading(section, object);
-            body.extend(entries.into_iter().map(format_entry));
+            body += &object_heading(object, is_table);
+            body.extend(entries.into_iter().map(|entry| format_entry(entry, is_table)));
         }
         if !omitted.is_empty() {
             body += &self.note_omitted(omitted.len());
@@ -102,13 +105,13 @@ impl ChangeReport {
 }
 
 /// Returns how many leading entries fit in `budget` bytes, including their object headings.
-fn count_within(entries: &[&ReportEntry], budget: usize) -> usize {
+fn count_within(entries: &[&ReportEntry], is_table: bool, budget: usize) -> usize {
     let (mut objects, mut size) = (HashSet::new(), 0);
     for (index, entry) in entries.iter().enumerate() {
         if objects.insert(entry.object.as_str()) {
-            size += object_heading(entry.section, &entry.object).len();
+            size += object_heading(&entry.object, is_table).len();
         }
-        size += format_entry(entry).len();
+        size += format_entry(entry, is_table).len();
         if size > budget {
             return index;
         }
@@ -116,14 +119,15 @@ fn count_within(entries: &[&ReportEntry], budget: usize) -> usize {
     entries.len()
 }
 
-/// Edits are short, and fit in a table. Problems have longer explanations.
-fn is_table(section: Category) -> bool {
+/// Edits fit in a table, unless they have a diff. Problems have longer explanations.
+fn is_table(section: Category, entries: &[&ReportEntry]) -> bool {
     matches!(section, Category::Routine | Category::Unanalyzed)
+        && entries.iter().all(|entry| entry.diff.is_empty())
 }
 
-fn object_heading(section: Category, object: &str) -> String {
+fn object_heading(object: &str, is_table: bool) -> String {
     match object {
-        _ if is_table(section) => String::new(),
+        _ if is_table => String::new(),
         "" => "\n".to_owned(),
         object => format!("\n**{}**\n\n", escape(object)),
     }
@@ -134,8 +138,8 @@ fn join_lines(lines: &[String]) -> String {
     lines.join("<br>")
 }
 
-fn format_entry(entry: &ReportEntry) -> String {
-    if is_table(entry.section) {
+fn format_entry(entry: &ReportEntry, is_table: bool) -> String {
+    if is_table {
         let mut lines = entry.detail_lines();
         lines.insert(0, entry.text.clone());
         let mut places = vec![entry.describe_location(), entry.object.clone()];
@@ -151,5 +155,19 @@ fn format_entry(entry: &ReportEntry) -> String {
     for detail in &entry.detail_lines() {
         item += &format!("  - {}\n", escape(detail));
     }
-    item
+    item + &format_diff(entry)
+}
+
+/// Returns a code block within a list item. Its fence is longer than any in the manifest's text.
+fn format_diff(entry: &ReportEntry) -> String {
+    let runs = entry.diff.iter().flat_map(|line| line.text.split(|character| character != '`'));
+    let Some(longest) = runs.map(str::len).max() else {
+        return String::new();
+    };
+    let fence = "`".repeat(longest.max(2) + 1);
+    let mut block = format!("  {fence}diff\n");
+    for line in &entry.diff {
+        block += &format!("  {}\n", escape_line(&line.line()));
+    }
+    escape_runner_commands(format!("{block}  {fence}\n"))
 }

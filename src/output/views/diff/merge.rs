@@ -11,7 +11,7 @@ use super::{EntryDetail, ReportEntry};
 use crate::analysis::messages::{group_by_key, join_with_and};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
-use crate::ops::assessment::{Category, Timeline};
+use crate::ops::assessment::{Category, EditKey, Timeline};
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];
@@ -43,7 +43,13 @@ pub(crate) fn merge_entries(
 fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEntry {
     let heading = describe_scope(&entries, landscapes);
     let spans_landscapes = entries.iter().any(|entry| entry.landscape != entries[0].landscape);
+    let is_shared_step =
+        entries.len() > 1 && matches!(entries[0].edits[..], [EditKey::NodeStep(_)]);
     for entry in &mut entries {
+        // Unlike a cause, an entry can have several locations.
+        if is_shared_step && let Some(cause) = entry.details.first_mut() {
+            entry.location = std::mem::take(&mut cause.location);
+        }
         for similar in &mut entry.similar {
             similar.object = describe_scope(std::slice::from_ref(similar), landscapes);
         }

@@ -23,12 +23,14 @@ mod releases;
 mod report;
 mod risks;
 mod routine;
+mod secrets;
 mod siblings;
 mod stages;
 mod status;
 mod summary;
 mod text;
 mod timeline;
+mod value_diff;
 
 pub use changes::EditEffects;
 pub(crate) use coverage::{CoverageJson, describe_gaps, describe_unapplied_files};
@@ -39,11 +41,14 @@ pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
+pub(crate) use nodes::{describe_node_counts, list_shoot_names};
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
 pub(crate) use releases::describe_release;
 pub(crate) use report::{
     ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices,
 };
+pub(crate) use secrets::redact_values;
+pub(crate) use siblings::collect_distinct;
 pub(crate) use status::{EntryMarker, ReportStatus};
 pub(crate) use summary::describe_effects;
 pub(crate) use timeline::{

@@ -1,5 +1,6 @@
 //! The format-independent report on an assessment: entries to display, and findings for JSON and CI.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::context::{ReportContext, object_finding};
@@ -43,6 +44,8 @@ pub(crate) struct ChangeReport {
     pub coverage: Vec<String>,
     /// The closing line with the totals. May be empty.
     pub summary: String,
+    /// How many Shoots are added, changed and removed. May be empty.
+    pub plan: String,
     /// How to proceed. May be empty.
     pub hint: String,
     /// The title of the HTML page.
@@ -84,6 +87,7 @@ impl ChangeReport {
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
                 .map(|coverage| format!("Considered {coverage}"))
                 .collect(),
+            plan: String::new(),
             hint: String::new(),
             title: summary::page_title(&assessment.comparison.diff.objects, sources),
             matrices: list_matrices(assessment, sources),
@@ -92,7 +96,7 @@ impl ChangeReport {
 
     /// Returns the coverage and the totals.
     pub(crate) fn closing_lines(&self) -> impl Iterator<Item = &String> {
-        let lines = self.coverage.iter().chain([&self.summary]);
+        let lines = self.coverage.iter().chain([&self.summary, &self.plan]);
         lines.filter(|line| !line.is_empty())
     }
 
@@ -159,7 +163,16 @@ fn is_about_repository(finding: &Finding) -> bool {
 impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
+        let neighbors = &self.assessment.summary.shoots.neighbors;
+        let shown_as_diff: BTreeSet<_> =
+            neighbors.iter().map(|neighbor| (&neighbor.subject, neighbor.place)).collect();
         let findings = self.assessment.items.iter().filter_map(|item| match &item.content {
+            ItemContent::Finding(finding)
+                if item.category == Category::Gap
+                    && shown_as_diff.contains(&(&finding.subject, finding.place)) =>
+            {
+                None
+            }
             ItemContent::Finding(finding) => {
                 // The findings of different profiles are merged later, if they have the same cause.
                 let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
@@ -192,7 +205,7 @@ impl<'a> ReportContext<'a> {
     fn repeated_entry(self, category: Category, findings: &[&Finding]) -> ReportEntry {
         let mut entry = self.finding_entry(category, findings[0]);
         let others = findings[1..].iter();
-        let others: Vec<_> = others.map(|finding| self.sources.place_of(finding.place)).collect();
+        let others: Vec<_> = others.map(|finding| self.location(Some(finding.place))).collect();
         if !others.is_empty() {
             let detail = EntryDetail { label: "also", ..EntryDetail::from(others.join(", ")) };
             entry.details.insert(0, detail);
@@ -211,7 +224,7 @@ impl<'a> ReportContext<'a> {
         };
         for label in finding.related.iter().take(shown) {
             entry.details.push(EntryDetail {
-                location: self.sources.place_of(label.place),
+                location: self.location(Some(label.place)),
                 ..EntryDetail::from(label.text.clone())
             });
         }
@@ -232,7 +245,7 @@ impl<'a> ReportContext<'a> {
             entry.subject =
                 subject.kind.clone().map(|kind| EntrySubject { kind, name: subject.qualified() });
             entry.text = format!("{}{}", finding.relative_prefix(), finding.display_message());
-            entry.location = self.sources.place_of(finding.place);
+            entry.location = self.location(Some(finding.place));
             let rule = (category != Category::Routine).then(|| finding.rule.to_owned());
             entry.add_detail("rule", rule);
         }
@@ -357,7 +370,7 @@ impl<'a> ReportContext<'a> {
         };
         ReportEntry {
             marker,
-            location: self.sources.place_of(object.place()),
+            location: self.location(Some(object.place())),
             edits: vec![EditKey::for_object(object)],
             ..ReportEntry::new(category, "", text)
         }

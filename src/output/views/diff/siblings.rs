@@ -118,7 +118,7 @@ fn combine_replacements<'a>(
 }
 
 /// Returns each value once, in order of first appearance.
-pub(super) fn collect_distinct<T: Clone + Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
+pub(crate) fn collect_distinct<T: Clone + Ord>(values: impl Iterator<Item = T>) -> Vec<T> {
     let groups = group_by_key(values.map(|value| (value, ())));
     groups.into_iter().map(|(value, _)| value).collect()
 }

@@ -83,7 +83,7 @@ impl Category {
             Self::Warning => "New warnings",
             Self::Existing => "Existing problems, which do not fail the check",
             Self::Advice => "Before you apply",
-            Self::Unanalyzed => "Changed fields whose effect is not analyzed",
+            Self::Unanalyzed => "Review by hand",
             Self::Routine => "Changes",
             Self::Note => "Notes",
         }

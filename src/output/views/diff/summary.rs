@@ -10,7 +10,7 @@ use crate::base::source::Sources;
 use crate::ops::assessment::{
     AssessedItem, Assessment, Category, ItemContent, SideEffect, Summary, Verdict,
 };
-use crate::ops::diff::{ChangeState, ChangedObject};
+use crate::ops::diff::{ChangeState, ChangedObject, NodeTotals};
 use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.
@@ -53,16 +53,18 @@ fn describe_shoots_at_risk(summary: &Summary) -> Option<String> {
 }
 
 /// Lists what a change that does not fail does to Shoots. Each part continues `the change …`.
-pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
+/// `drained` are the nodes to count.
+pub(crate) fn describe_effects(summary: &Summary, drained: &NodeTotals) -> Vec<String> {
     let mut effects = Vec::from_iter(describe_shoots_at_risk(summary));
     if summary.may_harm_others {
         effects.push("may harm Shoots that are not in the input".to_owned());
     }
-    if summary.removed_shoots > 0 {
-        let shoots = pluralize(summary.removed_shoots, "Shoot");
+    if !summary.shoots.removed.is_empty() {
+        let shoots = nodes::list_shoot_names(&summary.shoots.removed);
         effects.push(format!("removes {shoots}"));
     }
     effects.extend(nodes::describe_totals(&summary.nodes));
+    effects.extend(nodes::describe_node_counts(drained));
     effects.extend(summary.side_effect.map(|effect| {
         String::from(match effect {
             SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
@@ -77,7 +79,7 @@ pub(crate) fn describe_effects(summary: &Summary) -> Vec<String> {
 /// The verdict on a change that the API server accepts, including what was not checked.
 fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     let (summary, objects) = (&assessment.summary, &assessment.comparison.diff.objects);
-    let effects = describe_effects(summary);
+    let effects = describe_effects(summary, &summary.nodes);
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }

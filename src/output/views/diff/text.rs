@@ -1,5 +1,7 @@
 //! Renders the report for a terminal.
 
+use similar::ChangeTag;
+
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
 use crate::base::sort::StableSort as _;
 use crate::ops::assessment::Category;
@@ -114,6 +116,15 @@ fn write_entry(entry: &ReportEntry, indent: usize, style: TextStyle, out: &mut D
     out.hanging_paragraph(indent, lead, StyledText::prose(&entry.line()));
     for detail in &entry.detail_lines() {
         out.hanging_paragraph(indent + 4, Vec::new(), StyledText::prose(detail));
+    }
+    for line in &entry.diff {
+        let style = match line.tag {
+            ChangeTag::Delete => TextStyle::new(Color::Red),
+            ChangeTag::Insert => TextStyle::new(Color::Green),
+            ChangeTag::Equal => TextStyle::PLAIN,
+        };
+        // A lead is never wrapped, which would break the indentation.
+        out.hanging_paragraph(indent + 4, vec![StyledText::new(line.line(), style)], "");
     }
 }
 

@@ -9,17 +9,25 @@ use crate::ops::diff::{
     DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
 };
 use crate::output::views::diff::EntryMarker;
+use crate::output::views::diff::siblings::collect_distinct;
 
-/// The clauses for the headline, such as `replaces 3–9 nodes`, most important first.
+const MAX_NAMED_SHOOTS: usize = 3;
+
+/// The clauses for the headline, such as `hibernates garden-shop/web`, most important first.
 pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
     let hazards = HazardKind::ALL.into_iter();
     let mut clauses: Vec<_> = hazards.filter_map(|kind| describe_hazard(totals, kind)).collect();
     clauses.extend(describe_hibernations(totals));
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     if !totals.tainted.is_empty() {
-        let shoots = name_shoots(&Vec::from_iter(totals.tainted.iter().cloned()));
+        let shoots = list_shoot_names(&Vec::from_iter(totals.tainted.iter().cloned()));
         clauses.push(format!("adds a taint that can evict pods in {shoots}"));
     }
+    clauses
+}
+
+/// The clauses that count drained nodes, such as `replaces 3–9 nodes`.
+pub(crate) fn describe_node_counts(totals: &NodeTotals) -> Vec<String> {
     let removes = match totals.removed.minimum {
         0 => "may remove",
         _ => "removes",
@@ -33,7 +41,7 @@ pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Ve
         .into_iter()
         .filter(|(_, nodes, _)| nodes.maximum > 0)
         .map(|(verb, nodes, suffix)| format!("{verb} {}{suffix}", nodes.describe()));
-    clauses.extend(counts);
+    let mut clauses: Vec<_> = counts.collect();
     if totals.unknown_pools > 0 {
         let pools = pluralize(totals.unknown_pools, "pool");
         clauses.push(format!("may replace the nodes of {pools}"));
@@ -59,7 +67,7 @@ fn describe_hazard(totals: &NodeTotals, kind: HazardKind) -> Option<String> {
 fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
     let mut clauses = Vec::new();
     if !totals.hibernated.is_empty() {
-        clauses.push(format!("hibernates {}", name_shoots(&totals.hibernated)));
+        clauses.push(format!("hibernates {}", list_shoot_names(&totals.hibernated)));
     }
     if let [first, others @ ..] = totals.scheduled.as_slice() {
         let scheduled = || totals.scheduled.iter();
@@ -67,7 +75,7 @@ fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
         let is_uniform = others.iter().all(|item| item.recurrence == first.recurrence);
         let recurrence = if is_uniform { first.recurrence } else { Recurrence::Other };
         let wake = if scheduled().any(|item| item.wakes) { "" } else { " with no wake-up" };
-        let (shoots, recurrence) = (name_shoots(&names), describe_recurrence(recurrence));
+        let (shoots, recurrence) = (list_shoot_names(&names), describe_recurrence(recurrence));
         clauses.push(format!("hibernates {shoots} {recurrence}{wake}"));
     }
     clauses
@@ -83,11 +91,15 @@ pub(super) fn describe_recurrence(recurrence: Recurrence) -> &'static str {
     }
 }
 
-/// The name of a single Shoot, or the number of Shoots.
-pub(super) fn name_shoots(names: &[String]) -> String {
-    match names {
-        [name] => name.clone(),
-        _ => pluralize(names.len(), "Shoot"),
+/// The names of a few Shoots, or else their number. Namesakes in several landscapes are counted.
+pub(crate) fn list_shoot_names(names: &[String]) -> String {
+    let count = pluralize(names.len(), "Shoot");
+    match collect_distinct(names.iter()).as_slice() {
+        distinct if distinct.is_empty() || distinct.len() > MAX_NAMED_SHOOTS => count,
+        distinct if distinct.len() < names.len() => {
+            format!("{count} named {}", join_with_and(distinct))
+        }
+        distinct => join_with_and(distinct),
     }
 }
 
@@ -104,7 +116,7 @@ pub(super) fn describe_removed_pools(pools: &[RemovedPoolName]) -> Vec<String> {
         };
         let mut shoots: Vec<_> = selected().map(|pool| pool.shoot.clone()).collect();
         shoots.dedup();
-        Some(format!("{verb} {names} of {}{suffix}", name_shoots(&shoots)))
+        Some(format!("{verb} {names} of {}{suffix}", list_shoot_names(&shoots)))
     });
     clauses.collect()
 }

@@ -8,7 +8,9 @@ mod risks;
 
 use std::collections::HashSet;
 
+use super::affected::AffectedShoot;
 use super::context::{ReportContext, object_finding};
+use super::entry::EntrySubject;
 use super::messages::object_name;
 use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::landscape::DecodedObject;
@@ -16,14 +18,15 @@ use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::base::source::Place;
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause};
-use crate::ops::assessment::{AssessedItem, AssessedNodeRisk, Category};
-use crate::ops::diff::{NodeStep, PlannedPool, count_shoots};
+use crate::ops::assessment::{AssessedItem, AssessedNodeRisk, Category, EditKey};
+use crate::ops::diff::{NodeStep, PlannedPool, ShootPlan, count_shoots};
 
 use causes::describe_cause;
 pub(super) use effects::describe_totals;
 use effects::{
     describe_action, describe_resize, describe_shortfall, describe_timing, shoot_heading,
 };
+pub(crate) use effects::{describe_node_counts, list_shoot_names};
 pub(super) use json::{JsonPoolPlan, pool_plans};
 pub(super) use risks::describe_risk;
 
@@ -83,6 +86,10 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
             let resize = describe_resize(pool.change);
             let mut described = describe_pool(context, pool, resize, pool.change.size_causes());
             described.anchor += " size";
+            let timing = pool.change.size_causes().map(|cause| cause.timing).min();
+            let timing = describe_timing(pool.shoot, timing.unwrap_or(pool.change.timing), "its");
+            let text = format!("in each Shoot ({timing}), {}", described.entry.text);
+            described.entry = allow_merging(context, described.entry, pool.shoot, text);
             described
         }
         NodeStep::FleetAction(ref pools) => describe_fleet(context, pools, None),
@@ -91,15 +98,37 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
         }
         NodeStep::Hibernation(ref group) => hibernation::describe_hibernation(context, group),
         NodeStep::Hibernated(shoot) => NodeEntry {
-            entry: ReportEntry::new(
-                Category::Nodes,
-                format!("{} (hibernated)", object_name(shoot.item)),
-                "has no nodes; waking creates them from the new manifest",
+            entry: allow_merging(
+                context,
+                ReportEntry::new(
+                    Category::Nodes,
+                    format!("{} (hibernated)", object_name(shoot.item)),
+                    "has no nodes; waking creates them from the new manifest",
+                ),
+                shoot,
+                "are hibernated; waking creates their nodes from the new manifests".to_owned(),
             ),
             object: shoot.item,
             place: shoot.place,
             anchor: String::new(),
         },
+    }
+}
+
+/// Lets the Shoots that have the same step for the same causes share an entry with `text`.
+fn allow_merging(
+    context: ReportContext<'_>,
+    entry: ReportEntry,
+    shoot: &ShootPlan<'_>,
+    text: String,
+) -> ReportEntry {
+    let causes = entry.details.iter().map(|detail| detail.text.clone());
+    ReportEntry {
+        edits: vec![EditKey::NodeStep(causes.chain([text.clone()]).collect())],
+        subject: Some(EntrySubject::new(shoot.item)),
+        affected: AffectedShoot::list(&[shoot.affected()], context.sources),
+        merged_text: Some(text),
+        ..entry
     }
 }
 
@@ -181,7 +210,7 @@ fn list_causes<'a>(
     let describe = |(cause, pool): &(&NodeCause, PlannedPool<'_>)| EntryDetail {
         label: "cause",
         text: describe_cause(cause, *pool),
-        location: context.sources.place_of(cause.place),
+        location: context.location(Some(cause.place)),
     };
     let mut lines: Vec<EntryDetail> = causes[..shown].iter().map(describe).collect();
     if shown < causes.len() {

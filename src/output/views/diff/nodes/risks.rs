@@ -1,6 +1,8 @@
 //! Describes the risks of the node plan.
 
-use super::effects::{describe_removed_pools, describe_totals, name_shoots};
+use super::effects::{
+    describe_node_counts, describe_removed_pools, describe_totals, list_shoot_names,
+};
 use super::{NodeEntry, describe_fleet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::join_with_and;
@@ -70,7 +72,7 @@ fn describe_effect<'a>(
     };
     let name_all = |shoots: &[&ShootPlan<'_>]| {
         let names = shoots.iter().map(|shoot| shoot.item.object.qualified());
-        name_shoots(&names.collect::<Vec<_>>())
+        list_shoot_names(&names.collect::<Vec<_>>())
     };
     let needs_approval = |effect: String| format!("the change {effect}, which needs approval");
     match &assessed.risk {
@@ -89,7 +91,7 @@ fn describe_effect<'a>(
         NodeRisk::Replacement(pools) => {
             let totals =
                 NodeTotals { removed: NodeRange::default(), ..pools.iter().copied().collect() };
-            let text = needs_approval(join_with_and(&describe_totals(&totals)));
+            let text = needs_approval(join_with_and(&describe_node_counts(&totals)));
             summarize(pools[0].shoot, pools[0].change.causes[0].place, "", text)
         }
         NodeRisk::RemovedShoots(shoots) => {
@@ -166,7 +168,7 @@ const HANDOVER_HELP: &str = "in an earlier change, remove the annotation \
 
 fn describe_handover(shoots: &[&EndangeredShoot<'_>]) -> String {
     let names = shoots.iter().map(|shoot| shoot.item.object.qualified());
-    let names = name_shoots(&names.collect::<Vec<_>>());
+    let names = list_shoot_names(&names.collect::<Vec<_>>());
     let former = shoots[0].former_unit;
     match shoots[0].new_unit {
         Some(unit) => format!("{former} deletes {names}, unless {unit} takes over first"),

@@ -1,0 +1,12 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: example}
+spec:
+  type: example
+  kubernetes:
+    versions: [{version: 1.34.6}, {version: 1.33.10}, {version: 1.33.9}]
+  machineImages: [{name: linux, versions: [{version: 2.1.0}, {version: 2.0.0}]}]
+  machineTypes:
+  - {name: large, cpu: "4", gpu: "0", memory: 16Gi}
+  - {name: small, cpu: "2", gpu: "0", memory: 8Gi}
+  regions: [{name: eu, zones: [{name: eu-a}, {name: eu-b}, {name: eu-c}]}]
