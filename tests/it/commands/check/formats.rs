@@ -181,3 +181,20 @@ fn formats_and_commands_agree() {
         assert!(categories.contains(category), "no change has a finding of category {category}");
     }
 }
+
+#[test]
+fn the_page_shows_a_diff_as_text() {
+    let shoot = fixture("shoot.yaml");
+    let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml")), ("web.yaml", &shoot)]);
+    commit(&dir);
+    let extension = "  extensions: [{type: own, providerConfig: {note: a<b>, apiKey: hunter2}}]\n";
+    dir.write("web.yaml", &shoot.replacen("  region:", &format!("{extension}  region:"), 1));
+    let page = dir.run(&["check", "--base", "main", "--format", "html"]).stdout;
+    let diff = "<pre class=\"value-diff\"><ins>+ providerConfig:</ins>\n\
+                <ins>+   apiKey: (hidden)</ins>\n\
+                <ins>+   note: a&lt;b&gt;</ins>\n\
+                <ins>+ type: own</ins>\n</pre>";
+    assert!(page.contains(diff), "{page}");
+    assert!(page.contains("Plan: 0 Shoots to add, 1 to change, 0 to remove"), "{page}");
+    assert!(!page.contains("hunter2"), "{page}");
+}
