@@ -90,6 +90,18 @@ risk_kinds! {
     ShootHibernated = 18, "shootHibernated",
         "A Shoot hibernates, now or by schedule. It is a risk only with `check.protect`.",
         "Remove `hibernation` from the Shoot, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";
+    AccessRemoved = 24, "accessRemoved",
+        "A Shoot loses an allowed address range, a login or a service account issuer. It is a risk only with `check.protect`.",
+        "Add the replacement first. Once no client depends on the old entry, remove it and accept the risk for the Shoot.";
+    NodesFail = 25, "nodesFail",
+        "A Shoot gets a setting with which its nodes cannot start. It is a risk only with `check.protect`.",
+        "Correct the setting that the warning `shoot/failing-nodes` names.";
+    PoolOutage = 26, "poolOutage",
+        "A rollout may stop every node of a pool at once. It is a risk only with `check.protect`.",
+        "Lower `maxUnavailable`, and set `maxSurge` to at least the number of zones. If the pool may stop, accept the risk for the Shoot.";
+    ProtectionRemoved = 27, "protectionRemoved",
+        "A new `spec.purpose` takes a Shoot out of `check.protect`.",
+        "Keep the purpose, list the Shoot in `protect.shoots`, or get the change approved and accept the risk.";
     PoolRemoved = 17, "poolRemoved",
         "A worker pool is removed or scaled to zero. It is a risk only with `check.protect` or `check.deny-node-replacement`.",
         "Keep the pool, or get its removal approved and accept the risk. Helm values and merge patches replace `workers` as a whole, so they must list every pool.";
@@ -118,7 +130,14 @@ impl RiskKind {
     pub(crate) fn is_opt_in(self) -> bool {
         matches!(
             self,
-            Self::NodesReplaced | Self::ShootRemoved | Self::PoolRemoved | Self::ShootHibernated
+            Self::NodesReplaced
+                | Self::ShootRemoved
+                | Self::PoolRemoved
+                | Self::ShootHibernated
+                | Self::AccessRemoved
+                | Self::NodesFail
+                | Self::PoolOutage
+                | Self::ProtectionRemoved
         )
     }
 

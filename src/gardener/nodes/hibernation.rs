@@ -2,12 +2,17 @@
 
 use std::collections::HashSet;
 
+use super::downtime::{SleepSchedule, measure_added_downtime};
 use super::range::NodeRange;
 use super::state::ShootState;
 use crate::base::model::cron::{CronExpression, Recurrence};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
+
+/// A schedule that moves further than this counts as a new one.
+const MAX_MOVED_MINUTES: usize = 180;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Hibernation {
@@ -30,7 +35,11 @@ pub(crate) enum HibernationKind {
         first: Option<Time>,
         recurrence: Recurrence,
     },
-    /// The schedules only lose a `start` or gain an `end`, which adds no downtime.
+    /// The Shoot hibernates a little earlier, or wakes a little later.
+    Moved {
+        minutes: usize,
+    },
+    /// The schedules change, and add no downtime.
     LessOften,
     /// No `start` remains.
     Unscheduled,
@@ -48,7 +57,7 @@ pub(crate) enum WakeUp {
 impl Hibernation {
     /// Whether the Shoot is shut down at a time when it would otherwise run.
     pub(crate) fn adds_downtime(&self) -> bool {
-        matches!(self.kind, HibernationKind::Now | HibernationKind::Scheduled { .. })
+        !matches!(self.kind, HibernationKind::LessOften | HibernationKind::Unscheduled)
     }
 }
 
@@ -93,6 +102,25 @@ fn read_events<'a>(shoot: &ShootState<'a>, key: &str) -> Vec<ScheduledEvent<'a>>
     events.value.into_iter().flatten().collect()
 }
 
+/// The minutes by which a hibernation grows, if weekly schedules only get other times.
+fn measure_move(shoots: Revisions<&ShootState<'_>>, now: Time) -> Option<usize> {
+    let read = |shoot: &ShootState<'_>| {
+        let [starts, ends] = ["start", "end"].map(|key| {
+            read_events(shoot, key)
+                .iter()
+                .map(|event| event.expression()?.weekly(event.location))
+                .collect::<Option<Vec<_>>>()
+        });
+        Some(SleepSchedule { starts: starts?, ends: ends? })
+    };
+    let schedules = shoots.map(read).transpose()?;
+    if schedules.as_ref().map(|schedule| (schedule.starts.len(), schedule.ends.len())).is_changed()
+    {
+        return None;
+    }
+    usize::try_from(measure_added_downtime(&schedules, now)? / 60).ok()
+}
+
 /// Returns an immediate hibernation, a change of the schedules, or both.
 pub(crate) fn compare_hibernation<'a>(
     old: &ShootState<'a>,
@@ -130,7 +158,11 @@ pub(crate) fn compare_hibernation<'a>(
         let expressions = relevant.iter().filter_map(|start| start.expression());
         let recurrence = expressions.map(CronExpression::recurrence).min();
         let recurrence = recurrence.unwrap_or(Recurrence::Other);
-        let kind = HibernationKind::Scheduled { first, recurrence };
+        let kind = match measure_move(Revisions::new(old, new), now) {
+            Some(0) => HibernationKind::LessOften,
+            Some(minutes @ ..=MAX_MOVED_MINUTES) => HibernationKind::Moved { minutes },
+            _ => HibernationKind::Scheduled { first, recurrence },
+        };
         changes.push(build(kind, first, new, field));
     } else if loses_start && starts.is_empty() {
         changes.push(build(HibernationKind::Unscheduled, Some(now), new, field));

@@ -6,8 +6,10 @@
 mod causes;
 mod change;
 mod compare;
+mod downtime;
 mod hibernation;
 mod operations;
+mod outage;
 mod range;
 mod removal;
 mod state;

@@ -160,7 +160,8 @@ fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, 
             .then(|| (CoverageGap::NoShoots, name_subject(risk.object.item.subject()))),
         ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
             .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
-        ItemContent::NodeRisk(_)
+        ItemContent::Hazard(_)
+        | ItemContent::NodeRisk(_)
         | ItemContent::NodeStep(_)
         | ItemContent::SkippedStage(..)
         | ItemContent::Release(..)

@@ -7,7 +7,7 @@ use super::edit_keys::EntryName;
 use super::releases::ReleaseTotals;
 use super::slips::summarize_finding;
 use super::timeline::ShootId;
-use super::{AssessedItem, Assessment, Category, ItemContent};
+use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
 use crate::analysis::impact::{AffectedPool, ImpactCause, ImpactEntry, ImpactEntryKind};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
@@ -47,6 +47,7 @@ pub(crate) struct FailureScope {
     pub objects: BTreeSet<(String, String)>,
     /// The profile entries that risks are about.
     pub entries: BTreeSet<EntryName>,
+    pub hazards: HazardTotals,
     pub shoots: BTreeSet<ShootId>,
     /// What is wrong with the first profile that has an error.
     pub profile_error: Option<String>,
@@ -80,6 +81,7 @@ impl FailureScope {
         self.profile_error = self.profile_error.take().or(other.profile_error);
         self.causes.extend(other.causes);
         self.releases.merge(other.releases);
+        self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);
         self.entries.extend(other.entries);
         self.shoots.extend(other.shoots);
@@ -179,6 +181,10 @@ fn find_consequence<'a>(
                 scope.objects.insert((unit.kind.to_owned(), unit.name.clone()));
             }
             (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
+        }
+        ItemContent::Hazard(hazard) => {
+            scope.hazards = hazard.totals();
+            (FailureKind::Risk(hazard.harm.risk()?), hazard.pools.as_slice())
         }
         ItemContent::SkippedStage(stage, _) => {
             let list = match stage.image.as_str() {

@@ -8,8 +8,10 @@ mod coverage;
 mod edit_keys;
 mod failures;
 mod fleet;
+mod hazards;
 mod nodes;
 mod policy;
+mod protection;
 mod releases;
 mod removals;
 mod risk_index;
@@ -40,6 +42,7 @@ pub(crate) use causes::{CauseId, RiskEffect};
 pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
 pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
+pub(crate) use hazards::{AssessedHazard, HazardTotals};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use releases::ReleaseScope;
@@ -136,6 +139,7 @@ pub(crate) enum ItemContent<'a> {
     Question(&'a OpenQuestion),
     Risk(AssessedRisk<'a>),
     NodeRisk(AssessedNodeRisk<'a>),
+    Hazard(AssessedHazard<'a>),
     NodeStep(NodeStep<'a>),
     SkippedStage(Box<SkippedStage>, RiskDecision<'a>),
     Release(ComparedObject<'a>, &'a ReleaseImpact<'a>),
@@ -291,6 +295,9 @@ impl<'a> Assessment<'a> {
             ItemContent::NodeRisk(node) => {
                 self.exit.fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
             }
+            ItemContent::Hazard(AssessedHazard { risk: Some((kind, decision)), pools, .. }) => {
+                self.exit.fails_on_risk(*kind, decision, pools)
+            }
             ItemContent::SkippedStage(..) => category == Category::Risk,
             _ if category == Category::Unknown && self.allows_missing(gap, &content) => false,
             _ => self.exit.fails_on(category),
@@ -373,6 +380,7 @@ impl<'a> Assessment<'a> {
             };
             self.add(category, ItemContent::Risk(risk));
         }
+        at_risk.extend(self.add_hazards(&mut denied));
         at_risk.extend(self.add_nodes(&mut denied));
         self.summary.shoots_at_risk = at_risk.len();
         self.denied = denied.into_iter().map(DeniedKind::code).collect();

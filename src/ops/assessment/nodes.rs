@@ -93,7 +93,11 @@ impl<'a> Assessment<'a> {
         risks
     }
 
-    fn decide_node_risk(&self, kind: RiskKind, pools: &[AffectedPool<'_>]) -> RiskDecision<'a> {
+    pub(super) fn decide_node_risk(
+        &self,
+        kind: RiskKind,
+        pools: &[AffectedPool<'_>],
+    ) -> RiskDecision<'a> {
         match self.exit.denies_risk(kind) {
             Some(_) => RiskDecision::Denied,
             None => self.policy.decide(Risk { kind, date: None }, pools),

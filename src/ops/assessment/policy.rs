@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use super::Category;
+use super::protection::Protection;
 use crate::analysis::impact::{AffectedPool, Change, ImpactKind, Risk};
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
 use crate::base::config::risk::RiskKind;
@@ -117,19 +118,21 @@ impl<'p> LandscapePolicy<'p> {
 
     /// Whether an effect that a Shoot's manifest asks for is a risk.
     pub(super) fn gates(self, kind: RiskKind, shoot: &ShootPlan<'_>) -> bool {
-        let (policy, name) = (self.policy, shoot.item.object.qualified());
-        let matches = |patterns: &[glob::Pattern]| patterns.iter().any(|glob| glob.matches(&name));
-        let mut purposes = policy.protect.purposes.iter();
-        let is_protected = matches(&policy.protect.shoots)
-            || purposes.any(|purpose| shoot.purposes.contains(purpose));
+        let policy = self.policy;
+        let name = shoot.item.object.qualified();
+        let is_protected =
+            self.find_protection(shoot.item, &shoot.purposes) == Protection::Protected;
         policy.fail_on.contains(&kind.code())
             || kind != RiskKind::NodesReplaced && is_protected
             || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)
-                && matches(&policy.deny_node_replacement)
+                && policy.deny_node_replacement.iter().any(|glob| glob.matches(&name))
     }
 
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {
-        entry.risk == kind.code()
+        // A Shoot that may be deleted may also lose its protection.
+        let is_implied =
+            kind == RiskKind::ProtectionRemoved && entry.risk == RiskKind::ShootRemoved.code();
+        (entry.risk == kind.code() || is_implied)
             && entry.landscape.as_deref().is_none_or(|name| self.landscape == Some(name))
             && entry.until.is_none_or(|until| self.now.day() <= until.day())
             && entry
@@ -203,9 +206,10 @@ impl DeniedKind {
     /// Returns every value, in the order of the help text.
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let risks = RiskKind::ALL.iter().copied();
-        // Only `check` compares landscapes.
-        let risks =
-            risks.filter(|kind| !matches!(kind, RiskKind::NoArtifact | RiskKind::StageSkipped));
+        // Only `check` compares landscapes and lints.
+        let risks = risks.filter(|kind| {
+            !matches!(kind, RiskKind::NoArtifact | RiskKind::StageSkipped | RiskKind::NodesFail)
+        });
         let impacts = ImpactKind::ALL.into_iter().map(Self::Impact);
         impacts.chain(risks.map(Self::Risk)).chain([Self::Any])
     }

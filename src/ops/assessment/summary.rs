@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{
-    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, RecordedGap, RiskDecision,
-    ShootEdits, Slip, Timeline,
+    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, HazardTotals, RecordedGap,
+    RiskDecision, ShootEdits, Slip, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -51,6 +51,7 @@ pub(crate) struct Summary {
     pub blocked_shoots: usize,
     /// Whether a risk concerns Shoots that are not in the input.
     pub may_harm_others: bool,
+    pub hazards: HazardTotals,
     pub side_effect: Option<SideEffect>,
     pub slips: BTreeSet<Slip>,
     /// Whether the objects must be applied in a particular order.
@@ -154,6 +155,7 @@ impl Summary {
         self.shoots_at_risk += other.shoots_at_risk;
         self.blocked_shoots += other.blocked_shoots;
         self.may_harm_others |= other.may_harm_others;
+        self.hazards.merge(&other.hazards);
         self.side_effect = self.side_effect.into_iter().chain(other.side_effect).min();
         self.slips.extend(other.slips.iter().cloned());
         self.needs_order |= other.needs_order;
@@ -197,6 +199,7 @@ impl Summary {
             || !self.shoots.removed.is_empty()
             || self.nodes.is_disruptive()
             || self.timeline.is_disturbing()
+            || !self.hazards.0.is_empty()
             || self.side_effect.is_some()
             || !self.slips.is_empty()
     }

@@ -279,7 +279,9 @@ fn list_planned_events(shoot: &ShootPlan<'_>) -> Vec<(EventTime, EventKind, Node
         let time = match hibernation.kind {
             HibernationKind::Now => EventTime::Planned(NodeTiming::Immediate),
             HibernationKind::Scheduled { first, .. } => EventTime::Scheduled(first),
-            HibernationKind::LessOften | HibernationKind::Unscheduled => continue,
+            HibernationKind::Moved { .. }
+            | HibernationKind::LessOften
+            | HibernationKind::Unscheduled => continue,
         };
         events.push((time, EventKind::Hibernate, hibernation.nodes));
     }

@@ -93,7 +93,7 @@ impl LintComparison {
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
         let mut assessment = Assessment::new(comparison, sources, policy, ExitPolicy::Gate);
-        assessment.summary.nodes.add_hazards(&self.warnings);
+        assessment.add_harmful_settings(&self.warnings, sources);
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);
         assessment.add_findings(Category::Blocker, self.blockers);

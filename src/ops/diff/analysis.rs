@@ -26,6 +26,7 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::check::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
+use crate::ops::diff::hazards::add_hazards;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]
@@ -117,6 +118,7 @@ pub(super) fn analyze_pairs<'a>(
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
     nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
+    add_hazards(&planned, compared, &nodes, &rejected, &objects, &mut details);
     nodes.mark_explained(&mut objects, &mut details, after);
     recreated.add_edits(&mut objects, &mut details);
     added_profiles::list_extensions(&objects, &mut details, compared);

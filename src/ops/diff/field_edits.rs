@@ -13,6 +13,7 @@ use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::field_at;
 use crate::gardener::provider::shoots::FLOATING_POOL;
+use crate::ops::diff::field_classes::is_routine;
 use crate::ops::diff::{FieldEdit, ObjectDetails};
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
@@ -75,38 +76,8 @@ const SHOOT_FIELDS: FieldTable = FieldTable {
         "spec.provider.workers[].zones",
         "spec.region",
     ],
-    listed: &[
-        "metadata.labels",
-        "spec.accessRestrictions",
-        "spec.controlPlane.zones",
-        "spec.hibernation.schedules",
-        "spec.kubernetes.kubelet",
-        "spec.maintenance.timeWindow",
-        "spec.monitoring.alerting",
-        "spec.provider.type",
-        "spec.provider.workers[].annotations",
-        "spec.provider.workers[].caBundle",
-        "spec.provider.workers[].clusterAutoscaler",
-        "spec.provider.workers[].cri",
-        "spec.provider.workers[].dataVolumes",
-        "spec.provider.workers[].kubeletDataVolumeName",
-        "spec.provider.workers[].kubernetes",
-        "spec.provider.workers[].labels",
-        "spec.provider.workers[].machine.image",
-        "spec.provider.workers[].machineControllerManager",
-        "spec.provider.workers[].maxSurge",
-        "spec.provider.workers[].maxUnavailable",
-        "spec.provider.workers[].maximum",
-        "spec.provider.workers[].minimum",
-        "spec.provider.workers[].priority",
-        "spec.provider.workers[].providerConfig",
-        "spec.provider.workers[].sysctls",
-        "spec.provider.workers[].systemComponents",
-        "spec.provider.workers[].taints",
-        "spec.provider.workers[].updateStrategy",
-        "spec.provider.workers[].volume",
-        "spec.purpose",
-    ],
+    // `field_classes` decides on each of the other fields.
+    listed: &["metadata.labels", "spec.controlPlane.zones", "spec.hibernation.schedules"],
 };
 
 /// The parts of an object that its author sets.
@@ -148,6 +119,7 @@ pub(super) fn add_field_edits(
     (details.other_edits, details.unanalyzed) = fields.partition(|field| {
         !field.is_unknown_field
             && (finder.is_listed(&field.section)
+                || (profile.is_none() && is_routine(field))
                 || (loses_floating_pool && selects_floating_pools(field)))
     });
     let mut kinds = details.changes.iter().map(Change::kind);

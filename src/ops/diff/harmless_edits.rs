@@ -1,10 +1,9 @@
-//! Recognizes the edits that disturb no workload, in fields where that depends on the key or value.
+//! Recognizes the annotations and switches whose effect is harmless, or is shown in the node plan.
 
 use serde_json::Value;
 
 use crate::base::revisions::Revisions;
 use crate::ops::diff::FieldEdit;
-use crate::ops::diff::edited_value::is_within_any;
 
 /// The domains of the annotations that Gardener, its extensions or a deployer act on.
 const INTERPRETED_DOMAINS: [&str; 6] =
@@ -31,13 +30,6 @@ const KNOWN_OPERATIONS: [&str; 16] = [
     "rollout-workers",
 ];
 
-/// The fields that replace no node and restart no kubelet, in sections that are not analyzed otherwise.
-const HARMLESS_FIELDS: [&str; 3] = [
-    "spec.kubernetes.clusterAutoscaler.maxTotalUnreadyPercentage",
-    "spec.kubernetes.clusterAutoscaler.okTotalUnreadyCount",
-    "spec.provider.workersSettings.sysctls",
-];
-
 /// Whether the effect of an edit is known. `has_profile` says whether maintenance can be forecast.
 pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
     let Revisions { old, new } = &edit.values;
@@ -58,7 +50,7 @@ pub(super) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
             "spec.hibernation.enabled" => new.as_ref().is_none_or(Value::is_boolean),
             // Turning it off releases the edits that are waiting, which are unknown.
             "spec.maintenance.confineSpecUpdateRollout" => *old != Some(Value::Bool(true)),
-            path => is_within_any(path, &HARMLESS_FIELDS),
+            _ => false,
         },
     }
 }

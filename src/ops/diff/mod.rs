@@ -10,9 +10,11 @@ mod deletions;
 mod diagnostics;
 mod dry_run;
 mod edited_value;
+mod field_classes;
 mod field_edits;
 mod findings;
 mod harmless_edits;
+mod hazards;
 mod inherited;
 mod missing_profiles;
 mod missing_shoots;
@@ -51,6 +53,7 @@ pub(crate) use dry_run::{
     DryRunVerb, ServerDryRun, is_refutable,
 };
 pub(crate) use edited_value::FieldEdit;
+pub(crate) use hazards::{Harm, ShootHazards, read_purpose};
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,

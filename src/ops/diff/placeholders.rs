@@ -296,7 +296,7 @@ fn describe_values(values: &[&PlaceholderValue<'_>], owner: Option<&DecodedObjec
 }
 
 /// Turns `a[0].b` and `a[name].b` into `a.b`.
-fn remove_subscripts(path: &str) -> String {
+pub(super) fn remove_subscripts(path: &str) -> String {
     let parts = path.split('[');
     let parts = parts.map(|part| part.split_once(']').map_or(part, |(_, rest)| rest));
     parts.collect()

@@ -49,6 +49,11 @@ const CODES: &[CodeDescription] = &[
         "Rename or remove one of the definitions. Otherwise the last one to be applied overwrites the others.",
     ),
     row(
+        "check/hazard",
+        "An edit that the API server accepts can lock users out of a Shoot, or stop its workloads.",
+        "Check that the effect is intended. `check.protect` makes most hazards need approval.",
+    ),
+    row(
         "check/no-dry-run",
         "A dry run cannot confirm a changed object.",
         "The simulation decides. The message says why the object was not sent, or which other change it depends on.",

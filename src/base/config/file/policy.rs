@@ -30,7 +30,7 @@ pub struct CheckPolicy {
     pub forced_upgrade_days: u16,
     /// The Shoots, as patterns for `namespace/name`, in which replacing nodes fails the check.
     pub(crate) deny_node_replacement: Vec<glob::Pattern>,
-    /// The Shoots in which removals and hibernation fail the check.
+    /// The Shoots in which removals, hibernation and hazards fail the check.
     pub(crate) protect: ProtectedShoots,
     /// Intended risks.
     pub accept: Vec<AcceptedRisk>,

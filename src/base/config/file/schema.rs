@@ -139,15 +139,15 @@ enum ApplicationsSchema {
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
 struct PolicySchema {
-    /// The risks that fail the check. Default: all but `nodesReplaced`, `shootRemoved`, `poolRemoved`
-    /// and `shootHibernated`.
+    /// The risks that fail the check. Default: all but those that need `protect` or
+    /// `deny-node-replacement`.
     fail_on: Option<Vec<RiskSchema>>,
     /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
     forced_upgrade_days: Option<u16>,
     /// Whether every node replacement fails as the risk `nodesReplaced`, and every removal of a pool
     /// as `poolRemoved`. Default: false.
     deny_node_replacement: Option<ShootSelectionSchema>,
-    /// The Shoots in which `shootRemoved`, `poolRemoved` and `shootHibernated` fail. Default: none.
+    /// The Shoots in which removals, hibernation and hazards need approval. Default: none.
     protect: Option<ProtectedShootsSchema>,
     /// Intended risks.
     accept: Option<Vec<AcceptedRiskSchema>>,

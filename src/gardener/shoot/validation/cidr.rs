@@ -57,6 +57,35 @@ impl Cidr {
     }
 }
 
+/// The addresses of several ranges, as sorted intervals that do not touch each other.
+pub(crate) struct CidrSet(Vec<(bool, u128, u128)>);
+
+impl CidrSet {
+    pub(crate) fn contains(&self, range: Cidr) -> bool {
+        let start = (range.is_ipv4(), range.first);
+        let count = self.0.partition_point(|&(is_ipv4, first, _)| (is_ipv4, first) <= start);
+        self.0[..count]
+            .last()
+            .is_some_and(|&(is_ipv4, _, last)| is_ipv4 == range.is_ipv4() && range.last <= last)
+    }
+}
+
+impl FromIterator<Cidr> for CidrSet {
+    fn from_iter<I: IntoIterator<Item = Cidr>>(ranges: I) -> Self {
+        let mut intervals: Vec<_> =
+            ranges.into_iter().map(|range| (range.is_ipv4(), range.first, range.last)).collect();
+        intervals.sort_unstable();
+        intervals.dedup_by(|(is_ipv4, first, last), (was_ipv4, _, end)| {
+            let touches = is_ipv4 == was_ipv4 && *first <= end.saturating_add(1);
+            if touches {
+                *end = (*end).max(*last);
+            }
+            touches
+        });
+        Self(intervals)
+    }
+}
+
 impl fmt::Display for Cidr {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let address = self.ipv4().map_or(IpAddr::V6(Ipv6Addr::from_bits(self.first)), IpAddr::V4);

@@ -40,7 +40,7 @@ use std::collections::HashSet;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
-pub(crate) use cidr::Cidr;
+pub(crate) use cidr::{Cidr, CidrSet};
 pub(crate) use cleanup::plan_cleanup;
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub use context::{ShootRevision, ValidationRequest};

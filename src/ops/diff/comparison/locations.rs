@@ -92,6 +92,13 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
         locate_risks(risks, reach, map);
         locate_question(question, map);
     }
+    if let Some(hazards) = &mut details.hazards {
+        let harms = hazards.harms.iter_mut().map(|(_, place)| place);
+        let undetermined = hazards.undetermined.iter_mut().map(|(_, place)| place);
+        for place in harms.chain(undetermined).chain([&mut hazards.purpose_place]) {
+            *place = map.locate_edit(*place, &[], Reach::Entry);
+        }
+    }
     for field in details.unanalyzed.iter_mut().chain(&mut details.other_edits) {
         field.place = map.locate_edit(field.place, &[&field.path], Reach::Entry);
     }

@@ -11,7 +11,7 @@ use crate::base::source::Place;
 use crate::check::apply::Decisions;
 use crate::ops::diff::diagnostics::Diagnostics;
 use crate::ops::diff::edited_value::FieldEdit;
-use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion};
+use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHazards};
 
 /// The result of comparing two revisions.
 #[derive(Debug)]
@@ -45,6 +45,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub unanalyzed: Vec<FieldEdit>,
     /// The other edited fields that neither a change nor the node plan describes.
     pub other_edits: Vec<FieldEdit>,
+    /// Set for an accepted update of a Shoot.
+    pub hazards: Option<ShootHazards<'a>>,
     /// Whether the node plan has an entry for the modification of this object.
     pub affects_nodes: bool,
     /// The source line of the object's name, if that is in rendered text.

@@ -119,11 +119,14 @@ impl<'a> NodePlan<'a> {
 }
 
 impl ShootPlan<'_> {
-    /// Whether the plan shows the effect of the edit at `path`.
+    /// Whether the plan shows the whole effect of the edit at `path`. That a setting replaces nodes
+    /// does not tell whether the new ones work.
     fn explains(&self, path: &str) -> bool {
-        let mut causes = self.pools.iter().flat_map(|pool| &pool.causes);
         path == "spec.maintenance.confineSpecUpdateRollout" && !self.pools.is_empty()
-            || causes.any(|cause| is_within(path, &cause.field) || is_within(&cause.field, path))
+            || self.pools.iter().flat_map(|pool| &pool.causes).any(|cause| {
+                matches!(cause.kind, CauseKind::Operation(_) | CauseKind::SubnetPerZone)
+                    && (is_within(path, &cause.field) || is_within(&cause.field, path))
+            })
     }
 
     /// Whether the plan also shows the edit itself, so that listing it would repeat the plan.

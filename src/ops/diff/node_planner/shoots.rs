@@ -341,7 +341,9 @@ impl<'a> Candidate<'a> {
         // A manifest that omits the purpose keeps the stored one.
         let stored = self.old.map(|old| read(old.content).unwrap_or(SHOOT_PURPOSES[0]));
         let manifests = self.old_manifest.into_iter().chain([self.item]);
-        manifests.filter_map(read).chain(stored).collect()
+        // The stored Shoot shows what a placeholder stands for.
+        let known = manifests.filter_map(read).filter(|purpose| SHOOT_PURPOSES.contains(purpose));
+        known.chain(stored).collect()
     }
 }
 

@@ -3,11 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{NodePlan, PlannedHibernation, PlannedPool, ShootPlan};
-use crate::base::finding::Finding;
 use crate::base::model::cron::Recurrence;
-use crate::check::rules::shoot::hazards::find_hazard_kind;
 use crate::gardener::nodes::{HibernationKind, NodeAction, NodeRange, PoolRemoval, WakeUp};
-use crate::gardener::shoot::validation::HazardKind;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeTotals {
@@ -24,8 +21,6 @@ pub(crate) struct NodeTotals {
     pub hibernated: Vec<String>,
     /// The Shoots that get a schedule with additional downtime.
     pub scheduled: Vec<ScheduledShoot>,
-    /// The harmful settings that the change introduces, each with its Shoot as `namespace/name`.
-    pub hazards: BTreeSet<(HazardKind, String)>,
 }
 
 #[derive(Clone, Debug)]
@@ -62,16 +57,6 @@ impl NodeTotals {
             || !self.tainted.is_empty()
             || !self.hibernated.is_empty()
             || !self.scheduled.is_empty()
-            || !self.hazards.is_empty()
-    }
-
-    /// Records those of the new `warnings` that are about a harmful setting.
-    pub(crate) fn add_hazards(&mut self, warnings: &[Finding]) {
-        for warning in warnings {
-            if let Some(kind) = find_hazard_kind(warning.rule) {
-                self.hazards.insert((kind, warning.subject.qualified()));
-            }
-        }
     }
 
     pub(crate) fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {
@@ -83,7 +68,9 @@ impl NodeTotals {
                 recurrence,
                 wakes: planned.change.wake != WakeUp::Never,
             }),
-            HibernationKind::LessOften | HibernationKind::Unscheduled => {}
+            HibernationKind::Moved { .. }
+            | HibernationKind::LessOften
+            | HibernationKind::Unscheduled => {}
         }
     }
 
@@ -96,7 +83,6 @@ impl NodeTotals {
         self.tainted.extend(other.tainted.iter().cloned());
         self.hibernated.extend_from_slice(&other.hibernated);
         self.scheduled.extend_from_slice(&other.scheduled);
-        self.hazards.extend(other.hazards.iter().cloned());
     }
 }
 

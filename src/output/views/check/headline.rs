@@ -9,8 +9,8 @@ use crate::ops::assessment::{
     Category, FailureKind, FailureScope, Failures, Slip, Summary, Verdict,
 };
 use crate::output::views::diff::{
-    EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_release,
-    describe_unapplied_files, name_shoots,
+    EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
+    describe_hazards, describe_release, describe_unapplied_files, name_shoots,
 };
 
 /// The result of a check in one or more landscapes.
@@ -76,7 +76,7 @@ impl CheckOutcome<'_> {
         let line = PassingLine {
             summary: self.summary,
             entries: self.entries,
-            hazards: Vec::new(),
+            hazards: describe_hazards(self.summary),
             warnings,
             all_clear: (self.status() == ReportStatus::Passed).then(|| self.describe_all_clear()),
         };
@@ -225,6 +225,10 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         RiskKind::PoolRemoved => {
             format!("the change removes a pool of {shoots}, which needs approval")
         }
+        RiskKind::AccessRemoved
+        | RiskKind::NodesFail
+        | RiskKind::PoolOutage
+        | RiskKind::ProtectionRemoved => describe_harms(&scope.hazards).join("; "),
         RiskKind::ImageRollback => format!("{shoots} would be rolled back to an older image"),
         RiskKind::DeletionRejected => {
             format!("the API server would reject the deletion of {shoots}")

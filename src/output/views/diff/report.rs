@@ -8,8 +8,8 @@ use super::entry::EntrySubject;
 use super::matrix::ChangeMatrix;
 use super::{
     EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus, TimelineTable,
-    describe_entry, fields, merge_entries, messages, nodes, releases, risks, routine, stages,
-    summary,
+    describe_entry, fields, hazards, merge_entries, messages, nodes, releases, risks, routine,
+    stages, summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -264,6 +264,7 @@ impl<'a> ReportContext<'a> {
                     _ => entry,
                 }
             }
+            ItemContent::Hazard(ref hazard) => hazards::describe_hazard(self, item, hazard),
             ItemContent::NodeRisk(ref risk) => {
                 let entry = nodes::describe_risk(self, item.category, risk).entry;
                 match &risk.risk {
@@ -316,6 +317,7 @@ impl<'a> ReportContext<'a> {
             ),
             ItemContent::SkippedStage(stage, _) => stages::build_finding(item, stage),
             ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
+            ItemContent::Hazard(hazard) => hazards::build_finding(self, item, hazard),
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {
                 subject: Arc::new(question.subject.clone()),

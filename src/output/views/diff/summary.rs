@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::{describe_gaps, describe_maintenance, messages, nodes};
+use super::{describe_gaps, describe_hazards, describe_maintenance, messages, nodes};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
@@ -83,7 +83,8 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }
-    let label = if effects.is_empty() { "Accepted" } else { "Risky" };
+    let hazards = describe_hazards(summary);
+    let label = if effects.is_empty() && hazards.is_empty() { "Accepted" } else { "Risky" };
     let mut headline = format!("{label}: the API server would accept this change");
     if summary.needs_order {
         headline += " if you apply the objects in the order below";
@@ -91,6 +92,7 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     if !effects.is_empty() {
         headline += &format!(", but it {}", join_with_and(&effects));
     }
+    headline.extend(hazards.iter().map(|clause| format!("; {clause}")));
     headline.extend(describe_maintenance(&summary.timeline).map(|clause| format!("; {clause}")));
     let is_scheduled = |item: &&AssessedItem<'_>| matches!(&item.content, ItemContent::Risk(risk) if risk.is_scheduled());
     let scheduled = assessment.items.iter().filter(is_scheduled).count();
@@ -199,6 +201,7 @@ impl AffectedCounts {
         let changes = details.flat_map(|details| &details.changes);
         let at_risk = assessment.items.iter().flat_map(|item| match &item.content {
             ItemContent::Risk(risk) => risk.pools.as_slice(),
+            ItemContent::Hazard(hazard) => &hazard.pools,
             ItemContent::NodeRisk(risk) => &risk.pools,
             _ => &[],
         });

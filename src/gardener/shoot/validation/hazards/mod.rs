@@ -34,6 +34,7 @@ pub(crate) struct Hazard {
 const CHECKS: &[(HazardKind, ShootCheck)] = &[
     (FailingNodes, nodes::check_reservations),
     (FailingNodes, nodes::check_eviction_threshold),
+    (FailingNodes, nodes::check_creation_timeout),
     (FailingNodes, nodes::check_sysctls),
     (FailingNodes, nodes::check_image_gc),
     (FailingNodes, nodes::check_volume_throughput),

@@ -20,6 +20,12 @@ const PROTECTED_SYSCTLS: [(&str, i64); 6] = [
 /// Other names may be types that AWS has added since.
 const VOLUME_TYPES_WITHOUT_THROUGHPUT: [&str; 6] = ["gp2", "io1", "io2", "sc1", "st1", "standard"];
 
+const DEFAULT_RESERVED_MEMORY: &str = "1Gi";
+const DEFAULT_EVICTION_THRESHOLD: &str = "100Mi";
+
+/// One minute, in nanoseconds. Creating a machine, booting it and starting its kubelet takes longer.
+const SHORTEST_CREATION: i64 = 60_000_000_000;
+
 type CapacityOf = for<'m> fn(&'m MachineType<'_>) -> Option<&'m Quantity>;
 
 /// Admission compares the cluster's reservations only with pools that have a `kubernetes` section.
@@ -70,10 +76,15 @@ pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
     let Some(catalog) = context.profile else {
         return;
     };
-    let check_pool = |pool: ShootField<'_>, kubelet: ShootField<'_>| {
-        let threshold = kubelet.find("evictionHard.memoryAvailable")?.text();
-        let field = kubelet.find("kubeReserved.memory")?;
-        let reserved = field.read().quantity().value?;
+    let check_pool = |pool: ShootField<'_>, kubelet: ShootField<'_>, default: &str| {
+        let eviction = kubelet.find("evictionHard.memoryAvailable");
+        let reservation = kubelet.find("kubeReserved.memory");
+        let field = reservation.or(eviction)?;
+        let threshold = eviction.map_or(DEFAULT_EVICTION_THRESHOLD, |field| field.text());
+        let reserved = match reservation {
+            Some(written) => written.read().quantity().value?,
+            None => Quantity::parse(default).ok()?,
+        };
         let machine_type = pool.get("machine.type");
         let machine = catalog.find_machine(machine_type.text())?;
         let capacity = machine.machine_type.memory.value.as_ref()?;
@@ -86,10 +97,18 @@ pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
         if reserved >= *capacity || reserved.whole_units()?.saturating_add(withheld) < total {
             return None;
         }
+        let amounts = if reservation.is_some() {
+            format!("reserves {reserved} and `evictionHard.memoryAvailable` another {threshold}")
+        } else if reserved.sign() > 0 {
+            format!(
+                "withholds {threshold} and the default `kubeReserved.memory` another {reserved}"
+            )
+        } else {
+            format!("withholds {threshold}")
+        };
         let predicate = format!(
-            "reserves {reserved} and `evictionHard.memoryAvailable` another {threshold}, but \
-             machine type `{}` has only {capacity}, so the nodes of pool `{}` cannot run pods \
-             once this is applied",
+            "{amounts}, but machine type `{}` has only {capacity}, so the nodes of pool `{}` \
+             cannot run pods once this is applied",
             machine_type.text(),
             pool.get("name").text()
         );
@@ -103,9 +122,27 @@ pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
     for pool in context.new.workers.items() {
         context.collector.isolate(|| {
             if let Some(own) = pool.find("kubernetes.kubelet") {
-                check_pool(pool, own);
+                // Only the cluster's reservation is defaulted.
+                check_pool(pool, own, "0");
             } else if checks_shared && let Some(shared) = context.new.kubernetes.find("kubelet") {
-                checks_shared = check_pool(pool, shared).is_none();
+                checks_shared = check_pool(pool, shared, DEFAULT_RESERVED_MEMORY).is_none();
+            }
+        });
+    }
+}
+
+pub(super) fn check_creation_timeout(context: &ValidationContext<'_, '_>) {
+    for pool in context.new.workers.items() {
+        context.collector.isolate(|| {
+            if let Some(field) = pool.find("machineControllerManager.machineCreationTimeout")
+                && let Some(timeout) = field.read().duration().value
+                && (1..SHORTEST_CREATION).contains(&timeout.nanoseconds())
+            {
+                let predicate = format!(
+                    "is only {}, so each new machine is declared failed before it can join the cluster",
+                    field.text()
+                );
+                field.flag(OutOfRange, predicate).help("allow several minutes, such as `20m`");
             }
         });
     }

@@ -4,7 +4,6 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::model::cron::Recurrence;
 use crate::base::revisions::Revisions;
 use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
-use crate::gardener::shoot::validation::HazardKind;
 use crate::ops::diff::{
     DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
 };
@@ -15,9 +14,7 @@ const MAX_NAMED_SHOOTS: usize = 3;
 
 /// The clauses for the headline, such as `hibernates garden-shop/web`, most important first.
 pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
-    let hazards = HazardKind::ALL.into_iter();
-    let mut clauses: Vec<_> = hazards.filter_map(|kind| describe_hazard(totals, kind)).collect();
-    clauses.extend(describe_hibernations(totals));
+    let mut clauses = describe_hibernations(totals);
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     if !totals.tainted.is_empty() {
         let shoots = list_shoot_names(&Vec::from_iter(totals.tainted.iter().cloned()));
@@ -47,21 +44,6 @@ pub(crate) fn describe_node_counts(totals: &NodeTotals) -> Vec<String> {
         clauses.push(format!("may replace the nodes of {pools}"));
     }
     clauses
-}
-
-fn describe_hazard(totals: &NodeTotals, kind: HazardKind) -> Option<String> {
-    let mut hazards = totals.hazards.iter().filter(|(other, _)| *other == kind);
-    let (_, first) = hazards.next()?;
-    let shoots = match hazards.count() {
-        0 => first.clone(),
-        others => pluralize(others + 1, "Shoot"),
-    };
-    Some(match kind {
-        HazardKind::FailingNodes => format!("keeps nodes of {shoots} from starting"),
-        HazardKind::FailingReconciliation => format!("makes the reconciliation of {shoots} fail"),
-        HazardKind::UnusableRange => format!("leaves {shoots} with an unusable network range"),
-        HazardKind::SkippedRotation => format!("prevents the etcd key rotation of {shoots}"),
-    })
 }
 
 fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {

@@ -31,6 +31,9 @@ pub(super) fn describe_hibernation<'a>(
             let (recurrence, first) = (describe_recurrence(recurrence), first.unwrap_or_default());
             format!("hibernates {recurrence}: {removal}{first}")
         }
+        HibernationKind::Moved { minutes } => {
+            format!("the hibernation hours move by up to {}", pluralize(minutes, "minute"))
+        }
         HibernationKind::LessOften => {
             "the hibernation schedule changes, and adds no downtime".to_owned()
         }
@@ -43,7 +46,7 @@ pub(super) fn describe_hibernation<'a>(
         }
     };
     entry.location = context.location(Some(change.place));
-    if change.adds_downtime() {
+    if matches!(change.kind, HibernationKind::Now | HibernationKind::Scheduled { .. }) {
         entry.marker = EntryMarker::Removed;
     }
     entry.add_detail("wakes", describe_wake_up(change));

@@ -7,7 +7,7 @@ use super::{NodeEntry, describe_fleet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::join_with_and;
 use crate::base::source::Place;
-use crate::gardener::nodes::{DeletionObstacle, NodeRange};
+use crate::gardener::nodes::{DeletionObstacle, HibernationKind, NodeRange};
 use crate::ops::assessment::{AssessedNodeRisk, Category};
 use crate::ops::diff::{
     EndangeredShoot, NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan,
@@ -78,6 +78,13 @@ fn describe_effect<'a>(
     match &assessed.risk {
         NodeRisk::ProfileRollout(pools) => {
             describe_fleet(context, pools, pools[0].shoot.changed_profile)
+        }
+        NodeRisk::Hibernation(group)
+            if matches!(group[0].change.kind, HibernationKind::Moved { .. }) =>
+        {
+            let shoots: Vec<_> = group.iter().map(|planned| planned.shoot).collect();
+            let text = needs_approval(format!("hibernates {} at other hours", name_all(&shoots)));
+            summarize(shoots[0], group[0].change.place, "schedules", text)
         }
         NodeRisk::Hibernation(group) => {
             let mut totals = NodeTotals::default();

@@ -3,6 +3,8 @@
 //! A hunk has reached an object if reverting it changes that object. The renderers decide, so no
 //! knowledge of their precedence rules or template languages is needed.
 
+mod equivalence;
+
 use std::cell::OnceCell;
 use std::collections::HashSet;
 use std::ops::Range;
@@ -129,6 +131,7 @@ impl EditAnalysis<'_, '_> {
         self.remove_redundant(&mut edits.ineffective);
         edits.ineffective.retain(|edit| !self.is_harmless(edit));
         self.remove_refactorings(&mut edits);
+        edits.ineffective.retain(|edit| !self.is_equivalent(edit));
         for edit in edits.effective.iter().chain(&edits.required) {
             match self.inputs[edit.input].is_template {
                 true => edits.ineffective.extend(self.find_unused_branches(edit)),

@@ -1,0 +1,133 @@
+//! Describes hazards, for the first line and as entries.
+
+use std::collections::BTreeSet;
+
+use super::context::{ReportContext, object_finding};
+use super::risks::describe_acceptance;
+use super::{EntryMarker, ReportEntry, ReportFinding};
+use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
+use crate::gardener::shoot::validation::HazardKind;
+use crate::ops::assessment::{AssessedHazard, AssessedItem, HazardTotals, Summary};
+use crate::ops::diff::Harm;
+
+/// The number of hazards, Shoots or values that the first line names.
+const MAX_NAMED: usize = 3;
+
+/// Returns one clause for each hazard, most harmful first.
+pub(crate) fn describe_hazards(summary: &Summary) -> Vec<String> {
+    describe_harms(&summary.hazards)
+}
+
+pub(crate) fn describe_harms(totals: &HazardTotals) -> Vec<String> {
+    let mut clauses: Vec<_> = totals
+        .0
+        .iter()
+        .take(MAX_NAMED)
+        .map(|(harm, shoots)| describe_harm(harm, shoots, MAX_NAMED))
+        .collect();
+    if totals.0.len() > MAX_NAMED {
+        clauses.push(pluralize(totals.0.len() - MAX_NAMED, "more hazard"));
+    }
+    clauses
+}
+
+fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> String {
+    let shoots = join_with_and(&truncate_list(names, MAX_NAMED, ""));
+    let list = |values: &[String]| join_with_and(&truncate_list(values, max_values, ""));
+    let loses = if names.len() == 1 { "loses its" } else { "lose their" };
+    match harm {
+        Harm::RangesBlocked(ranges) => {
+            format!("the API server of {shoots} locks out clients in {}", list(ranges))
+        }
+        Harm::AccessRestricted(ranges) => {
+            format!("the API server of {shoots} locks out clients outside {}", list(ranges))
+        }
+        Harm::LoginRemoved => format!("{shoots} {loses} OIDC login"),
+        Harm::IssuersDropped(issuers) => {
+            format!("service account tokens from {} stop working in {shoots}", list(issuers))
+        }
+        Harm::PoolStops { pool, nodes, is_rolling } => {
+            let count =
+                if nodes.minimum == nodes.maximum { format!(" {nodes}") } else { String::new() };
+            let when = if *is_rolling { "" } else { " in the next rollout" };
+            format!("all{count} nodes of {shoots} (pool {pool}) may stop at once{when}")
+        }
+        Harm::Setting(HazardKind::FailingNodes) => format!("nodes of {shoots} cannot start"),
+        Harm::Setting(HazardKind::FailingReconciliation) => {
+            format!("every reconciliation of {shoots} fails")
+        }
+        Harm::Setting(HazardKind::UnusableRange) => {
+            format!("a network range of {shoots} is unusable")
+        }
+        Harm::Setting(HazardKind::SkippedRotation) => {
+            format!("the etcd encryption key of {shoots} is never rotated")
+        }
+        Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
+        Harm::AccessOpened => format!("the API server of {shoots} opens to every address"),
+        Harm::MonitoringRemoved => format!("{shoots} {loses} monitoring and logging"),
+    }
+}
+
+fn suggest_remedy(harm: &Harm) -> Option<&'static str> {
+    match harm {
+        Harm::IssuersDropped(_) => {
+            Some("keep an old issuer in `acceptedIssuers` until its tokens have expired")
+        }
+        Harm::PoolStops { .. } => {
+            Some("lower `maxUnavailable`, and set `maxSurge` to at least the number of zones")
+        }
+        Harm::MonitoringRemoved => Some("every purpose but `testing` keeps them"),
+        _ => None,
+    }
+}
+
+pub(super) fn describe_hazard(
+    context: ReportContext<'_>,
+    item: &AssessedItem<'_>,
+    hazard: &AssessedHazard<'_>,
+) -> ReportEntry {
+    let shoots = hazard.totals().0.into_values().flatten().collect();
+    let text = describe_harm(&hazard.harm, &shoots, usize::MAX);
+    let mut entry = ReportEntry {
+        location: context.location(Some(hazard.place)),
+        marker: EntryMarker::Warning,
+        ..ReportEntry::new(item.category, "", text)
+    };
+    if hazard.pools.len() > MAX_NAMED {
+        entry.add_affected(&hazard.pools, context.sources, context.expand);
+    }
+    entry.add_detail("help", suggest_remedy(&hazard.harm).map(str::to_owned));
+    if let Some((kind, decision)) = &hazard.risk {
+        entry.add_detail("risk", Some(kind.code().to_owned()));
+        entry.add_detail("accepted", describe_acceptance(context, *kind, decision));
+    }
+    entry.failing(item.fails)
+}
+
+pub(super) fn build_finding(
+    context: ReportContext<'_>,
+    item: &AssessedItem<'_>,
+    hazard: &AssessedHazard<'_>,
+) -> ReportFinding {
+    let message = describe_hazard(context, item, hazard).message();
+    let code = if hazard.risk.is_some() { "check/risk" } else { "check/hazard" };
+    let mut finding = object_finding(code, hazard.shoot, Some(hazard.place), message);
+    finding.anchor = build_anchor(&hazard.harm);
+    match hazard.risk {
+        Some((kind, _)) => ReportFinding::for_risk(item, kind, &hazard.pools, finding),
+        None => ReportFinding::new(item.category, item.fails, finding),
+    }
+}
+
+/// Identifies a hazard in fingerprints, which must not change when a message is reworded.
+fn build_anchor(harm: &Harm) -> String {
+    String::from(match harm {
+        Harm::RangesBlocked(_) | Harm::AccessRestricted(_) | Harm::AccessOpened => "acl",
+        Harm::LoginRemoved => "login",
+        Harm::IssuersDropped(_) => "issuers",
+        Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
+        Harm::Setting(_) => "setting",
+        Harm::ProtectionRemoved => "protection",
+        Harm::MonitoringRemoved => "monitoring",
+    })
+}
