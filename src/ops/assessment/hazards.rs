@@ -35,6 +35,8 @@ pub(crate) struct AssessedHazard<'a> {
     pub harm: Harm,
     /// `None` if it needs no approval.
     pub risk: Option<(RiskKind, RiskDecision<'a>)>,
+    /// The message of the lint warning that reports it.
+    pub reason: Option<String>,
     /// The first of the Shoots.
     pub shoot: &'a DecodedObject<'a>,
     /// The edit to that Shoot.
@@ -101,7 +103,8 @@ impl<'a> Assessment<'a> {
             let in_file = namesakes.iter().find(|shoot| shoot.item.file == warning.place.file);
             self.summary.hazards.add(&harm, name);
             if let Some(shoot) = in_file.or(namesakes.first()) {
-                assessed.push(self.assess_harm(*shoot, harm, warning.place));
+                let hazard = self.assess_harm(*shoot, harm, warning.place);
+                assessed.push(AssessedHazard { reason: Some(warning.message.clone()), ..hazard });
             }
         }
         // The warning is the entry of a hazard that needs no approval.
@@ -166,12 +169,13 @@ impl<'a> Assessment<'a> {
                 Protection::Unprotected => {}
             }
         }
-        AssessedHazard { harm, risk, shoot, place, pools }
+        AssessedHazard { harm, risk, reason: None, shoot, place, pools }
     }
 
     fn add_grouped(&mut self, hazards: Vec<AssessedHazard<'a>>) {
-        let keyed =
-            hazards.into_iter().map(|hazard| ((hazard.harm.clone(), hazard.risk.clone()), hazard));
+        let keyed = hazards.into_iter().map(|hazard| {
+            ((hazard.harm.clone(), hazard.risk.clone(), hazard.reason.clone()), hazard)
+        });
         for (_, mut group) in group_by_key(keyed) {
             let pools = unite_pools(group.iter().map(|hazard| hazard.pools.as_slice()));
             let hazard = AssessedHazard { pools, ..group.swap_remove(0) };

@@ -26,6 +26,8 @@ pub(super) enum Condition {
     Stays(&'static str),
     /// The number, which has this default, does not decrease.
     NotLowered(f64),
+    /// A limit is set to at least this number, and is neither lowered nor removed.
+    RaisedTo(f64),
     AtLeast(f64),
     Between(f64, f64),
     /// The new duration is within these bounds.
@@ -51,6 +53,9 @@ impl Condition {
                 .map(|text| text.map_or(Some(default), parse_number))
                 .transpose()
                 .is_some_and(|numbers| numbers.new >= numbers.old),
+            Self::RaisedTo(low) => {
+                Self::AtLeast(low).is_met(values) && Self::NotLowered(0.0).is_met(values)
+            }
             Self::AtLeast(low) => Self::Between(low, f64::MAX).is_met(values),
             Self::Between(low, high) => new.is_none_or(|text| {
                 parse_number(text).is_some_and(|number| (low..=high).contains(&number))

@@ -6,7 +6,7 @@
 use super::FieldClass::{self, Examined, Harmless, HarmlessIf, Review};
 use super::conditions::Condition::{
     AtLeast, Becomes, Between, Extended, Kept, Lasts, NotDisabled, NotLowered, QuantityBetween,
-    Stays, WithholdsAtMost,
+    RaisedTo, Stays, WithholdsAtMost,
 };
 
 /// A class, and the paths of its fields within a section.
@@ -125,13 +125,13 @@ const MACHINE_CONTROLLER: &[Row] = &[
 
 #[rustfmt::skip]
 const SYSCTLS: &[Row] = &[
-    (HarmlessIf(AtLeast(65_530.0)), &[
+    (HarmlessIf(RaisedTo(65_530.0)), &[
         "fs.aio-max-nr", "fs.inotify.max_user_watches", "vm.max_map_count",
     ]),
-    (HarmlessIf(AtLeast(212_992.0)), &[
+    (HarmlessIf(RaisedTo(212_992.0)), &[
         "fs.file-max", "net.core.rmem_max", "net.core.wmem_max", "net.netfilter.nf_conntrack_max",
     ]),
-    (HarmlessIf(AtLeast(1024.0)), &[
+    (HarmlessIf(RaisedTo(1024.0)), &[
         "fs.inotify.max_user_instances", "net.core.netdev_max_backlog", "net.core.somaxconn",
         "net.ipv4.tcp_max_syn_backlog",
     ]),

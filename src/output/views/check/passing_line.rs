@@ -34,7 +34,13 @@ impl PassingLine<'_> {
         let mut reviews = describe_neighbors(&summary.shoots.neighbors);
         reviews.extend(describe_shoots(&summary.shoots.for_review));
         let mut clauses = [self.hazards.as_slice(), &self.warnings, &reviews].concat();
-        clauses.extend(self.describe_consequences());
+        let consequences = self.describe_consequences();
+        // An edit that also drains nodes is named once.
+        clauses.retain(|clause| {
+            let continued = format!("{clause}, ");
+            !consequences.iter().any(|other| other.starts_with(&continued))
+        });
+        clauses.extend(consequences);
         if clauses.is_empty() {
             clauses = self.describe_routine_edits();
         }

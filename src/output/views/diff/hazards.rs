@@ -96,6 +96,7 @@ pub(super) fn describe_hazard(
     if hazard.pools.len() > MAX_NAMED {
         entry.add_affected(&hazard.pools, context.sources, context.expand);
     }
+    entry.add_detail("reason", hazard.reason.clone());
     entry.add_detail("help", suggest_remedy(&hazard.harm).map(str::to_owned));
     if let Some((kind, decision)) = &hazard.risk {
         entry.add_detail("risk", Some(kind.code().to_owned()));
