@@ -16,6 +16,7 @@ mod object;
 pub(crate) mod patch;
 mod remove;
 mod restructure;
+mod restyle;
 mod scalar;
 mod secret_lines;
 mod transfer;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
+use super::new_flavors::{FlavorKey, NewFlavors, has_flavors};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
@@ -10,6 +11,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeValue;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use crate::gardener::matching::Matcher;
 
 const MAX_LISTED: usize = 5;
 
@@ -88,6 +90,18 @@ impl<'a> ArtifactTarget<'a> {
     }
 }
 
+/// Returns the capabilities of the flavor that a reference belongs to.
+pub(super) fn read_flavor_key(
+    item: &DecodedObject<'_>,
+    slot: &ImageReferenceField<'_>,
+) -> FlavorKey {
+    ArtifactTarget::new(item, std::slice::from_ref(slot))
+        .capabilities
+        .into_iter()
+        .map(|(name, values)| (name.to_owned(), values.into_iter().map(str::to_owned).collect()))
+        .collect()
+}
+
 struct ArtifactMatcher<'a> {
     table: &'a ArtifactTable,
     targets: Vec<ArtifactTarget<'a>>,
@@ -97,6 +111,9 @@ struct ArtifactMatcher<'a> {
     /// The provider's reference fields, such as `ami`.
     fields: Vec<&'a str>,
     values: HashMap<FieldPath, String>,
+    /// The architectures that a new flavor can have. Empty in the legacy format.
+    architectures: Vec<&'a str>,
+    new_flavors: NewFlavors,
 }
 
 /// The result of matching a table with a version.
@@ -104,6 +121,7 @@ struct ArtifactMatcher<'a> {
 pub(super) struct MatchedArtifacts {
     /// The new value of each slot.
     pub values: HashMap<FieldPath, String>,
+    pub new_flavors: NewFlavors,
     pub errors: Vec<ArtifactError>,
     /// The columns and rows that were ignored.
     pub notes: Vec<String>,
@@ -128,15 +146,74 @@ impl ArtifactMatcher<'_> {
         })
     }
 
-    /// Returns a row's architecture if it is valid, but no flavor of the copied version has it.
+    /// Returns a row's architecture if it is valid, but neither a copied nor a new flavor can have it.
     fn unused_architecture<'r>(&self, row: &'r ArtifactRow) -> Option<&'r str> {
         row.get(ARCHITECTURE).filter(|architecture| {
             let requested = vec![(ARCHITECTURE, vec![*architecture])];
             let is_supported =
                 |target: &ArtifactTarget<'_>| target.supports(&requested, &self.defined);
             contains_ignoring_case(&ARCHITECTURES, architecture)
+                && !contains_ignoring_case(&self.architectures, architecture)
                 && !self.targets.iter().any(is_supported)
         })
+    }
+
+    /// Records a row that no flavor of the copied version supports.
+    fn add_flavor(
+        &mut self,
+        row: &ArtifactRow,
+        requested: &CapabilityValues<'_>,
+    ) -> Result<(), ArtifactError> {
+        let table = self.table;
+        let error = |message: String| table.error(Some(row.line), message);
+        let key = describe_target(row.get("region"), requested);
+        let unknown = || error(format!("unknown row: the copied version has no entry for {key}"));
+        let mut flavor = FlavorKey::new();
+        for (name, defined) in &self.defined {
+            let values = find_values(requested, name).unwrap_or_default();
+            // An omitted capability would claim every value.
+            if values.is_empty()
+                && defined.len() > 1
+                && self
+                    .targets
+                    .iter()
+                    .all(|target| find_values(&target.capabilities, name).is_some())
+            {
+                return Err(error(format!("missing `{name}` for the new flavor in {key}")));
+            }
+            for value in values {
+                let value = defined
+                    .iter()
+                    .find(|known| known.eq_ignore_ascii_case(value))
+                    .ok_or_else(|| {
+                        error(format!(
+                            "unknown row: `machineCapabilities` does not define {name}={value}"
+                        ))
+                    })?;
+                flavor.entry((*name).to_owned()).or_default().insert((*value).to_owned());
+            }
+        }
+        let siblings =
+            self.regions.get(&row.get("region").map(str::to_lowercase)).ok_or_else(unknown)?;
+        let region = self.targets[siblings[0]].slots[0].region;
+        let fields: BTreeSet<&str> = siblings
+            .iter()
+            .flat_map(|index| self.targets[*index].slots)
+            .map(|slot| slot.field)
+            .collect();
+        if fields.iter().all(|field| row.get(field).is_none()) {
+            return Err(error(format!("missing image reference for {key}")));
+        }
+        for field in &self.fields {
+            let Some(value) = row.get(field) else { continue };
+            if !fields.contains(field) {
+                return Err(error(format!("the copied version has no `{field}` for {key}")));
+            }
+            if !self.new_flavors.insert(&flavor, region, field, value) {
+                return Err(error(format!("duplicate row for {key}")));
+            }
+        }
+        Ok(())
     }
 
     fn assign(&mut self, row: &ArtifactRow) -> Result<(), ArtifactError> {
@@ -151,6 +228,11 @@ impl ArtifactMatcher<'_> {
             .collect();
         let region = row.get("region");
         let key = describe_target(region, &requested);
+        if !self.architectures.is_empty()
+            && !self.targets.iter().any(|target| target.supports(&requested, &self.defined))
+        {
+            return self.add_flavor(row, &requested);
+        }
         let mut candidates =
             self.regions.get(&region.map(str::to_lowercase)).cloned().unwrap_or_default();
         candidates.retain(|index| self.targets[*index].supports(&requested, &self.defined));
@@ -225,6 +307,11 @@ pub(super) fn match_artifacts(
         defined,
         fields: Vec::new(),
         values: HashMap::new(),
+        architectures: effective
+            .filter(|_| has_flavors(slots))
+            .map(list_architectures)
+            .unwrap_or_default(),
+        new_flavors: NewFlavors::default(),
     };
     for group in slots.chunk_by(|left, right| left.path.parent() == right.path.parent()) {
         matcher
@@ -274,5 +361,16 @@ pub(super) fn match_artifacts(
         }
     }
     matched.values = matcher.values;
+    matched.new_flavors = matcher.new_flavors;
     matched
+}
+
+/// Returns the architectures of a profile's machine types.
+fn list_architectures<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
+    let names: BTreeSet<_> = Matcher::new(profile)
+        .machines()
+        .iter()
+        .filter_map(|machine| machine.architecture)
+        .collect();
+    Vec::from_iter(names)
 }

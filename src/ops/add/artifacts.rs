@@ -50,6 +50,7 @@ pub(super) fn list_blank_references(
     new_slots
         .into_iter()
         .zip(old_slots)
+        .filter(|(slot, _)| slot.value.is_empty())
         .map(|(slot, before)| BlankReference {
             place: Place { file: new.file, span: new.document.tree.span(slot.node) },
             path: slot.path.to_string(),

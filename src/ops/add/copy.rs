@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use serde_json::json;
 
 use super::deprecation::Deprecations;
+use super::new_flavors::NewFlavors;
 use super::selection::is_unreleased_line;
 use super::{AddRequest, LifecycleChange};
 use crate::analysis::landscape::DecodedObject;
@@ -34,6 +35,7 @@ pub(super) struct VersionCopier<'a> {
     pub classification: Classification,
     pub lifecycle_changes: Vec<LifecycleChange>,
     pub deprecations: Deprecations,
+    new_flavors: Option<&'a NewFlavors>,
     now: Time,
 }
 
@@ -64,11 +66,16 @@ impl<'a> VersionCopier<'a> {
             classification,
             lifecycle_changes: Vec::new(),
             deprecations,
+            new_flavors: None,
             now,
         };
         copier.lifecycle_changes =
             template.map_or_else(Vec::new, |template| copier.list_lifecycle_changes(template));
         copier
+    }
+
+    pub(crate) fn with_flavors(self, flavors: &'a NewFlavors) -> Self {
+        Self { new_flavors: (!flavors.is_empty()).then_some(flavors), ..self }
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
@@ -155,6 +162,9 @@ impl<'a> VersionCopier<'a> {
             };
             scratch.set(path, node, change.field, value, ("version", false))?;
         }
+        if let Some(flavors) = self.new_flavors {
+            flavors.add_to_spec(scratch.expected_at(path)?);
+        }
         self.finish_copy(scratch, path, item)
     }
 
@@ -169,6 +179,9 @@ impl<'a> VersionCopier<'a> {
         let version = layout.tree.get(item, "version")?.value;
         let name = self.request.entry.name;
         scratch.set_string(&path.clone().field("version"), version, name)?;
+        if self.new_flavors.is_some() {
+            scratch.rewrite_item(path, item)?;
+        }
         let expected = scratch.expected_at(path)?;
         Some(ItemCopy { item, expected: expected.clone(), edits: scratch.edits })
     }
@@ -211,6 +224,9 @@ impl<'a> VersionCopier<'a> {
             if let Some(value) = references.get(&slot.path) {
                 scratch.set_string(&slot.path, slot.node, value)?;
             }
+        }
+        if let Some(flavors) = self.new_flavors {
+            flavors.add_to_provider_config(scratch.expected_at(path)?);
         }
         self.finish_copy(scratch, path, listed.node)
     }

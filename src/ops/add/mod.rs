@@ -6,6 +6,8 @@ mod artifacts;
 mod copy;
 mod deprecation;
 mod flavors;
+mod new_flavors;
+mod previous_stage;
 mod promotion;
 mod selection;
 
@@ -14,6 +16,7 @@ use std::fmt;
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
 pub use artifacts::BlankReference;
 pub use flavors::FlavorGroup;
+pub(crate) use previous_stage::PreviousStage;
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
@@ -122,6 +125,8 @@ pub fn add<T>(
 #[derive(Clone, Copy, Default)]
 pub(crate) struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
+    /// The source of the image references if there are no `artifacts`.
+    pub previous_stage: Option<PreviousStage<'a>>,
     /// Whether a version that is already listed is made `supported`.
     pub promotes: bool,
     /// Whether the options may be meant for another profile.
@@ -150,6 +155,10 @@ pub(crate) struct RelatedChanges {
     /// Whether the new version is a preview by default, and therefore supersedes no other.
     pub stays_in_preview: bool,
     pub filled_references: usize,
+    /// The landscape that they were copied from.
+    pub source_landscape: Option<String>,
+    /// The flavors that the copied version lacks.
+    pub new_flavors: Vec<String>,
     /// What was ignored in the artifact table.
     pub artifact_notes: Vec<String>,
     /// The deprecated versions, each with its new expiration date, if it gets one.
@@ -244,7 +253,10 @@ fn copy_version<'a, T>(
     let (spec, extension) = check_profile(item, snapshot, entry)?;
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
-    let matched = new_references(options.artifacts, item, &slots, snapshot)?;
+    let mut matched = new_references(options.artifacts, item, &slots, snapshot)?;
+    if let Some(stage) = options.previous_stage {
+        stage.fill_in(item, &snapshot.input.all(), fields, request, &mut matched);
+    }
     let copier_for = |classification: Option<Classification>, deprecate: bool| {
         let request = AddRequest { classification, ..request };
         // A patch of an unreleased minor does not replace the released versions.
@@ -254,6 +266,7 @@ fn copy_version<'a, T>(
             false => Deprecations::default(),
         };
         VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
+            .with_flavors(&matched.new_flavors)
     };
     let deprecate = options.deprecate_previous;
     let copier = copier_for(request.classification, deprecate);
@@ -293,7 +306,9 @@ fn copy_version<'a, T>(
         action: VersionAction::Add,
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
-        filled_references: known_references.len(),
+        filled_references: known_references.len() + matched.new_flavors.count_references(),
+        source_landscape: options.previous_stage.map(|stage| stage.name.to_owned()),
+        new_flavors: matched.new_flavors.describe(),
         artifact_notes: matched.notes,
         deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,

@@ -14,6 +14,7 @@ mod stages;
 mod steps;
 mod suggest;
 mod types;
+mod unrestricted;
 mod verification;
 
 use std::collections::BTreeSet;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::suggest::VersionMerge;
+use super::unrestricted::describe_unrestricted_versions;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
@@ -245,6 +246,7 @@ pub(super) fn verify_migration(
         advice: collect_advice(&update, document),
         size: (old_item.size(), new_item.size()),
     };
+    result.advice.extend(describe_unrestricted_versions(new_profile));
     compare_artifacts((old_profile, new_profile), verification.united, &mut result)?;
     Some(result)
 }

@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::{Region, Zone};
 use crate::gardener::matching::{Matcher, count_occurrence};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
+use crate::ops::table::kubernetes_versions::list_kubernetes_versions;
 use crate::ops::table::{
     CellValue, EmptyTable, MachineTypeDetails, ProfileTable, TableColumn, TableFilters, TableKind,
     TableOptions, TableRow, empty_table, merge_rows,
@@ -34,6 +35,7 @@ pub(super) fn build_machine_type_table<'t>(
     let regions: Vec<_> = matcher.profile().regions.iter().collect();
     let details = machines.iter().map(|machine| MachineTypeDetails::new(machine, &regions));
     table.machine_types = details.collect();
+    table.kubernetes_versions = list_kubernetes_versions(matcher.profile(), options.now);
     Ok(table)
 }
 

@@ -8,6 +8,7 @@ mod distinctions;
 mod filter;
 mod grouping;
 mod images;
+mod kubernetes_versions;
 mod machine_types;
 mod regions;
 
@@ -24,6 +25,7 @@ use crate::gardener::matching::{Matcher, NamePattern};
 
 pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;
 pub use regions::{
     ArtifactAvailability, RegionRowDetails, RegionalArtifact, build_region_table as regions,
@@ -100,6 +102,8 @@ pub struct ProfileTable<'t> {
     pub(crate) distinctions: Distinctions<'t>,
     /// The machine types in profile order. Used only by [`TableKind::MachineTypes`].
     pub(crate) machine_types: Vec<MachineTypeDetails<'t>>,
+    /// Used only by [`TableKind::MachineTypes`].
+    pub(crate) kubernetes_versions: Vec<KubernetesVersionDetails<'t>>,
     /// The cells, indexed by row key and column key.
     pub(crate) cells: Vec<CellValue<'t>>,
     /// The number of column keys.
@@ -295,6 +299,7 @@ fn empty_table<'t>(
         flavors: Vec::new(),
         distinctions: Distinctions::default(),
         machine_types: Vec::new(),
+        kubernetes_versions: Vec::new(),
         cells: Vec::new(),
         column_keys: 0,
     }

@@ -217,8 +217,12 @@ impl<'a> AddReport<'a> {
         }];
         if self.filled_artifacts > 0 {
             let references = pluralize(self.filled_artifacts, "image reference");
-            lines.push(format!("set {references}"));
+            lines.push(match &related.source_landscape {
+                Some(name) => format!("copied {references} from landscape `{name}`"),
+                None => format!("set {references}"),
+            });
         }
+        lines.extend(related.new_flavors.iter().map(|flavor| format!("added the flavor {flavor}")));
         lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
     }
@@ -332,7 +336,14 @@ impl<'a> AddReport<'a> {
         }
         if self.filled_artifacts > 0 {
             let references = pluralize(self.filled_artifacts, "image reference");
-            text.push_str(&format!(" It has {references} from --artifacts."));
+            let source = related
+                .source_landscape
+                .as_ref()
+                .map_or_else(|| "--artifacts".to_owned(), |name| format!("landscape `{name}`"));
+            text.push_str(&format!(" It has {references} from {source}."));
+            for flavor in &related.new_flavors {
+                text.push_str(&format!(" The flavor {flavor} is new."));
+            }
         } else if kind == EntryKind::ImageVersion
             && related.action == VersionAction::Add
             && self.artifacts.is_empty()

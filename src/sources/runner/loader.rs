@@ -220,7 +220,10 @@ impl<'a> Loader<'a> {
     }
 
     /// Renders the landscapes that the request refers to, if any.
-    fn read_landscapes(&self, io: &mut Io<'_>) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+    pub(crate) fn read_landscapes(
+        &self,
+        io: &mut Io<'_>,
+    ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
         let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
         let (mut paths, mut with) = (self.paths.clone(), self.with.clone());
         let selection = if self.request.profiles_are_context {

@@ -1,7 +1,7 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::base::model::version::Version;
-use crate::check::rules::provider::entry_path;
+use crate::check::rules::provider::{entry_path, named_capabilities};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::provider::config::{ImageReference, ProviderVersion};
 use crate::gardener::provider::lookup::references::list_global_references;
@@ -11,8 +11,7 @@ rule!(
     Design,
     Warning,
     Provided(check),
-    "The name of a provider image states a different version, although similar names state their \
-     own."
+    "The name of a provider image contradicts its version or its flavor."
 );
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
@@ -32,6 +31,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if view.provided.provider.name == "local" {
         return;
     }
+    named_capabilities::report_contradictions(view, reporter);
     let mut suspects = Vec::new();
     for (position, image, entry) in view.entries() {
         for (reference, version) in list_names(entry) {

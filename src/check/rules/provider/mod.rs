@@ -22,6 +22,7 @@ pub(crate) mod misnamed_artifact;
 pub(super) mod missing_artifact;
 mod missing_config;
 pub(super) mod missing_region;
+mod named_capabilities;
 mod names;
 mod networking_never_accelerated;
 pub mod no_artifact;

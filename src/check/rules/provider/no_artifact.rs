@@ -70,6 +70,30 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
+/// Whether this rule reports a version for a class of machine types in all of `regions`.
+pub(super) fn is_reported<'a>(
+    view: &ProviderConfigView<'a>,
+    version: &IndexedImageVersion<'_, 'a>,
+    class: usize,
+    regions: &[&str],
+) -> bool {
+    if !view.settings.choice.shows(RULE.name, view.item.file)
+        || version.version.at().is_elsewhere()
+        || !version.version.expirable.classification_at(view.settings.now).is_active()
+    {
+        return false;
+    }
+    let catalog = view.artifacts.catalog(view.whole);
+    let failures = LookupChecker::new(view, &catalog).find_failures(version).unwrap_or_default();
+    let reported: HashSet<&str> = failures
+        .into_iter()
+        .filter(|(_, classes)| classes.contains(&class))
+        .flat_map(|((regions, _), _)| regions)
+        .collect();
+    !reported.is_empty()
+        && (!catalog.is_regional() || regions.iter().all(|region| reported.contains(region)))
+}
+
 /// The provider images that the webhook itself reports as missing.
 fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'a str)> {
     let mut rejected = BTreeSet::new();

@@ -7,6 +7,7 @@ use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 use crate::gardener::provider::lookup::NoArtifact;
 
 use super::names::describe_names;
+use super::no_artifact;
 
 rule!(
     "provider/no-bastion-artifact",
@@ -58,6 +59,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             error,
             NoArtifact::Elsewhere | NoArtifact::Ambiguous(_) | NoArtifact::NoArchitecture(_)
         ) {
+            continue;
+        }
+        if text == written
+            && no_artifact::is_reported(view, version, machine.class, &result.regions)
+        {
             continue;
         }
         let place = if catalog.is_regional() {

@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::finding::Severity;
 use crate::base::sort::StableSort as _;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages};
-use crate::gardener::matching::IndexedMachineType;
+use crate::gardener::matching::{IndexedMachineType, ValuesOrigin};
 
 use super::classes::ProfileClasses;
 use super::names;
@@ -17,6 +17,9 @@ rule!(
     Effective(check),
     "A flavor is never selected for any machine type."
 );
+
+const REMOVE_OR_RESTRICT: &str = "remove the unused flavor and its `providerConfig` entry. To use \
+    this flavor instead, restrict the preferred flavor so that it matches fewer machine types";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::without_workers(view) else {
@@ -172,12 +175,11 @@ fn report_never_preferred(
         messages::artifacts::NEVER_PREFERRED,
         names::format_flavor(winner),
     );
+    let help = suggest_omitted_value(classes, first, deciding.map(|bit| bit.capability))
+        .unwrap_or_else(|| REMOVE_OR_RESTRICT.to_owned());
     let mut report = names::report_flavor(version, flavor, message)
         .also(names::flavor_span(version, winner), "this flavor is preferred")
-        .help(
-            "remove the unused flavor and its `providerConfig` entry. To use this flavor instead, \
-             restrict the preferred flavor so that it matches fewer machine types",
-        );
+        .help(help);
     let compatible = version.flavors.get(flavor).and_then(|row| {
         classes.machines().iter().find(|machine| classes.is_compatible(machine.first, row))
     });
@@ -191,4 +193,31 @@ fn report_never_preferred(
         report = report.also(definition.values_at, "the order of preference is defined here");
     }
     report
+}
+
+/// Returns the advice for a preferred flavor that omits a capability that the unused one restricts.
+fn suggest_omitted_value(
+    classes: &ProfileClasses<'_>,
+    unused: UnselectedFlavor<'_>,
+    deciding: Option<&str>,
+) -> Option<String> {
+    let winner = unused.winner?;
+    let flavors = &unused.version.version.capability_flavors;
+    let preferred = &flavors.get(winner)?.capabilities;
+    let own = &flavors.get(unused.flavor)?.capabilities;
+    deciding.into_iter().chain(own.iter().map(|capability| *capability.name)).find_map(|name| {
+        let mut claimed = classes.matcher.flavor_values(preferred, name);
+        let stated = classes.matcher.flavor_values(own, name).values;
+        claimed.values.retain(|value| !stated.contains(value));
+        (claimed.origin == ValuesOrigin::Defaulted && !claimed.values.is_empty()).then(|| {
+            format!(
+                "set {} in {} to what its image supports, such as {}. That flavor omits the \
+                 capability, so it claims every value. Remove the unused flavor only if the \
+                 preferred image supports all of them",
+                messages::quoted(name),
+                names::format_flavor(winner),
+                messages::quoted(claimed.values[0])
+            )
+        })
+    })
 }

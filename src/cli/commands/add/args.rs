@@ -12,7 +12,8 @@ use crate::sources::values::{self, TimeArg};
 ///
 /// Uses an existing version as a template. The new version gets the same flavors, architectures and
 /// regions, and its own `providerConfig` entry. The expiration date and image references such as
-/// AMIs are not copied; pass the references with `--artifacts`, or fill them in afterwards.
+/// AMIs are not copied; pass the references with `--artifacts`, or fill them in afterwards. With
+/// `check.promotion-order`, they are copied from the previous landscape if it has the version.
 ///
 /// With `--classification supported`, a version that is already listed as a preview is promoted.
 ///
@@ -40,7 +41,8 @@ pub(in crate::cli) struct AddArgs {
     ///
     /// The file needs one row for each combination of region and flavor. Use a `region` column, one
     /// column per capability, and a column for the image reference, such as `ami`. Other columns,
-    /// and regions that the profile does not offer, are ignored.
+    /// and regions that the profile does not offer, are ignored. Rows with other capability values
+    /// than those of the copied version add a flavor.
     #[arg(long, value_name = "FILE")]
     pub artifacts: Option<PathBuf>,
     /// Deprecate the previous version in the same edit.

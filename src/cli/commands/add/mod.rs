@@ -1,9 +1,11 @@
 //! `cpcap add`: adds or promotes a version in one or all profiles.
 
 pub(in crate::cli) mod args;
+mod previous_stage;
 
 use std::path::{Path, PathBuf};
 
+use crate::analysis::landscape::{Landscape, parse_files};
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::lifecycle::Classification;
@@ -15,8 +17,8 @@ use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::add::{
-    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, RelatedChanges,
-    add_version,
+    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, PreviousStage,
+    RelatedChanges, add_version,
 };
 use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
 use crate::output::json;
@@ -65,7 +67,20 @@ fn add_to_landscape(
     let is_incomplete = check_before_editing(AnalysisCommand::Add, loaded, io);
     let artifacts =
         args.artifacts.as_deref().map(|path| read_artifacts(path, args, io)).transpose()?;
+    let stage = if args.what == AddWhat::Image && artifacts.is_none() {
+        previous_stage::read_previous_stage(&args.inputs.input, loaded, io)
+    } else {
+        None
+    };
+    let stage_files = stage
+        .as_ref()
+        .map(|stage| parse_files(&stage.sources, &stage.manifests))
+        .unwrap_or_default();
+    let stage_objects = Landscape::new(&stage_files);
     let options = AddOptions {
+        previous_stage: stage
+            .as_ref()
+            .map(|stage| PreviousStage { name: &stage.name, items: &stage_objects.items }),
         artifacts: artifacts.as_ref(),
         promotes: args.promotes(),
         is_one_of_several: args.all_profiles,

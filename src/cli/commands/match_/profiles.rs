@@ -123,9 +123,11 @@ pub(super) fn narrow_by_query<'a>(
     io: &mut Io<'_>,
 ) -> CliResult<Vec<EffectiveProfile<'a>>> {
     let (query, total) = (args.query(), profiles.len());
-    let (matching, others): (Vec<_>, Vec<_>) = profiles
-        .into_iter()
-        .partition(|profile| query.look_up(&Matcher::new(&profile.profile)).missing.is_empty());
+    let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
+        let regions = profile.regions();
+        args.regions.iter().all(|region| regions.contains(&region.as_str()))
+            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty()
+    });
     if matching.len() > 1 {
         let candidate = |profile: &EffectiveProfile<'_>| {
             format!("{} ({})", profile.name().qualified(), profile.item.source.name())

@@ -68,6 +68,9 @@ pub(in crate::cli) struct RetireArgs {
     /// the annotation `gardener.cloud/created-by`. CSV is always ordered by project.
     #[arg(long, value_enum, value_name = "KEY", conflicts_with_all = ["write", "diff"], help_heading = "Output")]
     pub group_by: Option<GroupBy>,
+    /// List every Shoot, and print each plan separately.
+    #[arg(long, conflicts_with_all = ["write", "diff"], help_heading = "Output")]
+    pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 }

@@ -20,7 +20,7 @@ use crate::ops::retire::{
     plan_retirement,
 };
 use crate::output::views::diff::EditEffects;
-use crate::output::views::retire::{Notifications, RetireReport};
+use crate::output::views::retire::{Notifications, PlanGroups, RetireReport};
 use crate::output::{Document, json};
 use crate::sources::landscapes::find_unevaluated_mentions;
 use crate::sources::runner::{InputRequest, LoadedInputs};
@@ -85,6 +85,7 @@ fn retire_in_landscape(
         loaded,
         edits,
         notifications: Notifications::default(),
+        plans: PlanGroups::new(args.group_by.is_none(), args.expand),
         is_complete,
         fails: false,
     };
@@ -95,6 +96,9 @@ fn retire_in_landscape(
         run.retire_from_profile(request, target.as_ref(), io)?;
     }
     let edits = run.edits;
+    for document in run.plans.into_documents() {
+        edits.reports.push(render_document(args, document, io));
+    }
     match args.format {
         RetireFormat::Json if targets.iter().any(Option::is_some) => edits.combine_json_reports(),
         RetireFormat::Csv => edits.reports = vec![run.notifications.csv()],
@@ -121,6 +125,7 @@ struct RetireRun<'a, 'l> {
     loaded: &'l LoadedInputs<'l>,
     edits: &'a mut PendingEdits,
     notifications: Notifications,
+    plans: PlanGroups,
     is_complete: bool,
     fails: bool,
 }
@@ -186,10 +191,7 @@ impl RetireRun<'_, '_> {
             RetireFormat::Json => edits.reports.push(json::to_pretty_string(&report)?),
             // The table has no place for what could not be determined.
             RetireFormat::Csv => report.caveats(plan).iter().for_each(|line| io.complain(line)),
-            RetireFormat::Table | RetireFormat::Markdown => {
-                let document = report.document(plan, args.group_by.is_none());
-                edits.reports.push(render_document(args, document, io));
-            }
+            RetireFormat::Table | RetireFormat::Markdown => self.plans.add(plan, &report),
         }
         record_edit(args, plan, &report, edits);
         guard_removal(args, plan, (self.paths, &io.cwd), self.loaded, edits)?;

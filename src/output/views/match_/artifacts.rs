@@ -245,6 +245,15 @@ pub(super) fn may_exist(result: &Result<Artifact<'_>, NoArtifact>) -> bool {
     matches!(result, Ok(_) | Err(NoArtifact::Elsewhere))
 }
 
+/// Returns whether the lookup of a version's provider image fails in every requested region.
+pub(super) fn is_missing(view: &MatchView<'_, '_, '_>, machine: usize, version: usize) -> bool {
+    if view.artifacts.is_some_and(|lookup| lookup.undecodable.is_some()) {
+        return true;
+    }
+    let results = look_up_artifacts(view, machine, version);
+    !results.is_empty() && !results.iter().any(|regional| may_exist(&regional.found))
+}
+
 /// Returns whether the provider webhook rejects the version in every requested region.
 pub(super) fn is_rejected_by_webhook(
     view: &MatchView<'_, '_, '_>,

@@ -4,10 +4,13 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::messages::{group_by_key, pluralize};
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionGroup};
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, pairs, regions};
+use crate::output::views::match_::{
+    MatchDisplayOptions, MatchView, artifacts, messages, pairs, regions,
+};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the compatible images of each machine type.
@@ -70,7 +73,12 @@ fn merge_identical_groups<'v, 'm, 'a, 't>(
             } else {
                 status_symbols(view, group, image)
             };
-            (image.fitting.clone(), default_index(matcher, &image.default), description)
+            let versions: Vec<_> = image
+                .fitting
+                .iter()
+                .map(|version| (*version, is_available(view, group, *version)))
+                .collect();
+            (versions, default_index(matcher, &image.default), description)
         };
         let default = if any_image {
             messages::describe_default(view, group, None, &group.default)
@@ -107,6 +115,23 @@ fn status_symbols(
         .collect()
 }
 
+/// Whether a compatible version has a provider image. Without `--region`, ambiguous flavors are
+/// reported as such, although they fail the lookup too.
+fn is_available(
+    view: &MatchView<'_, '_, '_>,
+    group: &MachineGroup<'_, '_, '_>,
+    version: usize,
+) -> bool {
+    let machine = group.machines[0];
+    if view.in_regions {
+        return view.can_start(machine, version);
+    }
+    let matcher = view.matcher;
+    let answer = matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]);
+    matches!(answer.selected, SelectionOutcome::Ambiguous(_))
+        || !artifacts::is_missing(view, machine, version)
+}
+
 fn write_entry(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
@@ -132,7 +157,7 @@ fn write_entry(
         .collect();
     let (status, description) = pairs::image_status(view, group, image);
     let (servable, without_artifact): (Vec<usize>, Vec<usize>) =
-        image.fitting.iter().partition(|version| view.can_start(group.machines[0], **version));
+        image.fitting.iter().partition(|version| is_available(view, group, **version));
     if servable.is_empty() {
         return write_status_line(out, 2, status, &format!("{name}: {description}"));
     }
@@ -152,7 +177,7 @@ fn write_entry(
         let without_type = regions::regions_without_type(view, group.machines[0]);
         let available = |region: &&str| !without_type.contains(region);
         let regions: Vec<&str> = view.regions.iter().copied().filter(available).collect();
-        let regions = regions.join(", ");
+        let regions = if view.in_regions { regions.join(", ") } else { "any region".to_owned() };
         let symbol = MatchStatus::No.symbol();
         let text = format!("Versions marked {symbol} have no provider image in {regions}.");
         out.paragraph(6, text);

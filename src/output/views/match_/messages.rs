@@ -275,6 +275,10 @@ pub(super) fn describe_default(
             && !view.can_start(machine, index)
         {
             describe_start_failure(view, machine, index)
+        } else if default_index(matcher, default)
+            .is_some_and(|index| artifacts::is_missing(view, machine, index))
+        {
+            (MatchStatus::No, ", which has no provider image".to_owned())
         } else if only_deprecated {
             let caveat = format!(", which is {state}: no supported version is compatible");
             (MatchStatus::Caveat, caveat)

@@ -63,13 +63,17 @@ fn write_pair(
     };
     for versions in &image.groups {
         out.blank();
-        let list = VersionList {
-            versions: &versions.versions,
-            status: group_status(view, group, versions),
-            default: default_index(view.matcher, &image.default),
-            shared_property: Some(same),
-        };
-        versions::write(view, &list, options, 2, out);
+        let status = group_status(view, group, versions);
+        let (missing, others): (Vec<usize>, Vec<usize>) =
+            versions.versions.iter().partition(|version| {
+                status == MatchStatus::Yes
+                    && artifacts::is_missing(view, group.machines[0], **version)
+            });
+        for (versions, status) in [(&others, status), (&missing, MatchStatus::No)] {
+            let default = default_index(view.matcher, &image.default);
+            let list = VersionList { versions, status, default, shared_property: Some(same) };
+            versions::write(view, &list, options, 2, out);
+        }
         write_selection(view, group, versions, options, out);
     }
     out.blank();
@@ -101,18 +105,22 @@ fn capability_status(
     let any = |verdict: PairVerdict| image.groups.iter().any(|group| group.verdict == verdict);
     let compatible = &image.fitting;
     let clear = |versions: &&VersionGroup| group_status(view, group, versions) == MatchStatus::Yes;
-    let clear = image
+    let unambiguous: Vec<usize> = image
         .groups
         .iter()
         .filter(clear)
-        .flat_map(|group| &group.versions)
-        .any(|version| compatible.contains(version));
+        .flat_map(|group| group.versions.iter().copied())
+        .filter(|version| compatible.contains(version))
+        .collect();
+    let has_image = |version: &usize| !artifacts::is_missing(view, group.machines[0], *version);
     if !group.usable {
         (MatchStatus::No, UNUSABLE)
     } else if image.groups.is_empty() {
         (MatchStatus::No, "the image has no versions")
-    } else if clear {
+    } else if unambiguous.iter().any(has_image) {
         (MatchStatus::Yes, "compatible")
+    } else if !unambiguous.is_empty() {
+        (MatchStatus::Caveat, "compatible, but there is no provider image, so no machine can start")
     } else if !compatible.is_empty() {
         (
             MatchStatus::Caveat,

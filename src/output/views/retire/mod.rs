@@ -1,6 +1,7 @@
 //! Renders the plan of `cpcap retire`.
 
 mod effects;
+mod groups;
 mod notifications;
 mod shoots;
 mod steps;
@@ -24,7 +25,10 @@ use crate::ops::retire::{
 use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
 
+pub(crate) use groups::PlanGroups;
 pub(crate) use notifications::Notifications;
+pub(crate) use shoots::ShootListing;
+use steps::StepSubject;
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;
@@ -307,7 +311,7 @@ impl<'a> RetireReport<'a> {
             is_unannounced_removal: details.is_unannounced_removal,
             diff: changes.map(EditEffects::json),
         };
-        report.steps = report.list_steps(plan);
+        report.steps = report.list_steps(plan, &StepSubject::new(plan));
         report
     }
 
@@ -315,8 +319,8 @@ impl<'a> RetireReport<'a> {
         self.list != EntryKind::MachineType
     }
 
-    /// Renders the report as a document. Without `list_shoots`, the table of Shoots is omitted.
-    pub(crate) fn document(&self, plan: &Retirement<'_>, list_shoots: bool) -> Document {
+    /// Renders the report as a document.
+    pub(crate) fn document(&self, plan: &Retirement<'_>, listing: ShootListing) -> Document {
         let mut out = Document::default();
         out.heading(format!(
             "{} of {} ({}:{})",
@@ -326,20 +330,13 @@ impl<'a> RetireReport<'a> {
             self.line
         ));
         out.wrapped(0, self.describe_summary(plan));
-        let warnings = [self.unannounced_removal_warning(), self.upgrade_path_warning()];
-        for warning in warnings.into_iter().flatten() {
-            out.wrapped(0, format!("{}.", capitalize(&warning)));
+        for warning in self.list_warnings() {
+            out.wrapped(0, warning);
         }
         for (index, step) in self.steps.iter().enumerate() {
             out.blank();
             out.item(ListMarker::Number(index + 1), |out| {
-                out.push(DocumentBlock::Paragraph(Paragraph {
-                    lead: vec![format!("{}. ", index + 1).into()],
-                    text: step.text.as_str().into(),
-                    rest: 3,
-                    breaks: true,
-                    ..Paragraph::default()
-                }));
+                write_step(index, &step.text, out);
                 if let Some(edit) = self.next_edit(step.code) {
                     let is_last = index + 1 == self.steps.len();
                     edit.explain_obstacles(is_last, out);
@@ -347,9 +344,7 @@ impl<'a> RetireReport<'a> {
             });
         }
         out.blank();
-        if list_shoots && !self.shoots.is_empty() {
-            out.push(DocumentBlock::Table(self.shoot_table()));
-        }
+        shoots::write_shoots(&self.shoot_rows(), listing, &mut out);
         for caveat in self.caveats(plan) {
             out.wrapped(0, caveat);
         }
@@ -358,6 +353,14 @@ impl<'a> RetireReport<'a> {
             out.remark(|out| out.wrapped(0, format!("Other supported versions: {names}.")));
         }
         out
+    }
+
+    fn list_warnings(&self) -> Vec<String> {
+        [self.unannounced_removal_warning(), self.upgrade_path_warning()]
+            .into_iter()
+            .flatten()
+            .map(|warning| format!("{}.", capitalize(&warning)))
+            .collect()
     }
 
     /// Lists what could not be determined from the input.
@@ -448,6 +451,16 @@ impl<'a> RetireReport<'a> {
             RetirementAction::Wait | RetirementAction::Move => None,
         }
     }
+}
+
+fn write_step(index: usize, text: &str, out: &mut Document) {
+    out.push(DocumentBlock::Paragraph(Paragraph {
+        lead: vec![format!("{}. ", index + 1).into()],
+        text: text.into(),
+        rest: 3,
+        breaks: true,
+        ..Paragraph::default()
+    }));
 }
 
 /// Capitalises the first letter.

@@ -1,11 +1,26 @@
 //! Describes what maintenance does to each Shoot that uses the entry.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::{RetireReport, RetirementShootJson};
 use crate::analysis::messages;
 use crate::analysis::uses::{CONTROL_PLANE, EntryKey, EntryKind};
 use crate::base::model::time::Time;
 use crate::ops::retire::ShootOutlook;
-use crate::output::{ColumnWidths, DocumentTable};
+use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
+
+/// Longer lists of Shoots are grouped.
+const MAX_ROWS: usize = 8;
+/// The number of Shoots that a group names.
+const EXAMPLES: usize = 2;
+
+/// How a plan lists its Shoots.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ShootListing {
+    Omitted,
+    Grouped,
+    Expanded,
+}
 
 /// When maintenance updates a Shoot, or fails to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,16 +63,11 @@ impl ShootRow {
 }
 
 impl RetireReport<'_> {
-    pub(super) fn shoot_table(&self) -> DocumentTable {
-        let mut table = DocumentTable::new(
-            ["Shoot", "Pools", "Date", "Target", "Update"],
-            ColumnWidths::Within,
-        );
-        for user in &self.shoots {
-            let name = user.maintenance.qualified_name();
-            table.row([name].into_iter().chain(self.shoot_row(user).cells()));
-        }
-        table
+    pub(super) fn shoot_rows(&self) -> Vec<(String, ShootRow)> {
+        self.shoots
+            .iter()
+            .map(|user| (user.maintenance.qualified_name(), self.shoot_row(user)))
+            .collect()
     }
 
     pub(super) fn outlook<'u>(&self, user: &'u RetirementShootJson<'_>) -> ShootOutlook<'u> {
@@ -94,4 +104,38 @@ impl RetireReport<'_> {
             update,
         }
     }
+}
+
+/// Writes one row per Shoot or, for a long list, one per date and target.
+pub(super) fn write_shoots(rows: &[(String, ShootRow)], listing: ShootListing, out: &mut Document) {
+    if rows.is_empty() || listing == ShootListing::Omitted {
+        return;
+    }
+    if rows.len() <= MAX_ROWS || listing == ShootListing::Expanded {
+        let mut table = DocumentTable::new(
+            ["Shoot", "Pools", "Date", "Target", "Update"],
+            ColumnWidths::Within,
+        );
+        for (name, row) in rows {
+            table.row([name.clone()].into_iter().chain(row.cells()));
+        }
+        out.push(DocumentBlock::Table(table));
+        return;
+    }
+    let mut groups: BTreeMap<_, BTreeSet<&String>> = BTreeMap::new();
+    for (name, row) in rows {
+        let [_, cells @ ..] = row.cells();
+        groups.entry((row.window, cells)).or_default().insert(name);
+    }
+    let mut table =
+        DocumentTable::new(["Date", "Target", "Update", "Shoots"], ColumnWidths::Within);
+    for ((_, cells), names) in groups {
+        table.row(cells.into_iter().chain([messages::join_truncated(
+            names,
+            EXAMPLES,
+            EXAMPLES + 1,
+        )]));
+    }
+    out.push(DocumentBlock::Table(table));
+    out.remark(|out| out.wrapped(0, "Use --expand to list every Shoot."));
 }

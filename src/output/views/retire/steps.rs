@@ -7,13 +7,39 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::ops::retire::{Retirement, RetirementState, ShootOutlook};
 
+/// How the steps refer to the entry and its profile.
+pub(super) struct StepSubject {
+    title: String,
+    profile: String,
+}
+
+impl StepSubject {
+    pub(super) fn new(plan: &Retirement<'_>) -> Self {
+        Self {
+            title: uses::entry_title(plan.entry),
+            profile: messages::describe_object(plan.profile),
+        }
+    }
+
+    /// The subject of steps that several plans share.
+    pub(super) fn shared(kind: EntryKind) -> Self {
+        let title =
+            if kind == EntryKind::MachineType { "each machine type" } else { "each version" };
+        Self { title: title.to_owned(), profile: "its profile".to_owned() }
+    }
+}
+
 impl RetireReport<'_> {
     /// Returns the remaining steps.
-    pub(super) fn list_steps(&self, plan: &Retirement<'_>) -> Vec<RetirementStep> {
+    pub(super) fn list_steps(
+        &self,
+        plan: &Retirement<'_>,
+        subject: &StepSubject,
+    ) -> Vec<RetirementStep> {
         let mut steps = Vec::new();
         let mut add = |code, date, text| steps.push(RetirementStep { code, date, text });
         if self.state == RetirementState::Announce {
-            add(RetirementAction::Announce, None, self.describe_deprecation(plan));
+            add(RetirementAction::Announce, None, self.describe_deprecation(plan, subject));
         }
         let has_users = plan.user_count() > 0;
         if self.is_version() && plan.is_before_expiration() {
@@ -51,14 +77,13 @@ impl RetireReport<'_> {
         steps.push(RetirementStep {
             code: RetirementAction::Remove,
             date: end,
-            text: self.describe_removal(plan, &when),
+            text: self.describe_removal(plan, subject, &when),
         });
         steps
     }
 
-    fn describe_deprecation(&self, plan: &Retirement<'_>) -> String {
-        let title = uses::entry_title(plan.entry);
-        let profile = messages::describe_object(plan.profile);
+    fn describe_deprecation(&self, plan: &Retirement<'_>, subject: &StepSubject) -> String {
+        let StepSubject { title, profile } = subject;
         let write = self.mention_write(RetirementAction::Announce);
         let Some(date) = self.date else {
             return format!(
@@ -89,9 +114,8 @@ impl RetireReport<'_> {
         )
     }
 
-    fn describe_removal(&self, plan: &Retirement<'_>, when: &str) -> String {
-        let title = uses::entry_title(plan.entry);
-        let profile = messages::describe_object(plan.profile);
+    fn describe_removal(&self, plan: &Retirement<'_>, subject: &StepSubject, when: &str) -> String {
+        let StepSubject { title, profile } = subject;
         let write = self.mention_write(RetirementAction::Remove);
         let scope = match plan.entry.what {
             EntryKind::ImageVersion => ", including any `providerConfig` entry",

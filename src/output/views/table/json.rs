@@ -7,8 +7,8 @@ use serde::Serialize;
 
 use crate::base::model::time::Time;
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, FlavorText, MachineTypeDetails, ProfileTable,
-    RegionRowDetails, RegionalArtifact, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellValue, FlavorText, KubernetesVersionDetails, MachineTypeDetails,
+    ProfileTable, RegionRowDetails, RegionalArtifact, TableColumn, TableKind, TableRow,
 };
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -81,6 +81,9 @@ enum Content<'a> {
         /// The size and the unavailable zones of each machine type.
         #[serde(rename = "machineTypes")]
         machine_types: &'a [MachineTypeDetails<'a>],
+        /// The Kubernetes versions, newest first.
+        #[serde(rename = "kubernetesVersions")]
+        kubernetes_versions: &'a [KubernetesVersionDetails<'a>],
     },
     /// Availability of volume types by zones.
     VolumeTypeAvailability {
@@ -308,6 +311,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
             columns: zones(),
             rows: availability_rows(table),
             machine_types: &table.machine_types,
+            kubernetes_versions: &table.kubernetes_versions,
         },
         TableKind::VolumeTypes => {
             Content::VolumeTypeAvailability { columns: zones(), rows: availability_rows(table) }

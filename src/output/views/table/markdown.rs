@@ -2,6 +2,7 @@
 
 use crate::ops::table::{ProfileTable, TableColumn, TableKind};
 use crate::output::views::machine_types::write_machine_types;
+use crate::output::views::table::kubernetes_versions::write_kubernetes_versions;
 use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::TableNotation;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
@@ -51,6 +52,7 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
         out.list(notation.legend(profile_table).into_iter().chain(list_footnotes(profile_table)));
     });
     write_machine_types(&profile_table.machine_types, false, out);
+    write_kubernetes_versions(&profile_table.kubernetes_versions, out);
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`

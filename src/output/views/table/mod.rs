@@ -2,6 +2,7 @@
 
 mod csv;
 mod json;
+mod kubernetes_versions;
 mod markdown;
 mod names;
 mod notation;

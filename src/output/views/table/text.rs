@@ -8,6 +8,7 @@ use crate::base::sanitize::escape_name;
 use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
 use crate::output::views::machine_types::write_machine_types;
 use crate::output::views::table::TableDisplayOptions;
+use crate::output::views::table::kubernetes_versions::write_kubernetes_versions;
 use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
 use crate::output::wrap::{LongWordPolicy, display_width};
@@ -51,6 +52,7 @@ fn write_table(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut
         }
     }
     write_machine_types(&table.machine_types, false, out);
+    write_kubernetes_versions(&table.kubernetes_versions, out);
 }
 
 fn wrap_text(text: &str, limit: usize) -> Vec<String> {

@@ -1,0 +1,40 @@
+//! Reads the landscape that precedes the edited one in `check.promotion-order`.
+
+use crate::analysis::landscape::InputFile;
+use crate::base::source::Sources;
+use crate::cli::edits::landscape_policy;
+use crate::host::Io;
+use crate::sources::flags::{InputArgs, StoredArgs};
+use crate::sources::runner::{InputRequest, LoadedInputs, Loader};
+
+pub(super) struct StageFiles {
+    pub name: String,
+    pub sources: Sources,
+    pub manifests: Vec<InputFile>,
+}
+
+/// Reads only the manifests, so no access to that landscape's cluster is needed.
+pub(super) fn read_previous_stage(
+    options: &InputArgs,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> Option<StageFiles> {
+    let stages = &landscape_policy(loaded).policy.promotion_order;
+    let position = stages.iter().position(|stage| Some(stage.as_str()) == loaded.landscape())?;
+    let name = stages[..position].last()?.as_str().to_owned();
+    let mut options = InputArgs { stored: StoredArgs::default(), ..options.clone() };
+    options.landscapes.landscape = Some(name.clone());
+    let request = InputRequest::new(&options, &[]);
+    match Loader::new(&request, io).and_then(|loader| loader.read_landscapes(io)) {
+        Ok(landscapes) => {
+            let stage = landscapes?.pop()?;
+            Some(StageFiles { name, sources: stage.sources, manifests: stage.primary })
+        }
+        Err(error) => {
+            io.complain(&format!(
+                "warning: cannot copy image references from landscape `{name}`: {error}"
+            ));
+            None
+        }
+    }
+}

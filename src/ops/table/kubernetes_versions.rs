@@ -1,0 +1,43 @@
+//! Lists the Kubernetes versions of a profile.
+
+use std::cmp::Reverse;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
+use crate::ops::editing::expiration_date;
+
+/// A Kubernetes version. It applies to all regions.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct KubernetesVersionDetails<'t> {
+    /// The version.
+    pub version: &'t str,
+    /// Its current classification.
+    pub classification: &'t str,
+    /// Its expiration date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub expires: Option<Time>,
+}
+
+/// Returns the versions, newest first.
+pub(super) fn list_kubernetes_versions<'t>(
+    profile: &CloudProfile<'t>,
+    now: Time,
+) -> Vec<KubernetesVersionDetails<'t>> {
+    let mut versions: Vec<_> = profile
+        .kubernetes_versions
+        .iter()
+        .map(|version| KubernetesVersionDetails {
+            version: *version.version,
+            classification: version.classification_at(now).as_str(),
+            expires: expiration_date(version),
+        })
+        .collect();
+    versions.stable_sort_by_key(|details| Reverse(Version::parse(details.version)));
+    versions
+}
