@@ -40,6 +40,8 @@ fn match_bastion(profile: &str, more: &[&str]) -> (Value, i32) {
 fn bastion_findings(files: &[(&str, &str)]) -> Vec<(String, String, String)> {
     let dir = Dir::with(files);
     let mut args = vec!["lint", "--level=note", "--now", NOW, "-f", "json"];
+    // The bastion rule does not repeat what this one reports.
+    args.push("--ignore=provider/no-artifact");
     args.extend(files.iter().map(|(name, _)| *name));
     let report: Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
     let text =
