@@ -33,6 +33,7 @@ impl<'a> Comparison<'a> {
             details: details.collect(),
             coverage: None,
             nodes: NodePlan::default(),
+            neighbor_hazards: Vec::new(),
             diagnostics: Diagnostics {
                 unknown: diff.unchecked.iter().map(rebuild_unknown).collect(),
                 notes: diff.notes.iter().map(rebuild_note).collect(),

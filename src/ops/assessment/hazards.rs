@@ -1,14 +1,14 @@
 //! Adds the hazards of a change to an assessment. In a protected Shoot, most of them are risks.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
 
-use super::protection::Protection;
+use super::protection::{Protection, ShootName};
 use super::{Assessment, Category, Coverage, DeniedKind, ItemContent, RiskDecision, unite_pools};
 use crate::analysis::impact::AffectedPool;
-use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Subject};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
 use crate::check::rules::shoot::hazards::find_hazard_kind;
@@ -38,7 +38,7 @@ pub(crate) struct AssessedHazard<'a> {
     /// The message of the lint warning that reports it.
     pub reason: Option<String>,
     /// The first of the Shoots.
-    pub shoot: &'a DecodedObject<'a>,
+    pub shoot: &'a Arc<Subject>,
     /// The edit to that Shoot.
     pub place: Place,
     pub pools: Vec<AffectedPool<'a>>,
@@ -74,11 +74,22 @@ impl<'a> Assessment<'a> {
                 assessed.push(self.assess_harm(object, harm.clone(), *place));
             }
             for &(kind, place) in &hazards.undetermined {
-                if self.find_gate(kind, object) != Protection::Unprotected {
-                    self.add_undecided_risk(kind, object.item, place);
+                if self.find_gate(kind, object.item.subject(), &list_purposes(object))
+                    != Protection::Unprotected
+                {
+                    self.add_undecided_risk(kind, ShootName::new(object.item), place);
                 }
             }
             assessed.extend(self.assess_purpose(object, hazards));
+        }
+        for hazard in &self.comparison.neighbor_hazards {
+            let shoot = ShootName::from_subject(&hazard.shoot, hazard.shoot_place);
+            assessed.push(self.assess_shoot(
+                shoot,
+                &[&hazard.purpose],
+                hazard.harm.clone(),
+                hazard.place,
+            ));
         }
         let at_risk = assessed
             .iter()
@@ -122,8 +133,9 @@ impl<'a> Assessment<'a> {
         hazards: &ShootHazards<'_>,
     ) -> Option<AssessedHazard<'a>> {
         let place = hazards.purpose_place;
-        let protection =
-            hazards.purposes.map(|purpose| self.policy.find_protection(object.item, &[purpose]));
+        let protection = hazards
+            .purposes
+            .map(|purpose| self.policy.find_protection(object.item.subject(), &[purpose]));
         match (protection.old, protection.new) {
             (Protection::Unprotected, _) | (_, Protection::Protected) => {}
             (Protection::Protected, Protection::Unprotected) => {
@@ -132,7 +144,11 @@ impl<'a> Assessment<'a> {
             _ if hazards.purposes.is_changed()
                 && !self.policy.policy.protect.purposes.is_empty() =>
             {
-                self.add_undecided_risk(RiskKind::ProtectionRemoved, object.item, place);
+                self.add_undecided_risk(
+                    RiskKind::ProtectionRemoved,
+                    ShootName::new(object.item),
+                    place,
+                );
             }
             _ => {}
         }
@@ -140,17 +156,13 @@ impl<'a> Assessment<'a> {
     }
 
     /// Whether the Shoot is protected from a risk, by any setting or flag.
-    fn find_gate(&self, kind: RiskKind, object: ComparedObject<'_>) -> Protection {
+    fn find_gate(&self, kind: RiskKind, shoot: &Subject, purposes: &[&str]) -> Protection {
         if self.exit.denies_risk(kind).is_some()
             || self.policy.policy.fail_on.contains(&kind.code())
         {
             return Protection::Protected;
         }
-        let purposes = match &object.details.hazards {
-            Some(hazards) => Vec::from_iter(hazards.purposes),
-            None => vec![read_purpose(object.item)],
-        };
-        self.policy.find_protection(object.item, &purposes)
+        self.policy.find_protection(shoot, purposes)
     }
 
     fn assess_harm(
@@ -159,17 +171,26 @@ impl<'a> Assessment<'a> {
         harm: Harm,
         place: Place,
     ) -> AssessedHazard<'a> {
-        let shoot = object.item;
-        let pools = vec![AffectedPool::whole(shoot)];
+        self.assess_shoot(ShootName::new(object.item), &list_purposes(object), harm, place)
+    }
+
+    fn assess_shoot(
+        &mut self,
+        shoot: ShootName<'a>,
+        purposes: &[&str],
+        harm: Harm,
+        place: Place,
+    ) -> AssessedHazard<'a> {
+        let pools = vec![shoot.affected];
         let mut risk = None;
         if let Some(kind) = harm.risk() {
-            match self.find_gate(kind, object) {
+            match self.find_gate(kind, shoot.subject, purposes) {
                 Protection::Protected => risk = Some((kind, self.decide_node_risk(kind, &pools))),
                 Protection::Unknown => self.add_undecided_risk(kind, shoot, place),
                 Protection::Unprotected => {}
             }
         }
-        AssessedHazard { harm, risk, reason: None, shoot, place, pools }
+        AssessedHazard { harm, risk, reason: None, shoot: shoot.subject, place, pools }
     }
 
     fn add_grouped(&mut self, hazards: Vec<AssessedHazard<'a>>) {
@@ -182,5 +203,13 @@ impl<'a> Assessment<'a> {
             self.summary.hazards.merge(&hazard.totals());
             self.add(hazard.category(), ItemContent::Hazard(hazard));
         }
+    }
+}
+
+/// The purposes of a Shoot before and after the change.
+fn list_purposes(shoot: ComparedObject<'_>) -> Vec<&str> {
+    match &shoot.details.hazards {
+        Some(hazards) => Vec::from_iter(hazards.purposes),
+        None => vec![read_purpose(shoot.item)],
     }
 }

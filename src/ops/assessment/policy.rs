@@ -121,7 +121,7 @@ impl<'p> LandscapePolicy<'p> {
         let policy = self.policy;
         let name = shoot.item.object.qualified();
         let is_protected =
-            self.find_protection(shoot.item, &shoot.purposes) == Protection::Protected;
+            self.find_protection(shoot.item.subject(), &shoot.purposes) == Protection::Protected;
         policy.fail_on.contains(&kind.code())
             || kind != RiskKind::NodesReplaced && is_protected
             || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)

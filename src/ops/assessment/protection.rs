@@ -1,12 +1,14 @@
 //! Decides whether `check.protect` covers a Shoot.
 
+use std::sync::Arc;
+
 use super::{Assessment, Category, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::impact::{AffectedPool, Risk};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::{CoverageGap, PLACEHOLDER};
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::source::{Place, Substitution};
 use crate::base::yaml::{find_placeholders, replace_placeholders};
 use crate::ops::diff::{Diagnostic, ShootEvent};
@@ -19,15 +21,31 @@ pub(super) enum Protection {
     Protected,
 }
 
+/// A Shoot, as findings and risks refer to it.
+#[derive(Clone, Copy)]
+pub(super) struct ShootName<'a> {
+    pub subject: &'a Arc<Subject>,
+    pub affected: AffectedPool<'a>,
+}
+
+impl<'a> ShootName<'a> {
+    pub(super) fn new(shoot: &'a DecodedObject<'a>) -> Self {
+        Self { subject: shoot.subject(), affected: AffectedPool::whole(shoot) }
+    }
+
+    /// `at` is the location of its name.
+    pub(super) fn from_subject(subject: &'a Arc<Subject>, at: Place) -> Self {
+        let namespace = subject.namespace.as_deref().unwrap_or_default();
+        let shoot = subject.name.as_deref().unwrap_or_default();
+        Self { subject, affected: AffectedPool { namespace, shoot, pool: "", region: "", at } }
+    }
+}
+
 impl LandscapePolicy<'_> {
     /// A Shoot is protected by its name, or by any of `purposes`.
-    pub(super) fn find_protection(
-        self,
-        shoot: &DecodedObject<'_>,
-        purposes: &[&str],
-    ) -> Protection {
+    pub(super) fn find_protection(self, shoot: &Subject, purposes: &[&str]) -> Protection {
         let protect = &self.policy.protect;
-        let name = shoot.object.qualified();
+        let name = shoot.qualified();
         let may_have = |wanted: &&str| purposes.iter().any(|purpose| may_match(purpose, wanted));
         if protect.shoots.iter().any(|pattern| pattern.matches(&name))
             || protect.purposes.iter().any(|purpose| purposes.contains(purpose))
@@ -59,7 +77,9 @@ impl Assessment<'_> {
     /// Adds an unknown for each removal or hibernation of a Shoot that may be protected.
     pub(super) fn add_undecided_plans(&mut self) {
         for plan in &self.comparison.nodes.shoots {
-            if self.policy.find_protection(plan.item, &plan.purposes) != Protection::Unknown {
+            if self.policy.find_protection(plan.item.subject(), &plan.purposes)
+                != Protection::Unknown
+            {
                 continue;
             }
             let is_deleted = matches!(plan.event, ShootEvent::Deleted(_));
@@ -71,7 +91,7 @@ impl Assessment<'_> {
             ];
             for (kind, place) in effects {
                 if let Some(place) = place.filter(|_| !self.policy.gates(kind, plan)) {
-                    self.add_undecided_risk(kind, plan.item, place);
+                    self.add_undecided_risk(kind, ShootName::new(plan.item), place);
                 }
             }
         }
@@ -81,20 +101,20 @@ impl Assessment<'_> {
     pub(super) fn add_undecided_risk(
         &mut self,
         kind: RiskKind,
-        shoot: &DecodedObject<'_>,
+        shoot: ShootName<'_>,
         place: Place,
     ) {
-        let decision = self.policy.decide(Risk { kind, date: None }, &[AffectedPool::whole(shoot)]);
+        let decision = self.policy.decide(Risk { kind, date: None }, &[shoot.affected]);
         if decision != RiskDecision::Unaccepted || matches!(self.exit, ExitPolicy::Edit) {
             return;
         }
         let message = format!(
             "a placeholder hides whether this change to {} needs approval as `{}` (`check.protect`)",
-            shoot.object.qualified(),
+            shoot.subject.qualified(),
             kind.code()
         );
         let finding = Finding {
-            subject: shoot.subject().clone(),
+            subject: Arc::clone(shoot.subject),
             help: Some(format!("{PLACEHOLDER_HELP}, or accept the risk")),
             ..Finding::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
         };

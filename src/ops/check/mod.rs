@@ -2,6 +2,7 @@
 
 mod base_findings;
 mod dry_run;
+mod logins;
 mod neighbors;
 mod new_findings;
 mod operations;
@@ -135,7 +136,7 @@ pub(crate) fn check_change<'a>(
         };
         predictions::lint_with_predictions(request)
     };
-    let ((mut outcome, predictions), neighbor_edits, unread_files) = {
+    let ((mut outcome, predictions), mut neighbor_edits, unread_files) = {
         let kept = new.iter().filter(|file| shared.contains(&file.file));
         let base: Vec<_> = old.iter().chain(kept).chain(&context).collect();
         let current: Vec<_> = new.iter().chain(&context).collect();
@@ -181,8 +182,11 @@ pub(crate) fn check_change<'a>(
         baseline: None,
         ..settings.clone()
     });
-    let (compared, existing) =
+    let (mut compared, existing) =
         compare_with_base(revisions, unsuppressed, request.dry_run, &mut storage.comparison);
+    for edit in &mut neighbor_edits {
+        compared.neighbor_hazards.append(&mut edit.hazards);
+    }
     comparison.drop_predictions(&predictions, &compared.decisions);
     comparison.account_for_operations(request, &compared, &known_projects);
     comparison.reconcile(&compared, existing, sources);

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Map, Value};
 
+use super::logins::find_lost_logins;
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
@@ -21,6 +22,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Embedding;
 use crate::ops::assessment::{Assessment, Category, EditedNeighbor};
 use crate::ops::changed_files::DELETED_IN_USE;
+use crate::ops::diff::NeighborHazard;
 
 /// The code of a changed object that could not be checked.
 const UNREAD_OBJECT: &str = "check/unknown";
@@ -60,6 +62,7 @@ pub(super) struct NeighborChange {
     pub finding: Finding,
     /// Set if the edit is to be reviewed by hand.
     review: Option<EditedNeighbor>,
+    pub hazards: Vec<NeighborHazard>,
 }
 
 impl NeighborChange {
@@ -107,6 +110,13 @@ pub(super) fn list_changed_neighbors(
         map.relocate(&mut change.finding);
         if let Some(review) = &mut change.review {
             review.place = map.locate_edit(review.place, &[], Reach::Entry);
+            let logins =
+                users.iter().filter(|user| user.role == ShootReference::Authentication.role());
+            if let Some(old) = users[0].old {
+                let config_maps = Revisions::new(old, users[0].object);
+                change.hazards =
+                    find_lost_logins(config_maps, review, logins.map(|user| user.shoot));
+            }
         }
         if change.category == Category::Warning && request.deny <= Severity::Warning {
             change.category = Category::Error;
@@ -351,7 +361,7 @@ fn describe_edit(
     };
     let is_unanalyzed = gap == Some(CoverageGap::UnanalyzedField);
     let review = is_unanalyzed.then(|| prepare_review(worst, names)).flatten();
-    Some(NeighborChange { category, gap, finding, review })
+    Some(NeighborChange { category, gap, finding, review, hazards: Vec::new() })
 }
 
 fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<EditedNeighbor> {

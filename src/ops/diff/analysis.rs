@@ -170,6 +170,7 @@ pub(super) fn analyze_pairs<'a>(
         coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
         details,
         nodes,
+        neighbor_hazards: Vec::new(),
     };
     comparison.locate_in_sources(sources);
     (comparison, simulated.existing)

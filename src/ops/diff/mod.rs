@@ -53,7 +53,7 @@ pub(crate) use dry_run::{
     DryRunVerb, ServerDryRun, is_refutable,
 };
 pub(crate) use edited_value::FieldEdit;
-pub(crate) use hazards::{Harm, ShootHazards, read_purpose};
+pub(crate) use hazards::{Harm, NeighborHazard, ShootHazards, read_purpose};
 pub(crate) use missing_shoots::NO_SHOOTS;
 pub(crate) use nodes::{
     DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,

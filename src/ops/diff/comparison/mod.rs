@@ -9,6 +9,7 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::check::apply::Decisions;
+use crate::ops::diff::NeighborHazard;
 use crate::ops::diff::diagnostics::Diagnostics;
 use crate::ops::diff::edited_value::FieldEdit;
 use crate::ops::diff::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHazards};
@@ -25,6 +26,8 @@ pub(crate) struct Comparison<'a> {
     /// The Shoots of the new revision. Unknown if a caller of the library has only the `diff`.
     pub coverage: Option<ShootCounts>,
     pub nodes: NodePlan<'a>,
+    /// Only `check` compares the objects of other kinds.
+    pub neighbor_hazards: Vec<NeighborHazard>,
 }
 
 /// What a [`ChangedObject`] holds only as text, or not at all.

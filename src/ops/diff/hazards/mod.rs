@@ -4,11 +4,13 @@ mod acl;
 mod logins;
 mod pools;
 
+use std::sync::Arc;
+
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Subject};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::revisions::Revisions;
@@ -30,6 +32,8 @@ pub(crate) enum Harm {
     /// A new allow list blocks all but these ranges.
     AccessRestricted(Vec<String>),
     LoginRemoved,
+    /// Users of these OIDC issuers can no longer log in.
+    LoginIssuersRemoved(Vec<String>),
     IssuersDropped(Vec<String>),
     PoolStops {
         pool: String,
@@ -51,6 +55,7 @@ impl Harm {
             Self::RangesBlocked(_)
             | Self::AccessRestricted(_)
             | Self::LoginRemoved
+            | Self::LoginIssuersRemoved(_)
             | Self::IssuersDropped(_) => Some(RiskKind::AccessRemoved),
             Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
             Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
@@ -58,6 +63,17 @@ impl Harm {
             Self::Setting(_) | Self::AccessOpened | Self::MonitoringRemoved => None,
         }
     }
+}
+
+/// A harm that the edit of another object does to a Shoot, which need not change itself.
+#[derive(Debug)]
+pub(crate) struct NeighborHazard {
+    pub harm: Harm,
+    /// The edit.
+    pub place: Place,
+    pub shoot: Arc<Subject>,
+    pub shoot_place: Place,
+    pub purpose: String,
 }
 
 /// The hazards of one updated Shoot, and what the policy needs to decide on them.

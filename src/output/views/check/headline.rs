@@ -10,7 +10,7 @@ use crate::ops::assessment::{
 };
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
-    describe_hazards, describe_release, describe_unapplied_files, name_shoots,
+    describe_hazards, describe_release, describe_unapplied_files, list_shoot_names,
 };
 
 /// The result of a check in one or more landscapes.
@@ -120,7 +120,8 @@ fn describe_slip(slip: &Slip) -> String {
 }
 
 fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
-    let shoots = name_shoots(&scope.shoots);
+    let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
+    let shoots = list_shoot_names(&names);
     let objects = match (scope.objects.first(), scope.objects.last()) {
         (Some((kind, name)), _) if scope.objects.len() == 1 => format!("{kind} {name}"),
         (Some((kind, _)), Some((last, _))) => {

@@ -41,8 +41,9 @@ impl PassingLine<'_> {
             !consequences.iter().any(|other| other.starts_with(&continued))
         });
         clauses.extend(consequences);
-        if clauses.is_empty() {
-            clauses = self.describe_routine_edits();
+        // A clause about drift does not say which Shoot is edited.
+        if clauses.len() == usize::from(summary.side_effect.is_some()) {
+            clauses.splice(..0, self.describe_routine_edits());
         }
         let is_listed = self.select_gaps();
         let is_partial = summary

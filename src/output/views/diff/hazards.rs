@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::context::{ReportContext, object_finding};
+use super::context::ReportContext;
 use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::gardener::shoot::validation::HazardKind;
 use crate::ops::assessment::{AssessedHazard, AssessedItem, HazardTotals, Summary};
 use crate::ops::diff::Harm;
@@ -43,6 +44,9 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
             format!("the API server of {shoots} locks out clients outside {}", list(ranges))
         }
         Harm::LoginRemoved => format!("{shoots} {loses} OIDC login"),
+        Harm::LoginIssuersRemoved(issuers) => {
+            format!("{shoots} {loses} OIDC login through {}", list(issuers))
+        }
         Harm::IssuersDropped(issuers) => {
             format!("service account tokens from {} stop working in {shoots}", list(issuers))
         }
@@ -112,8 +116,11 @@ pub(super) fn build_finding(
 ) -> ReportFinding {
     let message = describe_hazard(context, item, hazard).message();
     let code = if hazard.risk.is_some() { "check/risk" } else { "check/hazard" };
-    let mut finding = object_finding(code, hazard.shoot, Some(hazard.place), message);
-    finding.anchor = build_anchor(&hazard.harm);
+    let finding = Finding {
+        subject: hazard.shoot.clone(),
+        anchor: build_anchor(&hazard.harm),
+        ..Finding::without_rule(code, Severity::Error, Origin::Change, hazard.place, message)
+    };
     match hazard.risk {
         Some((kind, _)) => ReportFinding::for_risk(item, kind, &hazard.pools, finding),
         None => ReportFinding::new(item.category, item.fails, finding),
@@ -124,7 +131,7 @@ pub(super) fn build_finding(
 fn build_anchor(harm: &Harm) -> String {
     String::from(match harm {
         Harm::RangesBlocked(_) | Harm::AccessRestricted(_) | Harm::AccessOpened => "acl",
-        Harm::LoginRemoved => "login",
+        Harm::LoginRemoved | Harm::LoginIssuersRemoved(_) => "login",
         Harm::IssuersDropped(_) => "issuers",
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
         Harm::Setting(_) => "setting",

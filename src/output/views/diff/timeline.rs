@@ -190,7 +190,7 @@ fn sort_versions(event: TimelineEvent<'_>) -> Vec<&str> {
 }
 
 /// Returns the name of a single Shoot, or else their number.
-pub(crate) fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> String {
+fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> String {
     let shoots: BTreeSet<&ShootId> = shoots.into_iter().collect();
     match shoots.first() {
         Some(shoot) if shoots.len() == 1 => shoot.name.clone(),

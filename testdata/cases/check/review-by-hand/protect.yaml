@@ -1,0 +1,2 @@
+check:
+  protect: {shoots: [garden-shop/web]}
