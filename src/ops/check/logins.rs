@@ -7,7 +7,7 @@ use crate::base::yaml;
 use crate::ops::assessment::EditedNeighbor;
 use crate::ops::diff::{Harm, NeighborHazard};
 
-/// Reports issuers that are removed without replacement. A replaced one is left to the reviewer.
+/// Reports the issuers that are removed or replaced.
 pub(super) fn find_lost_logins<'a>(
     config_maps: Revisions<InputObject<'_>>,
     review: &EditedNeighbor,
@@ -17,7 +17,7 @@ pub(super) fn find_lost_logins<'a>(
         return Vec::new();
     };
     let removed: Vec<String> = old.iter().filter(|url| !new.contains(url)).cloned().collect();
-    if removed.is_empty() || new.iter().any(|url| !old.contains(url)) {
+    if removed.is_empty() {
         return Vec::new();
     }
     // The URLs may come from a Secret.

@@ -63,6 +63,7 @@ pub(super) fn find_unseen_users<'a>(
         }
         let rollout = object.profiles.and_then(|[old, new]| {
             describe_rollout(&old.profile, &new.profile, revisions.settings.now)
+                .or_else(|| describe_replaced_images(&details.changes, new.artifacts.is_some()))
         });
         let Some(namespaces) = describe_partial_fleet(item, sources) else {
             // With `--live`, the namespace of this NamespacedCloudProfile was read.
@@ -165,6 +166,20 @@ fn has_users<'a>(profile: &DecodedObject<'a>, revisions: &ComparedRevisions<'a>)
         let mut profiles = first.into_iter().chain(parent);
         shoot.object.kind == ObjectKind::Shoot
             && profiles.any(|other| other.is_same_object(profile))
+    })
+}
+
+/// Says that pools would not keep the image of their version. Where the provider images are known,
+/// another flavor matters only through them.
+fn describe_replaced_images(changes: &[Change<'_>], has_provider_images: bool) -> Option<String> {
+    let is_replaced = changes.iter().any(|change| match change.kind() {
+        ImpactKind::NoArtifact | ImpactKind::Incompatible => true,
+        ImpactKind::Artifact => change.moves().iter().any(|moved| moved.before.is_some()),
+        ImpactKind::Flavor => !has_provider_images,
+        _ => false,
+    });
+    is_replaced.then(|| {
+        "worker pools on an edited version may lose their image or get another one".to_owned()
     })
 }
 

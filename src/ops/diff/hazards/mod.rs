@@ -4,9 +4,8 @@ mod acl;
 mod logins;
 mod pools;
 
-use std::sync::Arc;
-
 use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::risk::RiskKind;
@@ -44,6 +43,7 @@ pub(crate) enum Harm {
     /// A lint rule reports the setting.
     Setting(HazardKind),
     ProtectionRemoved,
+    AllPoolsTainted,
     AccessOpened,
     MonitoringRemoved,
 }
@@ -60,7 +60,10 @@ impl Harm {
             Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
             Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
-            Self::Setting(_) | Self::AccessOpened | Self::MonitoringRemoved => None,
+            Self::Setting(_)
+            | Self::AllPoolsTainted
+            | Self::AccessOpened
+            | Self::MonitoringRemoved => None,
         }
     }
 }
@@ -135,6 +138,12 @@ fn examine_update<'a>(
         },
     };
     let roots = shoots.map(DecodedObject::cursor);
+    if pools::taints_last_pool(roots) {
+        let edit = details.other_edits.iter().find(|edit| edit.path.contains("].taints"));
+        hazards
+            .harms
+            .push((Harm::AllPoolsTainted, edit.map_or(manifest.name_at(), |edit| edit.place)));
+    }
     let mut harmful = Vec::from_iter(acl::find_harm(roots));
     harmful.extend(logins::find_removed_login(roots));
     harmful.extend(logins::find_dropped_issuers(roots));

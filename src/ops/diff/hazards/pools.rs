@@ -47,3 +47,14 @@ fn has_known_budget(worker: Cursor<'_>) -> bool {
         .into_iter()
         .all(|name| !worker.tree().is_unknown_text(*worker.field(name).string()))
 }
+
+/// Whether the change leaves no pool for pods without a toleration. The taint of a single pool is
+/// taken to be meant for the whole Shoot.
+pub(super) fn taints_last_pool(shoots: Revisions<Cursor<'_>>) -> bool {
+    let is_tainted = |pool: Cursor<'_>| {
+        pool.field("taints").list(|taint| *taint.field("effect").string()).contains(&"NoSchedule")
+    };
+    let Revisions { old, new } =
+        shoots.map(|shoot| field_at(shoot, "spec.provider.workers").list(is_tainted).value);
+    old.len() > 1 && old.contains(&false) && !new.is_empty() && !new.contains(&false)
+}

@@ -67,6 +67,9 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
             format!("the etcd encryption key of {shoots} is never rotated")
         }
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
+        Harm::AllPoolsTainted => format!(
+            "every pool of {shoots} is tainted, so pods without a toleration cannot be scheduled"
+        ),
         Harm::AccessOpened => format!("the API server of {shoots} opens to every address"),
         Harm::MonitoringRemoved => format!("{shoots} {loses} monitoring and logging"),
     }
@@ -134,6 +137,7 @@ fn build_anchor(harm: &Harm) -> String {
         Harm::LoginRemoved | Harm::LoginIssuersRemoved(_) => "login",
         Harm::IssuersDropped(_) => "issuers",
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
+        Harm::AllPoolsTainted => "taints",
         Harm::Setting(_) => "setting",
         Harm::ProtectionRemoved => "protection",
         Harm::MonitoringRemoved => "monitoring",

@@ -24,15 +24,29 @@ fn is_secret_path(path: &str) -> bool {
     names_credential(path.trim_end_matches("].value")) || path.contains(".stringData.")
 }
 
-/// Whether a text, such as a configuration file, has a private key or assigns a credential.
+/// Whether a text, such as a configuration file, has a private key or a URL with a login, or assigns
+/// a credential.
 fn contains_secret(text: &str) -> bool {
     let assigns_secret = |part: &str| part.strip_suffix([':', '=']).is_some_and(names_credential);
-    text.contains("PRIVATE KEY-----") || text.split_inclusive([':', '=']).any(assigns_secret)
+    let has_user =
+        |url: &str| url.split(['/', ' ', '\n']).next().is_some_and(|host| host.contains('@'));
+    text.contains("PRIVATE KEY-----")
+        || text.split("://").skip(1).any(has_user)
+        || text.split_inclusive([':', '=']).any(assigns_secret)
+}
+
+/// Whether a key names a header with credentials, or the URL of a webhook, which is its password.
+/// Unlike other secret keys, these also name sections of ordinary settings.
+fn is_bearer_value(key: &str, text: &str) -> bool {
+    let key = key.to_ascii_lowercase();
+    key.ends_with("authorization") || key.contains("webhook") && text.contains("://")
 }
 
 fn hide_secrets(key: &str, value: &mut Value) {
     match value {
-        Value::String(text) if is_secret_path(key) || contains_secret(text) => {
+        Value::String(text)
+            if is_secret_path(key) || is_bearer_value(key, text) || contains_secret(text) =>
+        {
             HIDDEN.clone_into(text);
         }
         Value::Array(items) => items.iter_mut().for_each(|item| hide_secrets(key, item)),

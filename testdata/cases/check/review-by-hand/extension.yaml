@@ -15,6 +15,9 @@ spec:
     providerConfig:
       endpoint: https://logs.example.org/a/path/that/is/longer/than/a/line/of/the/report/and/differs/at/its/end/v2
       note: "``` <b>@team</b>"
+      headers: {Authorization: Bearer hunter2}
+      proxy: https://shop:hunter2@proxy.example.org
+      webhookURL: https://chat.example.org/hunter2
       password: hunter2
       resources:
       - {apiVersion: v1, kind: Secret, stringData: {key: hunter2}}
