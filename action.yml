@@ -35,7 +35,7 @@ inputs:
     description: Also write the findings to this SARIF file
     default: ""
   upload-sarif:
-    description: "Upload the findings to code scanning. Requires the `security-events: write` permission"
+    description: "Upload the findings to code scanning. Requires `security-events: write`, and in a private repository `actions: read`"
     default: "false"
 outputs:
   sarif-file:
@@ -115,7 +115,7 @@ runs:
         fi
         # The checkout is untrusted, and could select a toolchain or configure Cargo.
         cd "$RUNNER_TEMP" || exit
-        cargo install --locked --profile dist --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
+        cargo install --locked --profile quick --root "$RUNNER_TEMP/cpcap" "${origin[@]}"
     # A separate step, because the automatic save is skipped when the check fails.
     - name: Save the build
       if: ${{ steps.download.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true' }}

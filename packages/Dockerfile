@@ -32,7 +32,7 @@ FROM ${BINARY} AS binary
 FROM alpine:3.22 AS ci
 # The checkout belongs to another user, which git rejects by default.
 # hadolint ignore=DL3018
-RUN apk add --no-cache curl git helm kubectl kustomize && \
+RUN apk add --no-cache curl git helm jq kubectl kustomize && \
     git config --system safe.directory '*' && \
     adduser -D -u 65532 cpcap
 COPY LICENSE /usr/share/licenses/cpcap/

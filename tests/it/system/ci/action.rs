@@ -13,12 +13,12 @@ use super::{
 use crate::common::{Dir, golden};
 
 #[test]
-fn the_guide_lists_the_action_inputs() {
-    golden("docs/guide/ci.md", &with_inputs(&file("docs/guide/ci.md")));
+fn the_reference_lists_the_action_inputs() {
+    golden("docs/reference/action.md", &with_inputs(&file("docs/reference/action.md")));
 }
 
 #[test]
-fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
+fn the_github_workflow_checks_a_pull_request_and_writes_the_report() {
     let (dir, mut env) = pull_request();
     let read = |name: &str| std::fs::read_to_string(dir.path().join(name)).unwrap();
     let action = yaml(&file("action.yml"));
@@ -32,13 +32,8 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     let report = dir.path().join("runner/cpcap.md").display().to_string();
     env.extend(inputs.iter().map(|(name, value)| (name.as_str(), value.clone())));
     env.extend(
-        [
-            ("GITHUB_BASE_REF", "main"),
-            ("GITHUB_STEP_SUMMARY", "summary.md"),
-            ("NUMBER", "7"),
-            ("REPORT", &report),
-        ]
-        .map(|(name, value)| (name, value.to_owned())),
+        [("GITHUB_BASE_REF", "main"), ("GITHUB_STEP_SUMMARY", "summary.md")]
+            .map(|(name, value)| (name, value.to_owned())),
     );
     let script = main["run"].as_str().unwrap();
     let ran = run(&dir, script, &env);
@@ -53,13 +48,6 @@ fn the_github_workflow_checks_a_pull_request_and_posts_the_report() {
     let workflow = yaml(&example_files(&file("docs/guide/ci.md"))[".github/workflows/change.yaml"]);
     let steps = &workflow["jobs"]["cpcap"]["steps"];
     assert_eq!(steps[0]["with"]["fetch-depth"], 0);
-    assert!(run(&dir, steps[3]["run"].as_str().unwrap(), &env).status.success());
-    assert_eq!(
-        read("posted.txt"),
-        format!(
-            "pr comment 7 --edit-last --body-file {report}\npr comment 7 --body-file {report}\n"
-        )
-    );
 
     // The action fetches the history that a default checkout lacks.
     let clone = "git switch -qc topic; git branch -f main HEAD~1; git clone -q --depth 1 \"file://$PWD\" shallow";
@@ -315,6 +303,27 @@ fn the_documented_lint_workflow_runs() {
     assert!(outputs.contains("sarif-file=") && outputs.contains("exit-code=1"), "{outputs}");
 }
 
+#[test]
+fn the_documented_drift_workflow_fails_until_the_versions_are_recorded() {
+    let workflow = &example_files(&file("docs/guide/ci.md"))[".github/workflows/drift.yaml"];
+    let workflow = yaml(&workflow.replace("--live", "--stored=live.yaml"));
+    let steps = &workflow["jobs"]["cpcap"]["steps"];
+    let fix = &steps[2];
+    let verify = &steps[4];
+    let dir = Dir::new();
+    for name in [".cpcap.yaml", "live.yaml", "clusters/web.yaml"] {
+        dir.write(name, file(&format!("testdata/shoot-owners/{name}")));
+    }
+    for (step, exit_code) in [(verify, 1), (fix, 0), (verify, 0)] {
+        let mut with: BTreeMap<String, String> =
+            serde_json::from_value(step["with"].clone()).unwrap();
+        with.insert("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned());
+        with.get_mut("args").unwrap().push_str("--now=2026-11-27");
+        let (ran, _) = act(&dir, &yaml(&file("action.yml")), &with);
+        assert_eq!(ran.status.code(), Some(exit_code), "{}", text(&ran));
+    }
+}
+
 /// Regenerates the table of the action's inputs.
 fn with_inputs(page: &str) -> String {
     let action = yaml(&file("action.yml"));
@@ -405,7 +414,7 @@ fn the_action_builds_without_a_release_and_caches_by_source() {
         assert!(install(&dir, "Build cpcap", version).0.status.success());
     }
     let top = dir.path().display();
-    let command = format!("install --locked --profile dist --root {top}/runner/cpcap");
+    let command = format!("install --locked --profile quick --root {top}/runner/cpcap");
     assert_eq!(
         std::fs::read_to_string(dir.path().join("built")).unwrap(),
         format!(

@@ -21,7 +21,7 @@ fn run_sections(dir: &Dir, env: &[(&'static str, String)], sections: &[&str]) ->
         ("CI_PROJECT_DIR", project.as_str()),
         ("CI_MERGE_REQUEST_DIFF_BASE_SHA", "origin/main"),
         ("CI_API_V4_URL", "https://git.example/api"),
-        ("CI_PROJECT_ID", "3"),
+        ("CI_MERGE_REQUEST_PROJECT_ID", "3"),
         ("CI_MERGE_REQUEST_IID", "7"),
         ("CPCAP_TOKEN", "x"),
         ("KUBECONFIG", ""),
@@ -40,19 +40,13 @@ fn run_sections(dir: &Dir, env: &[(&'static str, String)], sections: &[&str]) ->
 }
 
 #[test]
-fn the_job_checks_a_merge_request_and_posts_the_report() {
+fn the_job_checks_a_merge_request_and_writes_the_report() {
     let (dir, env) = pull_request();
     let read = |name: &str| fs::read_to_string(dir.path().join(name)).unwrap();
     assert_eq!(job()["variables"]["GIT_DEPTH"], "0");
-    for (section, exit_code) in [("script", 1), ("after_script", 0)] {
-        let output = run_sections(&dir, &env, &[section]);
-        assert_eq!(output.status.code(), Some(exit_code), "{}", text(&output));
-    }
-    assert_eq!(
-        read("posted.txt"),
-        "-fsS -H PRIVATE-TOKEN:x --data-urlencode body@note.md \
-         https://git.example/api/projects/3/merge_requests/7/notes\n"
-    );
+    let output = run_sections(&dir, &env, &["script"]);
+    assert_eq!(output.status.code(), Some(1), "{}", text(&output));
+    assert!(read("note.md").contains("suported"));
     let report = read(job()["artifacts"]["reports"]["codequality"].as_str().unwrap());
     let report: Value = serde_json::from_str(&report).unwrap();
     assert_eq!(report[0]["check_name"], "lifecycle/unknown-classification");
@@ -69,7 +63,7 @@ fn the_job_builds_once_without_a_release() {
     assert_eq!(
         fs::read_to_string(dir.path().join("built")).unwrap(),
         format!(
-            "install --locked --profile dist --root {}/.cpcap-cache --git https://git.example/cpcap \
+            "install --locked --profile quick --root {}/.cpcap-cache --git https://git.example/cpcap \
              --rev v0.1.0 cpcap\n",
             dir.path().display()
         )

@@ -1,6 +1,7 @@
 //! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/guide/ci.md`.
 
 mod action;
+mod comments;
 mod gitlab;
 
 use std::collections::BTreeMap;
@@ -97,6 +98,7 @@ fn inline_examples_run() {
     let dir = directory(&page);
     assert!(example_files(&page).len() >= 5, "{:?}", example_files(&page).keys());
     // Commands in inline code.
+    let page = page + &file("docs/reference/action.md");
     let inline = page
         .split('`')
         .skip(1)
@@ -150,7 +152,7 @@ fn the_git_hook_prevents_a_commit() {
     assert!(text(&committed).contains("suported"), "{}", text(&committed));
 }
 
-/// Creates a branch that adds a typo, and mock programs that record their arguments.
+/// Creates a branch that adds a typo, and a mock `curl` that records its arguments.
 fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     let dir = Dir::new();
     let binary = Path::new(env!("CARGO_BIN_EXE_cpcap")).parent().unwrap();
@@ -168,13 +170,7 @@ fn pull_request() -> (Dir, Vec<(&'static str, String)>) {
     }
     let profile = misspelled_profile();
     dir.write("landscape/profile.yaml", profile.replace("suported", "supported"));
-    for program in ["gh", "curl"] {
-        // The first comment cannot be edited: there is none.
-        dir.write(
-            &format!("bin/{program}"),
-            "#!/bin/sh\necho \"$@\" >> posted.txt\ncase \"$*\" in *--edit-last*) exit 1;; esac\n",
-        );
-    }
+    dir.write("bin/curl", "#!/bin/sh\necho \"$@\" >> posted.txt\n");
     let line = "chmod +x bin/* && git init -q . && git add landscape && git commit -qm base && \
         git update-ref refs/remotes/origin/main HEAD";
     assert!(run(&dir, line, &env).status.success());
