@@ -1,35 +1,38 @@
 #!/usr/bin/env python3
 """Compares `check` with `maintain --summary` on a large profile with many children and varied Shoots.
 
-Exits with 1 if checking a new Kubernetes patch version takes more than four times the CPU time.
+Exits with 1 if checking a new version takes more than four times the CPU time, or if it takes more than
+13 times as long as with a tenth of the image versions, machine types, children and Shoots.
 """
 
 import argparse
-import copy
 import json
 import random
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 from pathlib import Path
 
 import inputs
-from compare import Command, measure
+from compare import GROWTH_LIMIT, Command, measure
 from inputs import Manifest
 
 LIMIT = 4
 VERSIONS = 62
 MACHINE_TYPES = 242
 SHOOTS_PER_PROJECT = 5
+CHECK = "check --base main --stored ../live.json"
+MAINTAIN = "maintain profile.json --summary --stored ../live.json"
 
 
 def manifest(kind: str, metadata: Manifest, spec: Manifest) -> Manifest:
     return {"apiVersion": "core.gardener.cloud/v1beta1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
-def expiring_profile() -> Manifest:
+def expiring_profile(divisor: int = 1) -> Manifest:
     """All versions but the latest Kubernetes expire, so the forecast of a Shoot has dozens of windows."""
-    spec = inputs.profile_spec(VERSIONS, MACHINE_TYPES, legacy=False)
+    spec = inputs.profile_spec(VERSIONS // divisor, MACHINE_TYPES // divisor, legacy=False)
     older = [f"1.{minor}.{patch}" for minor in range(34, 29, -1) for patch in range(12, 4, -1)]
     expiring = [{"version": version, "expirationDate": inputs.EXPIRATION} for version in older]
     spec["kubernetes"]["versions"] = [{"version": "1.35.0"}, *expiring]
@@ -89,41 +92,48 @@ def write_profile(repository: Path, spec: Manifest) -> None:
     (repository / "profile.json").write_text(json.dumps(manifest("CloudProfile", {"name": "aws"}, spec), indent=1))
 
 
+def prepare_change(work: Path, edit: Callable[[Manifest], None], projects: int, divisor: int) -> Path:
+    """Returns a new repository in which the profile is edited. The export is next to it."""
+    repository = Path(tempfile.mkdtemp(dir=work), "repository")
+    repository.mkdir()
+    spec = expiring_profile(divisor)
+    write_profile(repository, spec)
+    (repository.parent / "live.json").write_text(json.dumps(export(spec, projects // divisor)))
+    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
+    for arguments in ("init -q -b main", "add .", "commit -q -m base"):
+        subprocess.run(["git", *identity, *arguments.split()], cwd=repository, check=True)
+    edit(spec)
+    write_profile(repository, spec)
+    return repository
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", type=Path)
     parser.add_argument("--projects", type=int, default=400, help="projects with five Shoots each (default: 400)")
     parser.add_argument("--runs", type=int, default=3, help="runs per command (default: 3)")
     options = parser.parse_args()
-    base = expiring_profile()
+    binary = options.binary.resolve()
+    is_too_slow = False
+    print("| Change | `check` / `maintain --summary` (ms) | Ratio | Peak memory (MiB) | Growth |")
+    print("| --- | --- | --- | --- | --- |")
     with tempfile.TemporaryDirectory() as work:
-        repository = Path(work, "repository")
-        repository.mkdir()
-        write_profile(repository, base)
-        Path(work, "live.json").write_text(json.dumps(export(base, options.projects)))
-        identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
-        for arguments in ("init -q -b main", "add .", "commit -q -m base"):
-            subprocess.run(["git", *identity, *arguments.split()], cwd=repository, check=True)
-        check, maintain = (
-            Command(options.binary.resolve(), f"{command} --stored ../live.json", repository)
-            for command in ("check --base main", "maintain profile.json --summary")
-        )
-        ratios = []
-        print("| Change | `check` / `maintain --summary` (ms) | Ratio | Peak memory (MiB) |\n| --- | --- | --- | --- |")
         for change, edit in (("Kubernetes patch", add_kubernetes_patch), ("Image version", add_image_version)):
-            spec = copy.deepcopy(base)
-            edit(spec)
-            write_profile(repository, spec)
-            first, second = measure(check, maintain, options.runs)
-            if first.exit_code or second.exit_code:
-                sys.exit(f"{change}: check exits with {first.exit_code}, and maintain with {second.exit_code}")
-            ratios.append(first.cpu_seconds / second.cpu_seconds)
+            large = prepare_change(Path(work), edit, options.projects, divisor=1)
+            small = prepare_change(Path(work), edit, options.projects, divisor=10)
+            check, maintain = measure(Command(binary, CHECK, large), Command(binary, MAINTAIN, large), options.runs)
+            tenth, whole = measure(Command(binary, CHECK, small), Command(binary, CHECK, large), options.runs)
+            if check.exit_code or maintain.exit_code or tenth.exit_code:
+                sys.exit(f"{change}: a command failed: {check}, {maintain}, {tenth}")
+            ratio = check.cpu_seconds / maintain.cpu_seconds
+            growth = whole.cpu_seconds / tenth.cpu_seconds
+            is_too_slow |= ratio > LIMIT or growth > GROWTH_LIMIT
             print(
-                f"| {change} | {first.cpu_seconds * 1000:.0f} / {second.cpu_seconds * 1000:.0f} | {ratios[-1]:.1f}"
-                f" | {first.peak_mib:.0f} / {second.peak_mib:.0f} |",
+                f"| {change} | {check.cpu_seconds * 1000:.0f} / {maintain.cpu_seconds * 1000:.0f} | {ratio:.1f}"
+                f" | {check.peak_mib:.0f} / {maintain.peak_mib:.0f} | {growth:.0f}× |",
                 flush=True,
             )
-    return int(ratios[0] > LIMIT)
+    return int(is_too_slow)
 
 
 if __name__ == "__main__":

@@ -32,6 +32,31 @@ fn sort_indexes(length: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering
     order
 }
 
+/// Gives equal elements the same number. The numbers count from zero, in order of first appearance.
+pub(crate) fn number_groups(
+    length: usize,
+    compare: &mut dyn FnMut(usize, usize) -> Ordering,
+) -> Vec<usize> {
+    let order = sort_indexes(length, compare);
+    let mut numbers = vec![0; length];
+    for group in order.chunk_by(|left, right| compare(*left, *right).is_eq()) {
+        for &index in group {
+            numbers[index] = group[0];
+        }
+    }
+    // Each element now refers to the first one of its group, which is numbered before it.
+    let mut count = 0;
+    for index in 0..length {
+        if numbers[index] == index {
+            numbers[index] = count;
+            count += 1;
+        } else {
+            numbers[index] = numbers[numbers[index]];
+        }
+    }
+    numbers
+}
+
 /// Calls `swap` until each position `n` holds the element that was at `order[n]`.
 pub(crate) fn apply_order(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     // Follow each cycle, and mark finished positions with their own index.

@@ -4,7 +4,8 @@ use std::cell::Cell;
 
 use super::new_updates::ForecastDifference;
 use super::regressions::ForecastComparison;
-use super::{ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, UpdateChange};
+use super::steps::{Component, UpdateStep};
+use super::{Forecast, ForecastSubject, ForecastWindow, Forecaster, ProfileEdits, UpdateChange};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::shoot::Shoot;
 use crate::base::revisions::Revisions;
@@ -30,18 +31,30 @@ pub(crate) fn compare_forecasts<'a>(
     let checks_state = is_affected(&Cluster::new(new.shoot));
     // If nothing is worse than the best that could have happened, the old Shoot is not validated.
     // Nor is a later window that the old revision has too: if it fails, it fails in both.
-    let best = old_forecaster.forecast_optimistically(old);
+    let mut best = old_forecaster.forecast_optimistically(old);
     let has_skipped = Cell::new(false);
     let is_unchanged = |window: &SimulatedWindow<'a>| {
         let is_known =
             |known: &ForecastWindow<'a>| forecaster.is_equivalent(&known.simulated, window);
+        let at_same_time = || best.windows.iter().filter(|known| known.simulated.at == window.at);
         let is_unchanged = window.date.is_some()
-            && edits.is_some_and(|edits| !edits.affects_window(new.shoot, window))
-            && best.windows.iter().any(is_known);
+            && edits.is_some_and(|edits| {
+                !checks_state
+                    && at_same_time()
+                        .any(|known| repeats_image_updates(&known.simulated, window, edits))
+                    || !edits.affects_window(new.shoot, window) && best.windows.iter().any(is_known)
+            });
         has_skipped.set(has_skipped.get() || is_unchanged);
         is_unchanged
     };
     let mut after = forecaster.forecast(new, checks_state, &is_unchanged);
+    // Nor are the images of the updates that both revisions start with. They can only excuse a harm.
+    let shared = match edits {
+        Some(edits) if !checks_state => count_shared_updates(&best, &after, edits),
+        _ => Vec::new(),
+    };
+    old_forecaster.select_images(&mut best, &shared);
+    forecaster.select_images(&mut after, &shared);
     let comparison = ForecastComparison::new(forecasters, &best, &after);
     // The change may unblock an update that was already due.
     let mut next = after.windows.iter().filter(|window| window.simulated.date.is_none());
@@ -67,8 +80,63 @@ pub(crate) fn compare_forecasts<'a>(
         };
         !is_affected(&window.cluster) && !is_affected(&result) && after.windows.iter().any(is_same)
     };
-    let before = old_forecaster.forecast(old, checks_state, &is_admitted);
+    let mut before = old_forecaster.forecast(old, checks_state, &is_admitted);
+    old_forecaster.select_images(&mut before, &[]);
+    forecaster.select_images(&mut after, &[]);
     ForecastComparison::new(forecasters, &before, &after).find_difference()
+}
+
+/// Whether `new` only updates unedited images, as `old` does. The other pools may differ, because
+/// they were validated when they reached their versions.
+fn repeats_image_updates<'a>(
+    old: &SimulatedWindow<'a>,
+    new: &SimulatedWindow<'a>,
+    edits: &ProfileEdits<'_>,
+) -> bool {
+    let (Ok(before), Ok(after)) = (&old.plan.images, &new.plan.images) else {
+        return false;
+    };
+    let is_repeated = |pool: usize| {
+        let Some(update) = after[pool].outcome.moves() else { return true };
+        UpdateSummary::new(&before[pool].outcome) == UpdateSummary::new(&after[pool].outcome)
+            && old.cluster.pools[pool] == new.cluster.pools[pool]
+            && new.cluster.pools[pool].image.is_some_and(|image| {
+                !edits.is_edited((image.name, image.version))
+                    && !edits.is_edited((image.name, update.to))
+            })
+    };
+    (0..after.len()).all(is_repeated)
+        && old.cluster.kubernetes == new.cluster.kubernetes
+        && !old.plan.updates_kubernetes()
+        && !new.plan.updates_kubernetes()
+}
+
+/// Counts the leading image updates of each pool that are the same in both forecasts of an unchanged
+/// Shoot, and whose targets no later comparison reads.
+fn count_shared_updates<'a>(
+    old: &Forecast<'a>,
+    new: &Forecast<'a>,
+    edits: &ProfileEdits<'_>,
+) -> Vec<usize> {
+    let count = |pool| {
+        let before = old.list_steps(Component::Image(pool));
+        let after = new.list_steps(Component::Image(pool));
+        let is_shared = |(old, new): &(&UpdateStep<'_, 'a>, &UpdateStep<'_, 'a>)| {
+            // A suffix can name other hardware, which only the images tell.
+            let is_plain =
+                |version: &str| !version.contains('-') && !edits.is_edited((new.from.0, version));
+            old.time() == new.time()
+                && old.target() == new.target()
+                && !old.fails()
+                && !new.fails()
+                && is_plain(new.from.1)
+                && new.target().is_some_and(is_plain)
+        };
+        let shared = before.iter().zip(&after).take_while(is_shared).count();
+        // The first update that differs starts from the target of the one before it.
+        if shared == before.len().max(after.len()) { shared } else { shared.saturating_sub(1) }
+    };
+    (0..new.cluster.pools.len()).map(count).collect()
 }
 
 /// Lists the versions of an unchanged Shoot for which the next window has a different result.
@@ -91,10 +159,12 @@ pub(crate) fn find_update_changes<'a>(
 /// makes no later one worse.
 ///
 /// The control plane and each pool are planned separately, because far more Shoots share those.
+/// Without `plans_pools`, a pool whose image is edited counts as affected.
 pub(crate) fn is_unaffected<'a>(
     forecasters: Revisions<&Forecaster<'_, 'a>>,
     edits: &ProfileEdits<'_>,
     shoot: &Shoot<'a>,
+    plans_pools: bool,
 ) -> bool {
     let cluster = Cluster::new(shoot);
     let keeps_schedule = |pools: Vec<MaintainedPool<'a>>| {
@@ -109,10 +179,12 @@ pub(crate) fn is_unaffected<'a>(
                     && !edits.affects_window(shoot, new)
             })
     };
-    let mut pools = cluster.pools.iter().filter(|pool| {
-        pool.kubernetes.is_some() || pool.image.is_some_and(|image| edits.affects_image(image.name))
-    });
-    !edits.affects(shoot, &cluster)
+    let has_edited_image =
+        |pool: &MaintainedPool<'a>| pool.image.is_some_and(|image| edits.affects_image(image.name));
+    let mut pools =
+        cluster.pools.iter().filter(|pool| pool.kubernetes.is_some() || has_edited_image(pool));
+    (plans_pools || !cluster.pools.iter().any(has_edited_image))
+        && !edits.affects(shoot, &cluster)
         && keeps_schedule(Vec::new())
         && pools.all(|pool| keeps_schedule(vec![pool.clone()]))
 }

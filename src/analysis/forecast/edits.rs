@@ -90,6 +90,11 @@ impl<'a> ProfileEdits<'a> {
             || images.any(|image| self.is_global || self.affects_image(*image.name))
     }
 
+    /// Whether the machine type, volume type or region of this name may differ.
+    pub(crate) fn may_change_entry(&self, name: &str) -> bool {
+        self.is_global || self.names.contains(name)
+    }
+
     /// Whether any version of an image is edited, which can change the plan of any window.
     pub(crate) fn affects_image(&self, name: &str) -> bool {
         self.images.iter().any(|image| image.eq_ignore_ascii_case(name))

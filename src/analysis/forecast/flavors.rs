@@ -57,15 +57,14 @@ impl<'a> Forecast<'a> {
         &self,
         forecaster: &Forecaster<'_, 'a>,
         pool: usize,
-        from: &str,
+        from: &'a str,
         to: &str,
     ) -> Option<Arc<FlavorChange>> {
-        let machine_type = self.cluster.pools.get(pool)?.machine_type;
-        forecaster.compare_flavors(
-            machine_type,
-            self.find_image(pool, from)?,
-            self.find_image(pool, to)?,
-        )
+        let new = self.find_image(pool, to)?;
+        let worker = self.cluster.pools.get(pool)?;
+        let select = || forecaster.select_image(worker, (new.version.0, from), self.region);
+        let old = self.find_image(pool, from).cloned().unwrap_or_else(select);
+        forecaster.compare_flavors(worker.machine_type, &old, new)
     }
 }
 

@@ -34,12 +34,13 @@ impl<'a> PoolComparison<'_, 'a> {
         let (previous, pool) = (self.previous, self.pool);
         let mut harms: Vec<_> =
             self.compare_current_image().into_iter().map(|harm| (None, harm)).collect();
-        // A pool's images after the first are the targets of its updates, in order.
+        // A pool's images after the first are the targets of its last updates, in order.
         let [old, new] = [(self.old, previous, &steps.old), (self.new, pool, &steps.new)].map(
             |(forecast, pool, steps)| {
                 let updates = steps.iter().copied().filter(|step| step.target().is_some());
                 let targets = forecast.images.get(pool).into_iter().flatten().skip(1);
-                updates.zip(targets).collect::<Vec<_>>()
+                let skipped = updates.clone().count().saturating_sub(targets.clone().count());
+                updates.skip(skipped).zip(targets).collect::<Vec<_>>()
             },
         );
         let describe = |step| describe_step(Component::Image(pool), step);

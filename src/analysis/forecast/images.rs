@@ -5,9 +5,11 @@ use std::sync::Arc;
 use super::Forecaster;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::{Capabilities, MachineType};
+use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::provider::lookup::architectures::{self, ArchitectureUse};
+use crate::gardener::provider::lookup::architectures;
+use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
 use crate::gardener::shoot::ImageVersion;
 
@@ -120,21 +122,30 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// The architectures for which `providerConfig` uses a provider image.
     pub(super) fn list_architectures(&self, fields: &ArtifactFields<'a>) -> Vec<&'a str> {
-        let uses = self.architectures.get_or_init(|| {
-            let Some(artifacts) = &self.profile.artifacts else {
-                return Vec::new();
-            };
-            let (names, vocabulary) =
-                (&artifacts.provider.fields, self.catalog.matcher.vocabulary());
-            let images = artifacts.config.images.iter();
-            images
+        let Some(artifacts) = &self.profile.artifacts else {
+            return Vec::new();
+        };
+        let is_wanted =
+            |reference: &str| fields.iter().any(|(_, value)| strings_equal(value, reference));
+        let vocabulary = self.catalog.matcher.vocabulary();
+        self.architectures.get_or_compute(fields.clone(), || {
+            artifacts
+                .config
+                .images
+                .iter()
                 .flat_map(|image| image.versions.iter())
-                .flat_map(|version| architectures::list_uses(names, vocabulary, version))
+                .filter(|version| {
+                    version.mappings().any(|mapping| is_wanted(*mapping.reference))
+                        || list_global_references(version)
+                            .any(|reference| is_wanted(*reference.value))
+                })
+                .flat_map(|version| {
+                    architectures::list_uses(&artifacts.provider.fields, vocabulary, version)
+                })
+                .filter(|entry| fields.contains(&(entry.field, *entry.artifact)))
+                .map(|entry| entry.architecture)
                 .collect()
-        });
-        let is_use =
-            |entry: &&ArchitectureUse<'a>| fields.contains(&(entry.field, *entry.artifact));
-        uses.iter().filter(is_use).map(|entry| entry.architecture).collect()
+        })
     }
 }
 

@@ -26,7 +26,6 @@ use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
-use crate::gardener::provider::lookup::architectures::ArchitectureUse;
 use crate::gardener::shoot::unmanaged::ImagePolicy;
 use crate::gardener::shoot::{
     ImageLookupCache, ProfileCatalog, Rejection, find_disallowed_values, find_unavailable_entries,
@@ -77,13 +76,28 @@ impl<'a> ForecastSubject<'_, 'a> {
 struct Forecast<'a> {
     /// The current versions.
     cluster: Cluster<'a>,
+    region: &'a str,
     /// Why an unrelated update, such as a new label, is rejected.
     blockers: Vec<Rejection<'a>>,
     /// What the Shoot uses although it could not be created with it.
     unavailable: Vec<Rejection<'a>>,
-    /// For each pool, its current image and then the target of each planned update.
+    /// For each pool, its current image and then the targets of its planned updates. Empty until
+    /// [`Forecaster::select_images`] has run.
     images: Vec<Vec<Arc<SelectedImage<'a>>>>,
     windows: Arc<[ForecastWindow<'a>]>,
+}
+
+impl<'a> Forecast<'a> {
+    fn new(subject: ForecastSubject<'_, 'a>, windows: Arc<[ForecastWindow<'a>]>) -> Self {
+        Self {
+            cluster: subject.cluster(),
+            region: *subject.shoot.region,
+            blockers: Vec::new(),
+            unavailable: Vec::new(),
+            images: Vec::new(),
+            windows,
+        }
+    }
 }
 
 /// Computes the forecasts for the Shoots of one profile. Indexes are built on first use.
@@ -101,7 +115,7 @@ pub(crate) struct Forecaster<'p, 'a> {
     shared_lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
     artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
-    architectures: OnceLock<Vec<ArchitectureUse<'a>>>,
+    architectures: Memo<ArtifactFields<'a>, Vec<&'a str>>,
     selections: Memo<SelectionKey<'a>, Arc<SelectedImage<'a>>>,
     transitions: OnceLock<Vec<windows::VersionTransition>>,
     /// The planned windows, by the cluster without pool names.
@@ -126,7 +140,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             shared_lookup: None,
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
-            architectures: OnceLock::new(),
+            architectures: Memo::new(),
             selections: Memo::new(),
             transitions: OnceLock::new(),
             schedules: Memo::new(),
@@ -155,7 +169,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             if is_admitted(window) { Vec::new() } else { simulator.check_window(window) }
         };
         let windows = self.admit_schedule(self.plan_schedule(subject.cluster()), &check);
-        let mut forecast = self.select_images(subject, windows);
+        let mut forecast = Forecast::new(subject, windows);
         if checks_state {
             forecast.blockers = simulator.check_unrelated_update();
             forecast.unavailable = find_unavailable_entries(subject.shoot, self.catalog);
@@ -169,25 +183,22 @@ impl<'p, 'a> Forecaster<'p, 'a> {
 
     /// A forecast in which every update is admitted. It is much cheaper than the real one.
     fn forecast_optimistically(&self, subject: ForecastSubject<'_, 'a>) -> Forecast<'a> {
-        self.select_images(subject, self.plan_schedule(subject.cluster()))
+        Forecast::new(subject, self.plan_schedule(subject.cluster()))
     }
 
-    fn select_images(
-        &self,
-        subject: ForecastSubject<'_, 'a>,
-        windows: Arc<[ForecastWindow<'a>]>,
-    ) -> Forecast<'a> {
-        let cluster = subject.cluster();
+    /// `skipped` holds the number of leading updates of each pool whose targets are left out.
+    fn select_images(&self, forecast: &mut Forecast<'a>, skipped: &[usize]) {
+        let Forecast { cluster, windows, .. } = &*forecast;
         let mut images = vec![Vec::new(); cluster.pools.len()];
         for ((index, pool), selected) in cluster.pools.iter().enumerate().zip(&mut images) {
             let Some(image) = pool.image else { continue };
             let targets = windows
                 .iter()
-                .filter_map(|window| UpdateStep::find(window, Component::Image(index))?.target());
-            let select =
-                |version| self.select_image(pool, (image.name, version), *subject.shoot.region);
+                .filter_map(|window| UpdateStep::find(window, Component::Image(index))?.target())
+                .skip(skipped.get(index).copied().unwrap_or(0));
+            let select = |version| self.select_image(pool, (image.name, version), forecast.region);
             selected.extend(std::iter::once(image.version).chain(targets).map(select));
         }
-        Forecast { cluster, blockers: Vec::new(), unavailable: Vec::new(), images, windows }
+        forecast.images = images;
     }
 }

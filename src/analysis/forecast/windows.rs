@@ -200,7 +200,15 @@ impl<'a> Forecaster<'_, 'a> {
         let mut transitions = self.transitions.get_or_init(|| self.list_transitions()).iter();
         let (mut date, mut updates_left) = (None, self.maintenance.max_update_windows(&cluster));
         loop {
-            let simulated = self.plan_window(cluster, date);
+            let previous =
+                windows.last().filter(|last| last.simulated.date == date && last.updates_shoot());
+            let simulated = match previous.map(|previous| &previous.simulated) {
+                Some(SimulatedWindow { at, plan, .. }) => {
+                    let plan = self.maintenance.plan_again(&cluster, plan, *at);
+                    SimulatedWindow { date, at: *at, plan, cluster }
+                }
+                None => self.plan_window(cluster, date),
+            };
             let window = ForecastWindow { rejections: check(&simulated), simulated };
             let plan = &window.simulated.plan;
             let continues = if window.updates_shoot() && updates_left > 0 {
@@ -216,8 +224,8 @@ impl<'a> Forecaster<'_, 'a> {
             cluster = window.resulting_cluster();
             let is_new = windows.last().is_none_or(|last| {
                 let is_repeated =
-                    window.has_same_updates(last) && window.rejections == last.rejections;
-                window.updates_shoot() || window.fails() && !is_repeated
+                    || window.has_same_updates(last) && window.rejections == last.rejections;
+                window.updates_shoot() || window.fails() && !is_repeated()
             });
             if is_new {
                 windows.push(window);

@@ -40,7 +40,7 @@ pub(super) fn compare_compatibility<'a>(
     changes: &mut Vec<Change<'a>>,
 ) -> Vec<MachineTypeGroup<'a>> {
     let machines = group_machine_types(comparison.old, comparison.new);
-    let versions = group_image_versions(comparison.old, comparison.new);
+    let versions = group_image_versions(comparison);
     // Changes that differ only in their machine types are merged.
     let mut keyed = Vec::new();
     for machine in &machines {
@@ -110,18 +110,21 @@ fn list_accelerated_types<'a>(revision: &ProfileRevision<'a>) -> HashSet<&'a str
         .collect()
 }
 
+/// Leaves out versions that the edits cannot reach.
 fn group_image_versions<'a>(
-    old: &ProfileRevision<'a>,
-    new: &ProfileRevision<'a>,
+    ProfileComparison { old, new, edits, .. }: ProfileComparison<'_, 'a>,
 ) -> Vec<ImageVersionGroup<'a>> {
-    let keyed = new.versions.iter().filter_map(|(&name, &index)| {
-        let previous = *old.versions.get(&name)?;
-        let before = &old.matcher.versions()[previous];
-        let after = &new.matcher.versions()[index];
-        let keys = Revisions::new(before.version, after.version).map(version_key);
-        let key = (before.class, after.class, keys, is_defined_locally(after.version));
-        Some((key, (name, previous, index)))
-    });
+    let keyed =
+        new.versions.iter().filter(|(key, _)| edits.may_change_provider_image(**key)).filter_map(
+            |(&name, &index)| {
+                let previous = *old.versions.get(&name)?;
+                let before = &old.matcher.versions()[previous];
+                let after = &new.matcher.versions()[index];
+                let keys = Revisions::new(before.version, after.version).map(version_key);
+                let key = (before.class, after.class, keys, is_defined_locally(after.version));
+                Some((key, (name, previous, index)))
+            },
+        );
     let groups = group_by_key(keyed).into_iter();
     groups
         .map(|((_, _, keys, _), members)| ImageVersionGroup {

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, Lifecycle,
     ProfileRevision,
@@ -22,6 +23,7 @@ type ListedEntry<'p, 'a> = (Span, Option<&'p ExpirableVersion<'a>>);
 pub(super) fn compare_entries<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
+    edits: &ProfileEdits<'_>,
     vocabulary: &[ImpactCause],
     now: Time,
     changes: &mut Vec<Change<'a>>,
@@ -29,7 +31,7 @@ pub(super) fn compare_entries<'a>(
     let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
     let (before, after) =
-        (index_entries(old.spec(), &in_both), index_entries(new.spec(), &in_both));
+        (index_entries(old.spec(), edits, &in_both), index_entries(new.spec(), edits, &in_both));
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
             let mut change = build_entry_change(ImpactDetail::Removed, *key);
@@ -83,8 +85,10 @@ fn build_entry_change<'a>(
     change
 }
 
+/// Leaves out entries that the edits cannot reach.
 fn index_entries<'p, 'a>(
     profile: &'p CloudProfile<'a>,
+    edits: &ProfileEdits<'_>,
     in_both: &BTreeSet<&str>,
 ) -> BTreeMap<(ImpactEntryKind, (&'a str, &'a str)), ListedEntry<'p, 'a>> {
     use ImpactEntryKind as Kind;
@@ -96,19 +100,22 @@ fn index_entries<'p, 'a>(
     for version in profile.kubernetes_versions.iter() {
         add(Kind::KubernetesVersion, "", version.version, Some(version));
     }
-    for image in profile.machine_images.iter() {
+    for image in profile.machine_images.iter().filter(|image| edits.may_change_updates(*image.name))
+    {
         add(Kind::MachineImage, "", image.name, None);
         for entry in image.versions.iter().map(|version| &version.expirable) {
             add(Kind::ImageVersion, *image.name, entry.version, Some(entry));
         }
     }
-    for machine_type in profile.machine_types.iter() {
+    for machine_type in
+        profile.machine_types.iter().filter(|entry| edits.may_change_entry(*entry.name))
+    {
         add(Kind::MachineType, "", machine_type.name, None);
     }
     for volume_type in profile.volume_types.iter() {
         add(Kind::VolumeType, "", volume_type.name, None);
     }
-    for region in profile.regions.iter() {
+    for region in profile.regions.iter().filter(|entry| edits.may_change_entry(*entry.name)) {
         add(Kind::Region, "", region.name, None);
         // The zones of an added or removed region are not reported separately.
         if in_both.contains(&*region.name) {

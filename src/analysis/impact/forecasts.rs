@@ -22,6 +22,9 @@ use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{ProfileAvailability, ShootRequest, admit_shoot, default_shoot};
 
+/// With fewer Shoots, planning each pool on its own costs more than it saves.
+const MIN_SHOOTS_TO_SHARE_POOLS: usize = 16;
+
 impl<'a> ProfileRevision<'a> {
     /// Creates a forecaster for all windows from `now` on.
     pub(crate) fn forecaster(&self, now: Time) -> Forecaster<'_, 'a> {
@@ -33,6 +36,7 @@ impl<'a> ProfileRevision<'a> {
 pub(super) struct ProfileForecasts<'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
     forecasters: Revisions<Forecaster<'c, 'a>>,
+    shares_pools: bool,
     /// The results for unchanged Shoots, by their equivalence key.
     shared: Memo<Vec<u8>, (ForecastDifference<'a>, Vec<UpdateChange<'a>>)>,
 }
@@ -56,12 +60,13 @@ struct EditedShootOutcome<'a> {
 }
 
 impl<'c, 'a> ProfileForecasts<'c, 'a> {
-    pub(crate) fn new(comparison: ProfileComparison<'c, 'a>) -> Self {
+    pub(crate) fn new(comparison: ProfileComparison<'c, 'a>, shoots: usize) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
             forecasters: Revisions::new(old.forecaster(now), new.forecaster(now)),
             shared: Memo::new(),
+            shares_pools: shoots >= MIN_SHOOTS_TO_SHARE_POOLS,
         }
     }
 
@@ -73,7 +78,7 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         stored: &Shoot<'a>,
     ) -> ShootOutcome<'a> {
         let (forecasters, edits) = (self.forecasters.as_ref(), self.comparison.edits);
-        if is_unaffected(forecasters, edits, stored) {
+        if is_unaffected(forecasters, edits, stored, self.shares_pools || user.changed) {
             return ShootOutcome::default();
         }
         let old = ForecastSubject { item: user.old, shoot: stored };

@@ -368,8 +368,8 @@ pub(crate) fn profile_changes<'a>(
     let mut changes = Vec::new();
     let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
-    entries::compare_entries(old, new, &vocabulary, now, &mut changes);
-    properties::compare_properties(old, new, &mut changes);
+    entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
+    properties::compare_properties(old, new, edits, &mut changes);
     let mut machines = Vec::new();
     if edits.may_change_images() {
         machines = compatibility::compare_compatibility(comparison, &mut changes);

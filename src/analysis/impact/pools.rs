@@ -16,7 +16,8 @@ use crate::analysis::impact::unknown_users::add_forced_targets;
 use crate::analysis::impact::updates::{PoolUpdate, add_update_changes};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
-    Change, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk, ShootUpdate,
+    Change, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk,
+    ShootUpdate,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -35,17 +36,30 @@ struct RunningPool<'a> {
     kubernetes: &'a str,
 }
 
-/// Worker pools, indexed by the profile entries they use.
-#[derive(Default)]
+/// Worker pools, indexed by the changed profile entries that they use.
 struct PoolIndex<'a> {
+    /// The image versions that the changes name.
+    images: HashSet<(&'a str, &'a str)>,
     /// Keyed by machine type, image and version.
     pairs: BTreeMap<(&'a str, &'a str, &'a str), Vec<RunningPool<'a>>>,
-    /// Keyed like an [`ImpactEntry`]. A Kubernetes version lists the Shoots that run it, and the
+    /// A Kubernetes version lists the Shoots that run it, and the
     /// pools whose version differs from their control plane's.
-    entries: BTreeMap<(ImpactEntryKind, &'a str, &'a str), Vec<AffectedPool<'a>>>,
+    entries: BTreeMap<ImpactEntry<'a>, Vec<AffectedPool<'a>>>,
 }
 
 impl<'a> PoolIndex<'a> {
+    fn new(changes: &[Change<'a>]) -> Self {
+        let mut index =
+            Self { images: HashSet::new(), pairs: BTreeMap::new(), entries: BTreeMap::new() };
+        for change in changes {
+            index.images.extend(&change.images);
+            if let Some(entry) = &change.entry {
+                index.entries.insert(entry.clone(), Vec::new());
+            }
+        }
+        index
+    }
+
     /// Adds a stored Shoot, except for what its `changed` revision stops using.
     fn add_shoot(
         &mut self,
@@ -55,9 +69,10 @@ impl<'a> PoolIndex<'a> {
     ) {
         use ImpactEntryKind as Kind;
 
-        let mut add = |kind, owner, name, user| {
-            let users = self.entries.entry((kind, owner, name)).or_default();
-            users.push(user);
+        let mut add = |kind, owner, name: &'a str, user| {
+            if let Some(users) = self.entries.get_mut(&ImpactEntry::nested(kind, owner, name)) {
+                users.push(user);
+            }
         };
         let cluster = Cluster::new(stored);
         if changed.is_none_or(|changed| *changed.kubernetes_version == cluster.kubernetes) {
@@ -80,11 +95,13 @@ impl<'a> PoolIndex<'a> {
             }
             let user = AffectedPool { pool: pool.name, ..whole };
             let kubernetes = pool.kubernetes.unwrap_or(cluster.kubernetes);
-            self.pairs.entry(pair).or_default().push(RunningPool {
-                user,
-                in_place: pool.in_place,
-                kubernetes,
-            });
+            if self.images.contains(&(image, version)) {
+                self.pairs.entry(pair).or_default().push(RunningPool {
+                    user,
+                    in_place: pool.in_place,
+                    kubernetes,
+                });
+            }
             add(Kind::MachineType, "", machine_type, user);
             add(Kind::ImageVersion, image, version, user);
             add(Kind::Region, "", user.region, user);
@@ -136,8 +153,7 @@ impl<'a> PoolIndex<'a> {
             }
             (ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck, _)
             | (ImpactKind::Changed, Some(Kind::MachineType | Kind::VolumeType | Kind::Setting)) => {
-                let key = change.entry.as_ref().map(|entry| (entry.list, entry.of, &*entry.name));
-                let users = key.and_then(|key| self.entries.get(&key));
+                let users = change.entry.as_ref().and_then(|entry| self.entries.get(entry));
                 users.cloned().unwrap_or_default()
             }
             _ => Vec::new(),
@@ -171,8 +187,9 @@ pub(super) fn compare_pools<'a>(
         add_forced_targets(comparison, changes);
         return ObjectImpact::default();
     }
-    let forecasts = ProfileForecasts::new(comparison);
-    let (mut index, mut regressions, mut updates) = (PoolIndex::default(), Vec::new(), Vec::new());
+    let forecasts = ProfileForecasts::new(comparison, users.len());
+    let (mut index, mut regressions, mut updates) =
+        (PoolIndex::new(changes), Vec::new(), Vec::new());
     let mut scheduled = Vec::new();
     let mut releases = Vec::new();
     let mut users: Vec<_> = users

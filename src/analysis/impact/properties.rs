@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
+use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::impact::{
     Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ProfileRevision,
 };
@@ -42,10 +43,11 @@ impl ChangedProperty {
 pub(super) fn compare_properties<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
+    edits: &ProfileEdits<'_>,
     changes: &mut Vec<Change<'a>>,
 ) {
     let profiles = Revisions::new(old, new);
-    for (&name, &index) in &new.machines {
+    for (&name, &index) in new.machines.iter().filter(|(name, _)| edits.may_change_entry(name)) {
         let Some(&previous) = old.machines.get(name) else {
             continue;
         };
@@ -57,7 +59,9 @@ pub(super) fn compare_properties<'a>(
             changes.push(change);
         }
     }
-    for (&(image, version), &index) in &new.versions {
+    for (&(image, version), &index) in
+        new.versions.iter().filter(|(key, _)| edits.may_change_updates(key.0))
+    {
         let Some(&previous) = old.versions.get(&(image, version)) else {
             continue;
         };

@@ -19,6 +19,7 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
+use crate::base::sort::number_groups;
 use crate::base::source::{FileId, Place, Sources};
 
 /// Maximum number of names printed in a list.
@@ -259,18 +260,17 @@ pub(crate) fn format_date(time: Time) -> String {
 }
 
 /// Groups values by key, in order of first appearance.
-pub(crate) fn group_by_key<K: Ord + Clone, T>(
+pub(crate) fn group_by_key<K: Ord, T>(
     entries: impl IntoIterator<Item = (K, T)>,
 ) -> Vec<(K, Vec<T>)> {
+    let entries: Vec<(K, T)> = entries.into_iter().collect();
+    let numbers =
+        number_groups(entries.len(), &mut |left, right| entries[left].0.cmp(&entries[right].0));
     let mut groups: Vec<(K, Vec<T>)> = Vec::new();
-    let mut known: BTreeMap<K, usize> = BTreeMap::new();
-    for (key, value) in entries {
-        match known.get(&key) {
-            Some(&index) => groups[index].1.push(value),
-            None => {
-                known.insert(key.clone(), groups.len());
-                groups.push((key, vec![value]));
-            }
+    for (index, (key, value)) in entries.into_iter().enumerate() {
+        match groups.get_mut(numbers[index]) {
+            Some((_, values)) => values.push(value),
+            None => groups.push((key, vec![value])),
         }
     }
     groups

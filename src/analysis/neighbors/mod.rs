@@ -62,6 +62,9 @@ impl<'a> ObjectIndex<'a> {
         reference: ShootReference,
     ) -> Vec<InputObject<'a>> {
         let kind = reference.kind();
+        if self.of_kind(kind).is_empty() {
+            return Vec::new();
+        }
         let Some(name) = literal(shoot.get(reference.path())) else {
             return Vec::new();
         };

@@ -1,6 +1,6 @@
 //! Looks up the profile that a Shoot or NamespacedCloudProfile references.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::parents::{NearestCandidates, find_nearest};
@@ -11,7 +11,7 @@ use crate::base::source::{FileId, Sources};
 #[derive(Clone, Debug)]
 pub struct ProfileIndex<'a> {
     sources: &'a Sources,
-    by_name: BTreeMap<(ObjectKind, &'a str, &'a str), Vec<IndexedProfile>>,
+    by_name: HashMap<(ObjectKind, &'a str, &'a str), Vec<IndexedProfile>>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -25,7 +25,7 @@ impl<'a> ProfileIndex<'a> {
     /// Indexes the profiles in `items`. Lookups return positions in that sequence.
     #[must_use]
     pub fn new(items: impl Iterator<Item = &'a DecodedObject<'a>>, sources: &'a Sources) -> Self {
-        let mut by_name: BTreeMap<_, Vec<IndexedProfile>> = BTreeMap::new();
+        let mut by_name: HashMap<_, Vec<IndexedProfile>> = HashMap::new();
         for (position, item) in items.enumerate() {
             let key @ (kind, _, name) = item.key();
             if kind != ObjectKind::Shoot && !name.is_empty() {

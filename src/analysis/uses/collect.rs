@@ -82,6 +82,11 @@ impl<'a> Snapshot<'a> {
     pub fn uses_as_written(&self) -> UsageIndex<'a> {
         UsageCollector::new(self, None).finish()
     }
+
+    /// Finds only which objects refer to each profile, which saves decoding the Shoots.
+    pub(crate) fn index_references(&self) -> UsageIndex<'a> {
+        UsageCollector { records_entries: false, ..UsageCollector::new(self, None) }.finish()
+    }
 }
 
 struct UsageCollector<'s, 'a> {
@@ -98,6 +103,8 @@ struct UsageCollector<'s, 'a> {
     prefixes: ResolvedPrefixes<'a>,
     /// Whether an unreadable document may contain more users.
     hides_users: bool,
+    /// Whether to record which entries each Shoot uses.
+    records_entries: bool,
 }
 
 impl<'s, 'a> UsageCollector<'s, 'a> {
@@ -128,7 +135,9 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     fn finish(mut self) -> UsageIndex<'a> {
         self.add_children();
         self.add_shoots();
-        self.mark_unreadable_users();
+        if self.records_entries {
+            self.mark_unreadable_users();
+        }
         UsageIndex {
             profiles: self.profiles,
             dangling: self.dangling,
@@ -164,6 +173,7 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             shoot_count: 0,
             prefixes: ResolvedPrefixes::default(),
             hides_users: selected.hides_users() || context.hides_users(),
+            records_entries: true,
         }
     }
 
@@ -224,18 +234,21 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     fn add_shoot(&mut self, item: &'a DecodedObject<'a>) {
-        let Some(shoot) = item.shoot() else {
+        let ObjectSpec::Shoot(reference) = &item.body else {
             return;
         };
         self.shoot_count += 1;
-        let Some(reference) = shoot.profile() else {
+        let Some(reference) = reference else {
             return;
         };
+        let shoot = self.records_entries.then(|| item.shoot()).flatten();
         let kind = if reference.kind.is_empty() { "CloudProfile" } else { *reference.kind };
         for index in self.resolve_reference(item, kind, *reference.name) {
             self.count_shoot(item, index);
-            self.mark_partial_versions(item, &shoot, &self.with_parents(index));
-            self.record_keys(item, shoot_keys(item, &shoot), index);
+            if let Some(shoot) = &shoot {
+                self.mark_partial_versions(item, shoot, &self.with_parents(index));
+                self.record_keys(item, shoot_keys(item, shoot), index);
+            }
         }
     }
 

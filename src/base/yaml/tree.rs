@@ -82,6 +82,15 @@ impl PackedNode {
         (self.content.style_code() <= PackedContent::PLAIN)
             .then_some(start..start + self.content.length() as usize)
     }
+
+    /// The text between the quotes of a scalar without escapes, such as a key in JSON.
+    #[inline]
+    fn double_quoted_range(self) -> Option<Range<usize>> {
+        let start = self.start as usize;
+        let length = self.content.length() as usize;
+        (self.content.style() == Style::DoubleQuoted && length >= 2)
+            .then(|| start + 1..start + length - 1)
+    }
 }
 
 /// A landscape has millions of them.
@@ -570,10 +579,11 @@ impl<'s> Tree<'s> {
         Span { start, end: end.unwrap_or(start) }
     }
 
-    /// Compares a plain scalar with `text`. Returns `None` for any other node.
+    /// Compares a plain or double-quoted scalar without escapes with `text`. Otherwise returns `None`.
     #[inline]
     pub(super) fn plain_scalar_equals(&self, id: NodeId, text: &str) -> Option<bool> {
-        let range = self.nodes[id.0 as usize].plain_range()?;
+        let node = self.nodes[id.0 as usize];
+        let range = node.plain_range().or_else(|| node.double_quoted_range())?;
         Some(
             range.len() == text.len() && bytes_equal(&self.text.as_bytes()[range], text.as_bytes()),
         )

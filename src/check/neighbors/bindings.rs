@@ -46,6 +46,11 @@ fn find_mismatch<'a>(
 pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
     for reference in [ShootReference::CredentialsBinding, ShootReference::SecretBinding] {
+        if neighbors.manifests.of_kind(reference.kind()).is_empty()
+            && neighbors.stored.of_kind(reference.kind()).is_empty()
+        {
+            continue;
+        }
         for item in check.shoots {
             let shoot = InputObject::from(*item);
             if let Some(mismatch) = find_mismatch(check, shoot, reference)

@@ -1,6 +1,8 @@
 //! Selects the target version of automatic and forced updates
 //! (`docs/gardener/maintenance.md#machine-images`). Callers filter the candidates first.
 
+use std::cell::OnceCell;
+
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::normalised::NormalisedComparison;
@@ -27,21 +29,21 @@ pub(super) struct UpdateCandidate<'t> {
 pub(super) struct CurrentVersion<'t> {
     pub number: Version<'t>,
     /// A constraint that matches versions of the same minor, parsed once for all candidates.
-    same_minor: NormalisedComparison,
+    same_minor: OnceCell<NormalisedComparison>,
+    text: &'t str,
 }
 
 impl<'t> CurrentVersion<'t> {
     /// Parses the current version. Returns `None` if it is invalid.
     pub(crate) fn parse(text: &'t str) -> Option<Self> {
-        Version::parse(text).map(|number| Self {
-            number,
-            same_minor: NormalisedComparison::new(Operator::Tilde, text),
-        })
+        Version::parse(text).map(|number| Self { number, same_minor: OnceCell::new(), text })
     }
 
     /// Whether `number`, which must not be lower than this version, has the same minor.
     pub(crate) fn is_same_minor(&self, number: &Version<'_>) -> bool {
-        self.same_minor.admits(number)
+        self.same_minor
+            .get_or_init(|| NormalisedComparison::new(Operator::Tilde, self.text))
+            .admits(number)
     }
 }
 

@@ -8,8 +8,9 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::gardener::maintenance::choose::{self, CurrentVersion, UpdateCandidate};
 use crate::gardener::maintenance::{
-    Absence, CandidateSkipReason, Cluster, KubeletConstraint, MaintainedPool, Maintenance,
-    NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure, UpdateMethod,
+    Absence, CandidateSkipReason, Cluster, ForcedUpdateScope, KubeletConstraint, MaintainedPool,
+    Maintenance, NoUpdateReason, Outcome, PoolImage, Strategy, UpdateCause, UpdateFailure,
+    UpdateMethod,
 };
 use crate::gardener::matching::IndexedMachineType;
 
@@ -88,8 +89,13 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             .position(|image| is_same_name(*image.name, in_use.name))
             .ok_or(ImagesFault::UnknownImage(pool_index))?;
         let strategy = Strategy::of(*images[image].update_strategy);
-        let current =
-            self.matcher.range_of(image).find(|index| self.version_text(*index) == in_use.version);
+        let range = self.matcher.range_of(image);
+        let number = CurrentVersion::parse(in_use.version);
+        let major = number.as_ref().map(|current| current.number.major);
+        let current = range.clone().find(|index| {
+            self.numbers[*index].map(|number| number.major) == major
+                && self.version_text(*index) == in_use.version
+        });
         let kubelet = Version::parse(pool.kubernetes.unwrap_or(cluster.kubernetes));
         let at_most = NormalisedComparison::new(Operator::LessEqual, in_use.version);
         let filter = |index: usize| {
@@ -110,20 +116,23 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             None if cluster.auto_update.images => Some(UpdateCause::Automatic),
             None => None,
         };
-        let list_candidates = |above: Option<&Version<'_>>| -> Vec<UpdateCandidate<'t>> {
-            let range = self.matcher.range_of(image);
-            let higher = |index: &usize| {
-                above.is_none_or(|above| self.numbers[*index].is_some_and(|number| number > *above))
-            };
+        let numbers = &self.numbers[range.clone()];
+        let list_candidates = |is_wanted: &dyn Fn(&Version<'t>) -> bool| {
             range
-                .filter(|index| higher(index) && filter(*index).is_none())
-                .filter_map(|index| self.candidate(index, now))
+                .clone()
+                .zip(numbers)
+                .filter(|(index, number)| {
+                    number.as_ref().is_some_and(is_wanted) && filter(*index).is_none()
+                })
+                .filter_map(|(index, _)| self.candidate(index, now))
                 .collect()
         };
-        let outcome = match (cause, CurrentVersion::parse(in_use.version)) {
+        let outcome = match (cause, number) {
             (None, _) => Outcome::Stays(NoUpdateReason::NotAsked),
             (Some(cause), None) => Outcome::Fails { cause, fault: UpdateFailure::NotAVersion },
-            (Some(cause), Some(in_use)) => select_update(list_candidates, &in_use, strategy, cause),
+            (Some(cause), Some(in_use)) => {
+                select_update(list_candidates, numbers, &in_use, strategy, cause)
+            }
         };
         Ok(ImageStep { image: Some(image), strategy, current, outcome })
     }
@@ -289,19 +298,28 @@ pub enum CandidateExclusion<'t> {
 
 /// Whether maintenance treats two image names as equal.
 pub(super) fn is_same_name(a: &str, b: &str) -> bool {
-    a == b || a.to_lowercase() == b.to_lowercase()
+    if a.is_ascii() && b.is_ascii() {
+        return a.eq_ignore_ascii_case(b);
+    }
+    a.to_lowercase() == b.to_lowercase()
 }
 
-/// `list_candidates` returns the versions that pass the filters. It may omit versions that are too
-/// low to be automatic update targets.
+/// `list_candidates` returns the wanted versions that pass the filters, which is expensive. `numbers`
+/// are all versions of the image.
 fn select_update<'t>(
-    list_candidates: impl Fn(Option<&Version<'_>>) -> Vec<UpdateCandidate<'t>>,
+    list_candidates: impl Fn(&dyn Fn(&Version<'t>) -> bool) -> Vec<UpdateCandidate<'t>>,
+    numbers: &[Option<Version<'t>>],
     in_use: &CurrentVersion<'_>,
     strategy: Strategy,
     cause: UpdateCause<'t>,
 ) -> Outcome<'t> {
+    let major = in_use.number.major;
     let automatic = || {
-        let above = list_candidates(Some(&in_use.number));
+        // The constraint `~0.0.0` admits every version.
+        let leaves_major = strategy == Strategy::Major || major == 0;
+        let above = list_candidates(&|number| {
+            (leaves_major || number.major == major) && *number > in_use.number
+        });
         strategy.automatic_scopes().find_map(|scope| {
             Some((
                 *choose::automatic_target(&above, in_use, scope)?,
@@ -311,8 +329,21 @@ fn select_update<'t>(
     };
     let forced = || {
         let (next, fault) = strategy.forced_scope()?;
-        choose::forced_target(&list_candidates(None), in_use, next)
-            .map(|to| (*to, UpdateMethod::Forced(next)))
+        let select = |is_wanted: &dyn Fn(&Version<'t>) -> bool| {
+            choose::forced_target(&list_candidates(is_wanted), in_use, next).copied()
+        };
+        // No major version is skipped, so a target in the next one wins.
+        let next_major = numbers
+            .iter()
+            .flatten()
+            .map(|number| number.major)
+            .filter(|other| *other > major)
+            .min();
+        next_major
+            .filter(|_| next == ForcedUpdateScope::Major)
+            .and_then(|major| select(&|number| number.major == major))
+            .or_else(|| select(&|_| true))
+            .map(|to| (to, UpdateMethod::Forced(next)))
             .ok_or(fault)
     };
     let target = match automatic() {

@@ -47,7 +47,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         };
         let outcome = match CurrentVersion::parse(version) {
             None => Outcome::Fails { cause, fault: UpdateFailure::NotAVersion },
-            Some(in_use) => select_update(&self.kubernetes_candidates(now), &in_use, cause),
+            Some(in_use) => {
+                select_update(&self.kubernetes_candidates(&in_use.number, now), &in_use, cause)
+            }
         };
         KubernetesStep { current, outcome }
     }
@@ -62,7 +64,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         self.kubernetes.iter().position(|number| number.is_some_and(|number| same.admits(&number)))
     }
 
-    fn kubernetes_candidates(&self, now: Time) -> Vec<UpdateCandidate<'t>> {
+    /// The versions above `current`.
+    fn kubernetes_candidates(&self, current: &Version<'_>, now: Time) -> Vec<UpdateCandidate<'t>> {
         let listed = self
             .matcher
             .profile()
@@ -75,7 +78,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                 Some(UpdateCandidate {
                     index,
                     text: *listed.version,
-                    number: (*number)?,
+                    number: number.filter(|number| number > current)?,
                     state: listed.classification_at(now),
                 })
             })

@@ -429,6 +429,28 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         self.plan_pools(cluster, kubernetes, now)
     }
 
+    /// Plans another window at the same time. `cluster` is the result of the `previous` plan, whose
+    /// steps stay valid for everything that it left alone.
+    pub(crate) fn plan_again(
+        &self,
+        cluster: &Cluster<'t>,
+        previous: &MaintenancePlan<'t>,
+        now: Time,
+    ) -> MaintenancePlan<'t> {
+        if previous.updates_kubernetes() {
+            return self.plan(cluster, now);
+        }
+        let mut plan = previous.clone();
+        for (index, step) in plan.images.iter_mut().flatten().enumerate() {
+            if step.outcome.moves().is_some()
+                && let Ok(next) = self.plan_image(index, &cluster.pools[index], cluster, now)
+            {
+                *step = next;
+            }
+        }
+        plan
+    }
+
     /// Completes a plan whose control plane update is known.
     fn plan_pools(
         &self,
@@ -468,6 +490,14 @@ impl<'t> MaintenancePlan<'t> {
     #[must_use]
     pub fn fails(&self) -> bool {
         self.images.is_err() || self.outcomes().any(Outcome::fails)
+    }
+
+    /// Whether the control plane or a pool gets another Kubernetes version.
+    pub(crate) fn updates_kubernetes(&self) -> bool {
+        self.workers_kubernetes
+            .iter()
+            .chain([&self.kubernetes])
+            .any(|step| step.outcome.moves().is_some())
     }
 
     /// Whether every version has the same outcome.

@@ -11,7 +11,9 @@ use crate::base::model::cursor::IntOrString;
 use crate::base::model::shoot::Worker;
 
 /// The bounds of a node count.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema,
+)]
 pub(crate) struct NodeRange {
     /// The lowest number of nodes.
     pub minimum: u64,

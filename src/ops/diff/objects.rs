@@ -206,7 +206,7 @@ impl<'a> ComparedRevisions<'a> {
         pairs: &[ObjectPair<'a>],
     ) -> Vec<ObjectComparison<'a>> {
         let Revisions { old, new } = self.snapshots.as_ref().map(Snapshot::parents);
-        let uses = self.snapshots.new.uses_as_written();
+        let uses = self.snapshots.new.index_references();
         let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
             uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
         let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> =
@@ -217,7 +217,7 @@ impl<'a> ComparedRevisions<'a> {
         let before = pairs
             .iter()
             .any(is_removed)
-            .then(|| OldReferences::new(self.snapshots.old.uses_as_written(), pairs));
+            .then(|| OldReferences::new(self.snapshots.old.index_references(), pairs));
         let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
@@ -238,6 +238,7 @@ impl<'a> ComparedRevisions<'a> {
             })
         };
         let mut edits = ProfileEditsCache::default();
+        let mut lacks_inherited_flavors = HashMap::new();
         let mut prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
             let item = pair.item()?;
             let shoots = uses_by_id
@@ -263,8 +264,20 @@ impl<'a> ComparedRevisions<'a> {
                 _ => None,
             };
             let lacks_flavors = profiles.as_ref().is_some_and(|profiles| {
-                let written = profiles.new.written(new, self.sources);
-                Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
+                let check = || {
+                    let written = profiles.new.written(new, self.sources);
+                    Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images)
+                        > 0
+                };
+                // Merging is expensive, and the children without images of their own all agree.
+                let has_images =
+                    item.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
+                match profiles.new.parent.filter(|_| !has_images) {
+                    Some(parent) => {
+                        *lacks_inherited_flavors.entry(parent.object_id()).or_insert_with(check)
+                    }
+                    None => check(),
+                }
             });
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
             let referrers =

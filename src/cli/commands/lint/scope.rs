@@ -18,7 +18,7 @@ pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, loaded: &LoadedInpu
         (parse_files(sources, &loaded.primary), parse_files(sources, &loaded.context));
     let manifests = Manifests::new(&input, &context);
     let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
-    let uses = snapshot.uses_as_written();
+    let uses = snapshot.index_references();
     let profiles = uses.profiles.iter().filter(|profile| profile.asked);
     let users = profiles.flat_map(|profile| &profile.shoots);
     let shoots: HashSet<String> = users

@@ -257,7 +257,7 @@ fn denied_impacts_are_listed_in_the_heading() {
     let other = diff(PROFILE, &new, &[], &["--deny-impact", "incompatible", "-f", "markdown"]);
     assert!(
         other.exit.code() == 0
-            && other.stdout.starts_with("### ✅")
+            && other.stdout.starts_with("### ⚠️ cpcap diff\n\n**Accepted: ")
             && !other.stdout.contains("Denied"),
         "{}",
         other.stdout
