@@ -3,13 +3,11 @@
 use std::sync::LazyLock;
 
 use super::Category;
-use super::protection::Protection;
 use crate::analysis::impact::{AffectedPool, Change, ImpactKind, Risk};
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
-use crate::ops::diff::ShootPlan;
 
 const SECONDS_PER_DAY: i64 = 86_400;
 
@@ -114,18 +112,6 @@ impl<'p> LandscapePolicy<'p> {
             Some(entry) => RiskDecision::Accepted(vec![entry.reason.as_str()]),
             None => RiskDecision::Unaccepted,
         }
-    }
-
-    /// Whether an effect that a Shoot's manifest asks for is a risk.
-    pub(super) fn gates(self, kind: RiskKind, shoot: &ShootPlan<'_>) -> bool {
-        let policy = self.policy;
-        let name = shoot.item.object.qualified();
-        let is_protected =
-            self.find_protection(shoot.item.subject(), &shoot.purposes) == Protection::Protected;
-        policy.fail_on.contains(&kind.code())
-            || kind != RiskKind::NodesReplaced && is_protected
-            || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)
-                && policy.deny_node_replacement.iter().any(|glob| glob.matches(&name))
     }
 
     fn accepts(self, entry: &AcceptedRisk, kind: RiskKind, shoot: &str) -> bool {

@@ -11,7 +11,7 @@ use crate::base::coverage::{CoverageGap, PLACEHOLDER};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::source::{Place, Substitution};
 use crate::base::yaml::{find_placeholders, replace_placeholders};
-use crate::ops::diff::{Diagnostic, ShootEvent};
+use crate::ops::diff::{Diagnostic, ShootEvent, ShootPlan};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Protection {
@@ -42,6 +42,18 @@ impl<'a> ShootName<'a> {
 }
 
 impl LandscapePolicy<'_> {
+    /// Whether an effect that a Shoot's manifest asks for is a risk.
+    pub(super) fn gates(self, kind: RiskKind, shoot: &ShootPlan<'_>) -> bool {
+        let policy = self.policy;
+        let name = shoot.item.object.qualified();
+        let is_protected =
+            self.find_protection(shoot.item.subject(), &shoot.purposes) == Protection::Protected;
+        policy.fail_on.contains(&kind.code())
+            || kind != RiskKind::NodesReplaced && is_protected
+            || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)
+                && policy.deny_node_replacement.iter().any(|glob| glob.matches(&name))
+    }
+
     /// A Shoot is protected by its name, or by any of `purposes`.
     pub(super) fn find_protection(self, shoot: &Subject, purposes: &[&str]) -> Protection {
         let protect = &self.policy.protect;

@@ -1,21 +1,23 @@
 //! Applies the paired objects to the simulated API server, and computes the impacts of the change.
 
-use super::diagnostics::{Diagnostic, Diagnostics};
 use super::dry_run::IsolatedSimulation;
-use super::findings::{self, ComparisonExtent};
-use super::missing_profiles::sort_missing_profiles;
-use super::objects::{self, ComparedRevisions, MatcherPair, ObjectComparison, ObjectPair};
+use super::gaps::missing_profiles::sort_missing_profiles;
+use super::gaps::placeholders::PlaceholderReview;
+use super::gaps::stored_coverage;
+use super::gaps::unreadable_values::find_unreadable_values;
+use super::gaps::{missing_shoots, open_questions, unseen_shoots};
 use super::pairing::PairedRevisions;
-use super::placeholders::PlaceholderReview;
-use super::recreated::RecreatedShoots;
-use super::shoots::ReferencedProfiles;
-use super::stored_coverage;
-use super::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
-use super::unreadable_values::find_unreadable_values;
+use super::pairs::objects::{self, ComparedRevisions, MatcherPair, ObjectComparison, ObjectPair};
+use super::pairs::recreated::RecreatedShoots;
+use super::pairs::shoots::ReferencedProfiles;
+use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
+use super::pairs::{added_profiles, deletions, shadows};
+use super::rejections::findings::{self, ComparisonExtent};
+use super::rejections::repeated_errors;
+use super::results::diagnostics::{Diagnostic, Diagnostics};
 use super::{
     ChangedObject, Comparison, Diff, NodePlan, ObjectDetails, OpenQuestion, ServerDryRun,
-    added_profiles, deletions, fold_shared_mistakes, missing_shoots, neighbors, open_questions,
-    repeated_errors, shadows, unseen_shoots,
+    fold_shared_mistakes, neighbors,
 };
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::shoot_counts::ShootCounts;

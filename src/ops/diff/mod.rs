@@ -2,73 +2,47 @@
 //! applies the change to the simulated API server (`check::apply`), computes its impacts and lists
 //! what cannot be determined. `ops::assessment` decides what the result means.
 
-mod added_profiles;
 mod analysis;
-mod changed;
-mod comparison;
-mod deletions;
-mod diagnostics;
 mod dry_run;
-mod edited_value;
-mod field_classes;
-mod field_edits;
-mod findings;
-mod harmless_edits;
+mod fields;
+mod gaps;
 mod hazards;
-mod inherited;
-mod missing_profiles;
-mod missing_shoots;
-mod namespaces;
 mod neighbors;
 mod node_planner;
-mod nodes;
-mod objects;
-mod open_questions;
-mod outcome;
 mod pairing;
-mod placeholders;
-mod question;
-mod recreated;
-mod released;
-mod rendering;
-mod repeated_errors;
-mod selection;
-mod shadows;
-mod shoots;
-mod stored_coverage;
-mod stored_shoots;
+mod pairs;
+mod rejections;
+mod results;
 mod units;
-mod unreadable;
-mod unreadable_values;
-mod unseen_shoots;
 
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 
-pub use changed::{ChangeState, ChangedObject, DanglingReferences};
-pub(crate) use comparison::{ComparedObject, Comparison, ObjectDetails};
-pub(crate) use diagnostics::{Diagnostic, DiagnosticKind, Diagnostics, SideEffect};
 pub(crate) use dry_run::{
     DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
 };
-pub(crate) use edited_value::FieldEdit;
-pub(crate) use hazards::{Harm, NeighborHazard, ShootHazards, read_purpose};
-pub(crate) use missing_shoots::NO_SHOOTS;
-pub(crate) use nodes::{
+pub(crate) use gaps::missing_shoots::NO_SHOOTS;
+pub(crate) use hazards::read_purpose;
+pub(crate) use rejections::repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
+pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
+pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use results::diagnostics::{Diagnostic, DiagnosticKind, Diagnostics, SideEffect};
+pub(crate) use results::edited_value::FieldEdit;
+pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
+pub(crate) use results::nodes::{
     DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,
     PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,
     count_shoots,
 };
-pub use outcome::{ChangeVerdict, Diff};
-pub use question::{OpenQuestion, OpenReason};
-pub(crate) use released::ParsedRevisions;
-pub use released::{Revisions, diff};
-pub(crate) use repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
+pub use results::outcome::{ChangeVerdict, Diff};
+pub use results::question::{OpenQuestion, OpenReason};
+pub(crate) use results::released::ParsedRevisions;
+pub use results::released::{Revisions, diff};
 
 use analysis::{AnalysisStorage, analyze_pairs};
-use findings::ComparisonExtent;
 use pairing::{PairingStorage, pair_revisions};
+use rejections::findings::ComparisonExtent;
 
 /// Owns the intermediate values that one [`Comparison`] borrows.
 #[derive(Default)]

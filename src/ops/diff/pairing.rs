@@ -1,13 +1,14 @@
 //! Decodes two revisions, separates them from their context, and pairs their objects.
 
-use super::diagnostics::{Diagnostic, Diagnostics};
-use super::findings::ComparisonExtent;
-use super::objects::{ObjectPair, pair_objects};
-use super::selection::FileSelection;
-use super::shadows::RevisionFiles;
+use super::ParsedRevisions;
+use super::gaps::namespaces;
+use super::pairs::objects::{ObjectPair, pair_objects};
+use super::pairs::selection::FileSelection;
+use super::pairs::shadows::RevisionFiles;
+use super::pairs::unreadable::UnreadableDocuments;
+use super::rejections::findings::ComparisonExtent;
+use super::results::diagnostics::{Diagnostic, Diagnostics};
 use super::units::{RevisionObjects, UnitEffects};
-use super::unreadable::UnreadableDocuments;
-use super::{ParsedRevisions, namespaces};
 use crate::analysis::landscape::context_overlap::HomeFiles;
 use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 use crate::host::CliResult;
 use crate::host::paths::{matches_patterns, normalize_path};
-use crate::sources::landscapes::content::names_gardener_kind;
-use crate::sources::landscapes::inventory::SourceInventory;
-use crate::sources::landscapes::kustomize::Kustomization;
-use crate::sources::landscapes::summary::SummaryCache;
+use crate::sources::landscapes::files::content::names_gardener_kind;
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
+use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::landscapes::scanning::summary::SummaryCache;
 use crate::sources::landscapes::workspace::open_work_tree;
 use crate::sources::reader::InputReader;
 use crate::sources::repository::is_hidden;

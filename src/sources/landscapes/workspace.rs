@@ -12,19 +12,19 @@ use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
 use crate::sources::flags::InputArgs;
-use crate::sources::landscapes::content::{
+use crate::sources::landscapes::coverage::gaps::{GapSearch, LoadMode};
+use crate::sources::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
+use crate::sources::landscapes::coverage::removed::RemainingLandscape;
+use crate::sources::landscapes::coverage::review::find_added_suppressions;
+use crate::sources::landscapes::deployers::{self, Deployer};
+use crate::sources::landscapes::files::content::{
     contains_gardener_objects, names_gardener_kind, object_identities,
 };
-use crate::sources::landscapes::deployers::{self, Deployer};
-use crate::sources::landscapes::gaps::{GapSearch, LoadMode};
-use crate::sources::landscapes::loaded::LoadedSources;
-use crate::sources::landscapes::loader::{
+use crate::sources::landscapes::loading::loaded::LoadedSources;
+use crate::sources::landscapes::loading::loader::{
     LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
 };
-use crate::sources::landscapes::reach::{CheckScope, trace_changed_paths};
-use crate::sources::landscapes::removed::RemainingLandscape;
-use crate::sources::landscapes::render::RenderOptions;
-use crate::sources::landscapes::review::find_added_suppressions;
+use crate::sources::landscapes::rendering::render::RenderOptions;
 use crate::sources::reader::InputReader;
 use crate::sources::repository::{
     FileTree, Repository, is_hidden, is_within, join_path, split_path,

@@ -13,9 +13,9 @@ use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::gardener::nodes::{CauseKind, NodeCause, NodeTiming, PoolChange};
-use crate::ops::diff::diagnostics::Diagnostics;
-use crate::ops::diff::harmless_edits::has_known_effect;
-use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::fields::harmless_edits::has_known_effect;
+use crate::ops::diff::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::results::diagnostics::Diagnostics;
 use crate::ops::diff::units::find_endangered_shoots;
 use crate::ops::diff::{
     ChangeState, ChangedObject, FieldEdit, NodePlan, ObjectDetails, ShootEvent, ShootPlan,

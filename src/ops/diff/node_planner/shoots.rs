@@ -28,8 +28,8 @@ use crate::gardener::shoot::unmanaged::read_shoot;
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
-use crate::ops::diff::deletions::decide_deletion;
-use crate::ops::diff::objects::{ComparedRevisions, ObjectPair};
+use crate::ops::diff::pairs::deletions::decide_deletion;
+use crate::ops::diff::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};
 
 /// Fewer Shoots than this are not worth a thread.

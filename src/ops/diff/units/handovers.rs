@@ -10,8 +10,8 @@ use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
-use crate::ops::diff::deletions::decide_deletion;
-use crate::ops::diff::objects::ComparedRevisions;
+use crate::ops::diff::pairs::deletions::decide_deletion;
+use crate::ops::diff::pairs::objects::ComparedRevisions;
 use crate::ops::diff::{DeletionOutcome, EndangeredShoot};
 
 const MAX_LISTED: usize = 3;

@@ -11,8 +11,8 @@ mod unwatched_edits;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use super::selection::FileSelection;
-use super::unreadable::HiddenObjects;
+use super::pairs::selection::FileSelection;
+use super::pairs::unreadable::HiddenObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::coverage::NOT_APPLIED;

@@ -6,7 +6,7 @@ use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::base::source::units::RevisionUnits;
-use crate::ops::diff::stored_coverage::report_gap;
+use crate::ops::diff::gaps::stored_coverage::report_gap;
 
 /// Reports nothing unless units deploy all Shoots of the base. Otherwise some are applied by other
 /// means, and the new one may be too.

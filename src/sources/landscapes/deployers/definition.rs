@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use crate::base::config::file::HelmRelease;
-use crate::sources::landscapes::content::{
+use crate::sources::landscapes::deployers::objects::ObjectReference;
+use crate::sources::landscapes::files::content::{
     has_gardener_name, has_gardener_values, names_gardener_kind,
 };
-use crate::sources::landscapes::deployers::objects::ObjectReference;
 use crate::sources::repository::{is_manifest_name, join_path, split_path};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::unit::{GapScope, UnitGap};
+use crate::sources::landscapes::files::content::{list_at, string_at};
 
 /// Returns a gap for each field in the `spec` of `object` that is neither understood nor irrelevant.
 pub(crate) fn find_unknown_fields(object: &Value, file: &str, known: &[&str]) -> Vec<UnitGap> {

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::sources::landscapes::deployers::fields::select_fields;
 use crate::sources::landscapes::deployers::interface::Deployer;
+use crate::sources::landscapes::files::content::{list_at, string_at, strings_in};
 use crate::sources::repository::split_path;
 
 const RELEASE: DeployerKind =

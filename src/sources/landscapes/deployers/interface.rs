@@ -8,8 +8,8 @@ use crate::base::source::units::ApplyUnit;
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
-use crate::sources::landscapes::helm_queries::HelmQueries;
-use crate::sources::landscapes::render::{RenderJob, RenderOptions};
+use crate::sources::landscapes::rendering::helm_queries::HelmQueries;
+use crate::sources::landscapes::rendering::render::{RenderJob, RenderOptions};
 use crate::sources::repository::{FileTree, Origin};
 
 /// A tool that deploys directories and charts.

@@ -16,7 +16,7 @@ mod unit;
 use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
-use crate::sources::landscapes::content::{kinds_in, list_at, parse_documents, string_at};
+use crate::sources::landscapes::files::content::{kinds_in, list_at, parse_documents, string_at};
 use crate::sources::repository::split_path;
 
 pub(crate) use argo::normalize_destination;

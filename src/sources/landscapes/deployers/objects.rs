@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use serde_json::Value;
 
-use crate::sources::landscapes::content::string_at;
+use crate::sources::landscapes::files::content::string_at;
 
 /// Names an object. An empty namespace matches any.
 #[derive(Clone, Debug, PartialEq, Eq)]

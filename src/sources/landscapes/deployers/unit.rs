@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::units::{ApplyUnit, UnitMember};
-use crate::sources::landscapes::outline::DocumentOutline;
-use crate::sources::landscapes::render::RenderJob;
-use crate::sources::landscapes::variables::Variables;
+use crate::sources::landscapes::files::outline::DocumentOutline;
+use crate::sources::landscapes::rendering::render::RenderJob;
+use crate::sources::landscapes::rendering::variables::Variables;
 use crate::sources::repository::FileTree;
 
 /// What one Flux Kustomization, HelmRelease or Argo CD Application deploys.

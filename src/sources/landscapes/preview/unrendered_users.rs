@@ -10,15 +10,17 @@ use super::{FileUsers, LandscapePreview, RenderedLandscape};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Source, Sources};
 use crate::host::Io;
-use crate::sources::landscapes::content::{ObjectIdentity, object_identities, parse_documents};
 use crate::sources::landscapes::deployers::Definition;
-use crate::sources::landscapes::discovery::list_target_inputs;
-use crate::sources::landscapes::helm::{ChartFiles, GardenerChart};
-use crate::sources::landscapes::inventory::{SourceInventory, values_files};
-use crate::sources::landscapes::kustomize::Kustomization;
-use crate::sources::landscapes::loader::ManifestLoader;
-use crate::sources::landscapes::preview_monitor::RecordedJob;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{
+    ObjectIdentity, object_identities, parse_documents,
+};
+use crate::sources::landscapes::loading::discovery::list_target_inputs;
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::preview_monitor::RecordedJob;
+use crate::sources::landscapes::rendering::helm::{ChartFiles, GardenerChart};
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
+use crate::sources::landscapes::rendering::render::RenderJob;
+use crate::sources::landscapes::scanning::inventory::{SourceInventory, values_files};
 use crate::sources::landscapes::workspace::Workspace;
 use crate::sources::repository::{FileTree, is_hidden, is_within, join_path, split_path};
 

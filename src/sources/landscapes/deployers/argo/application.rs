@@ -4,7 +4,6 @@ use std::collections::HashMap;
 
 use serde_json::{Value, json};
 
-use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::argo::budget::digest;
 use crate::sources::landscapes::deployers::argo::fields;
 use crate::sources::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
@@ -14,6 +13,7 @@ use crate::sources::landscapes::deployers::fields::{
     find_unknown_field, remove_field, select_fields,
 };
 use crate::sources::landscapes::deployers::interface::SourceContext;
+use crate::sources::landscapes::files::content::{list_at, string_at};
 
 pub(super) const RESOURCES_FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
 const IN_CLUSTER: &str = "in-cluster";

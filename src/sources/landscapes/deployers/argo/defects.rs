@@ -3,15 +3,15 @@
 use serde_json::{Value, json};
 
 use crate::base::model::name::subdomain_faults;
-use crate::sources::landscapes::content::{
-    contains_gardener_objects, list_at, string_at, strings_in,
-};
 use crate::sources::landscapes::deployers::argo::application::Application;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
-use crate::sources::landscapes::outline::DocumentOutline;
+use crate::sources::landscapes::files::content::{
+    contains_gardener_objects, list_at, string_at, strings_in,
+};
+use crate::sources::landscapes::files::outline::DocumentOutline;
 use crate::sources::repository::normalize_url;
 
 pub(super) struct Defect {

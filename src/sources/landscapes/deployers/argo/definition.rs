@@ -5,7 +5,6 @@ use std::collections::HashSet;
 use serde_json::{Value, json};
 
 use crate::base::config::file::HelmRelease;
-use crate::sources::landscapes::content::{string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::application::{Application, list_sources};
 use crate::sources::landscapes::deployers::argo::helm::{build_job, has_only_values_files};
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
@@ -13,7 +12,8 @@ use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::select_fields;
 use crate::sources::landscapes::deployers::interface::SourceContext;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{string_at, strings_in};
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::{FileTree, join_path, normalize_url, split_path};
 
 /// Adds the literal paths. The rest depends on other files, so `settings` keeps the object.

@@ -1,15 +1,15 @@
 //! Selects the files of a directory source.
 
 use crate::base::model::object::ObjectKind;
-use crate::sources::landscapes::content::{contains_gardener_objects, string_at};
 use crate::sources::landscapes::deployers::argo::defects::{Defect, check_manifest};
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::source::ApplicationSource;
 use crate::sources::landscapes::deployers::interface::UnitContext;
 use crate::sources::landscapes::deployers::unit::{PartContent, UndeployedFile};
-use crate::sources::landscapes::kustomize::Kustomization;
-use crate::sources::landscapes::outline::DocumentOutline;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{contains_gardener_objects, string_at};
+use crate::sources::landscapes::files::outline::DocumentOutline;
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::{FileTree, list_parents};
 
 const SKIP_MARKER: &str = "+argocd:skip-file-rendering";

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::base::yaml::{self, YamlDocument};
-use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
 use crate::sources::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
 use crate::sources::landscapes::deployers::argo::fields;
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
@@ -17,6 +16,7 @@ use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::fields::{find_unknown_field, merge};
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::deployers::unit::SourceRevision;
+use crate::sources::landscapes::files::content::{list_at, parse_documents, string_at};
 use crate::sources::repository::{is_hidden, is_within, split_path};
 
 /// Limits the parameter sets that the generators of one ApplicationSet produce along the way.

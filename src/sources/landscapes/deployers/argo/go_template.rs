@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value, json};
 
 use crate::host::process::ProcessError;
-use crate::sources::landscapes::content::{parse_documents, string_at};
 use crate::sources::landscapes::deployers::argo::budget::MemoryBudget;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::error::RenderError;
-use crate::sources::landscapes::helm_queries::HelmQueries;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{parse_documents, string_at};
+use crate::sources::landscapes::rendering::helm_queries::HelmQueries;
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::FileTree;
 
 /// What a run counts for in the budget, which thereby also limits their number.

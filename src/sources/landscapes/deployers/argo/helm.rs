@@ -3,14 +3,14 @@
 use serde_json::Value;
 
 use crate::base::config::file::HelmRelease;
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
 use crate::sources::landscapes::deployers::argo::template::format_scalar;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::error::RenderError;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::{FileTree, is_pattern, join_path};
 
 /// An item of `valueFiles` or `fileParameters`.

@@ -4,9 +4,9 @@ use serde_json::Value;
 
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::GROUP;
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::patterns::PathPattern;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
+use crate::sources::landscapes::files::content::{list_at, string_at, strings_in};
 
 /// The ignored fields of one object.
 #[derive(Default)]

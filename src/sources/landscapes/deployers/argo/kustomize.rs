@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use crate::sources::landscapes::content::{list_at, parse_documents, string_at};
 use crate::sources::landscapes::deployers::argo::source::{ApplicationSource, is_zero};
 use crate::sources::landscapes::deployers::fields::{append, insert_entries};
-use crate::sources::landscapes::kustomize::Kustomization;
-use crate::sources::landscapes::render::{RenderJob, RenderOptions};
+use crate::sources::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
+use crate::sources::landscapes::rendering::render::{RenderJob, RenderOptions};
 use crate::sources::repository::FileTree;
 
 pub(super) fn build_job(

@@ -24,12 +24,12 @@ use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
-use crate::sources::landscapes::content::kinds_in;
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::sources::landscapes::deployers::fields::remove_field;
 use crate::sources::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::sources::landscapes::deployers::unit::DeploymentUnit;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::kinds_in;
+use crate::sources::landscapes::rendering::render::RenderJob;
 
 use application::Application;
 pub(crate) use application::normalize_destination;

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::application::Application;
 use crate::sources::landscapes::deployers::argo::budget::digest;
 use crate::sources::landscapes::deployers::argo::defects::Defect;
 use crate::sources::landscapes::deployers::argo::ignored_fields::convert_jq_path;
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::sources::landscapes::files::content::{list_at, string_at, strings_in};
 
 /// `spec` is that of `owner`.
 pub(super) fn apply(

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::sources::landscapes::content::{parse_documents, string_at};
 use crate::sources::landscapes::deployers::argo::application::Application;
 use crate::sources::landscapes::deployers::argo::repository::GitLocation;
 use crate::sources::landscapes::deployers::interface::SourceContext;
-use crate::sources::landscapes::helm::CHART_FILE;
-use crate::sources::landscapes::kustomize::Kustomization;
+use crate::sources::landscapes::files::content::{parse_documents, string_at};
+use crate::sources::landscapes::rendering::helm::CHART_FILE;
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
 use crate::sources::repository::{FileTree, join_path};
 
 /// A placeholder for the ID of the commit, which does not exist before the merge.

@@ -4,12 +4,12 @@ use serde_json::{Value, json};
 
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
 use crate::base::source::units::{ApplyUnit, UnitId, UnitMember};
-use crate::sources::landscapes::content::{string_at, strings_in};
 use crate::sources::landscapes::deployers::argo::application::{Application, RESOURCES_FINALIZER};
 use crate::sources::landscapes::deployers::argo::ignored_fields::IgnoredFields;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::unit::{GapScope, UnitGap, UnitPolicy};
+use crate::sources::landscapes::files::content::{string_at, strings_in};
 
 const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 const SYNC_WAVE: &str = "argocd.argoproj.io/sync-wave";

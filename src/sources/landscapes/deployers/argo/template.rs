@@ -2,11 +2,11 @@
 
 use serde_json::{Map, Value};
 
-use crate::sources::landscapes::content::strings_in;
 use crate::sources::landscapes::deployers::argo::budget::{MemoryBudget, digest, measure};
 use crate::sources::landscapes::deployers::argo::go_template;
 use crate::sources::landscapes::deployers::argo::unknown::Unknown;
 use crate::sources::landscapes::deployers::interface::SourceContext;
+use crate::sources::landscapes::files::content::strings_in;
 
 /// What Go prints for a missing key.
 const NO_VALUE: &str = "<no value>";

@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use crate::base::source::units::{Destination, UnitId};
-use crate::sources::landscapes::content::string_at;
 use crate::sources::landscapes::deployers::argo::application::Application;
 use crate::sources::landscapes::deployers::argo::defects::Defect;
 use crate::sources::landscapes::deployers::argo::directory::DirectoryFiles;
@@ -19,6 +18,7 @@ use crate::sources::landscapes::deployers::interface::UnitContext;
 use crate::sources::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
 };
+use crate::sources::landscapes::files::content::string_at;
 
 struct UnitBuilder<'b> {
     application: &'b Application,

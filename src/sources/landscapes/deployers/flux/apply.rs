@@ -7,11 +7,11 @@ use serde_json::Value;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::units::{ApplyUnit, UnitId, UnitMember, UpdatePolicy};
-use crate::sources::landscapes::content::{list_at, string_at, strings_in};
 use crate::sources::landscapes::deployers::flux::patches::selects;
 use crate::sources::landscapes::deployers::objects::ObjectReference;
 use crate::sources::landscapes::deployers::unit::UnitPolicy;
-use crate::sources::landscapes::outline::DocumentOutline;
+use crate::sources::landscapes::files::content::{list_at, string_at, strings_in};
+use crate::sources::landscapes::files::outline::DocumentOutline;
 
 fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
     let identify = |reference: &Value| {

@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, HashMap};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use serde_json::Value;
 
-use crate::sources::landscapes::content::strings_in;
 use crate::sources::landscapes::error::RenderError;
-use crate::sources::landscapes::helm::CHART_FILE;
-use crate::sources::landscapes::render::{RenderJob, Renderer};
+use crate::sources::landscapes::files::content::strings_in;
+use crate::sources::landscapes::rendering::helm::CHART_FILE;
+use crate::sources::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::sources::repository::{FileTree, is_within, join_path, list_parents, split_path};
 
 const IGNORE_FILE: &str = ".sourceignore";

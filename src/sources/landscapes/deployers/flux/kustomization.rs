@@ -5,9 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
-use crate::sources::landscapes::content::{
-    contains_gardener_objects, list_at, parse_documents, string_at, strings_in,
-};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::{
     append, find_unknown_fields, select_fields, unsupported_field,
@@ -26,10 +23,13 @@ use crate::sources::landscapes::deployers::objects::ObjectReference;
 use crate::sources::landscapes::deployers::unit::{
     DeploymentUnit, PartContent, SourceRevision, UndeployedFile, UnitPart,
 };
-use crate::sources::landscapes::helm::CHART_FILE;
-use crate::sources::landscapes::kustomize::is_remote_reference;
-use crate::sources::landscapes::outline::DocumentOutline;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{
+    contains_gardener_objects, list_at, parse_documents, string_at, strings_in,
+};
+use crate::sources::landscapes::files::outline::DocumentOutline;
+use crate::sources::landscapes::rendering::helm::CHART_FILE;
+use crate::sources::landscapes::rendering::kustomize::is_remote_reference;
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::{is_manifest_name, join_path, list_parents, split_path};
 
 const FIELDS: &[&str] = &[

@@ -14,12 +14,12 @@ use serde_json::Value;
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::units::ApplyUnit;
-use crate::sources::landscapes::content::{kinds_in, string_at};
 use crate::sources::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::sources::landscapes::deployers::fields::remove_field;
 use crate::sources::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::sources::landscapes::files::content::{kinds_in, string_at};
 
 const KUSTOMIZATION: DeployerKind = DeployerKind {
     group: Some("kustomize.toolkit.fluxcd.io"),

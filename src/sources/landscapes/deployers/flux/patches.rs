@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 
 use crate::base::model::object::ObjectKind;
-use crate::sources::landscapes::content::{
+use crate::sources::landscapes::deployers::fields::{append, insert_entries};
+use crate::sources::landscapes::files::content::{
     list_at, names_gardener_kind, parse_documents, string_at,
 };
-use crate::sources::landscapes::deployers::fields::{append, insert_entries};
-use crate::sources::landscapes::variables::SUBSTITUTE_KEY;
+use crate::sources::landscapes::rendering::variables::SUBSTITUTE_KEY;
 
 /// `patches`, and the older fields that it replaces.
 pub(super) const PATCH_FIELDS: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];

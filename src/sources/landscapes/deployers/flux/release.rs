@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use crate::base::config::file::HelmRelease;
-use crate::sources::landscapes::content::{list_at, parse_documents, string_at, strings_in};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::{
     append, find_unknown_fields, select_fields, unsupported_field,
@@ -21,8 +20,9 @@ use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStor
 use crate::sources::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
 };
-use crate::sources::landscapes::helm::CHART_FILE;
-use crate::sources::landscapes::render::RenderJob;
+use crate::sources::landscapes::files::content::{list_at, parse_documents, string_at, strings_in};
+use crate::sources::landscapes::rendering::helm::CHART_FILE;
+use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::repository::join_path;
 
 const MAX_RELEASE_NAME: usize = 53;

@@ -4,14 +4,14 @@ use serde_json::{Value, json};
 
 use crate::base::model::constraint::Constraint;
 use crate::base::model::version::Version;
-use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::{find_unknown_fields, unsupported_field};
 use crate::sources::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
 use crate::sources::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::sources::landscapes::deployers::objects::{ClusterObject, ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
-use crate::sources::landscapes::kustomize::Kustomization;
+use crate::sources::landscapes::files::content::{list_at, string_at};
+use crate::sources::landscapes::rendering::kustomize::Kustomization;
 use crate::sources::repository::{is_within, normalize_url, split_path};
 
 /// The name that `flux bootstrap` gives to the repository itself.

@@ -4,16 +4,18 @@ use serde_json::{Value, json};
 
 use crate::base::model::version::Version;
 use crate::base::yaml;
-use crate::sources::landscapes::content::{list_at, string_at};
 use crate::sources::landscapes::deployers::definition::Definition;
 use crate::sources::landscapes::deployers::fields::merge;
 use crate::sources::landscapes::deployers::flux::target_path::Assignment;
 use crate::sources::landscapes::deployers::interface::UnitContext;
 use crate::sources::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::sources::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
-use crate::sources::landscapes::expressions::is_variable_name;
-use crate::sources::landscapes::render::RenderJob;
-use crate::sources::landscapes::variables::{SecretVariable, UndefinedVariable, Variables};
+use crate::sources::landscapes::files::content::{list_at, string_at};
+use crate::sources::landscapes::rendering::expressions::is_variable_name;
+use crate::sources::landscapes::rendering::render::RenderJob;
+use crate::sources::landscapes::rendering::variables::{
+    SecretVariable, UndefinedVariable, Variables,
+};
 
 /// Returns the items of `substituteFrom` and `valuesFrom`, each with the object that it names.
 pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectReference, &Value)> {

@@ -1,0 +1,12 @@
+//! Compares the old and the new revision of each object.
+
+pub(super) mod added_profiles;
+pub(super) mod deletions;
+pub(super) mod inherited;
+pub(super) mod objects;
+pub(super) mod recreated;
+pub(super) mod selection;
+pub(super) mod shadows;
+pub(super) mod shoots;
+pub(super) mod stored_shoots;
+pub(super) mod unreadable;

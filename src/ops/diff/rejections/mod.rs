@@ -1,0 +1,4 @@
+//! Predicts which objects the API server rejects.
+
+pub(super) mod findings;
+pub(super) mod repeated_errors;

@@ -1,0 +1,50 @@
+//! A value that differs between two revisions of an object.
+
+use serde_json::Value;
+
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+
+/// A changed value.
+#[derive(Clone, Debug)]
+pub(crate) struct FieldEdit {
+    /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
+    pub section: String,
+    /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
+    pub path: String,
+    /// The value in the new revision, or the key that enclosed a removed one.
+    pub place: Place,
+    /// The old and the new value. `None` if it is not set.
+    pub values: Revisions<Option<Value>>,
+    /// Whether cpcap does not know the field, so that nothing explains its effect.
+    pub is_unknown_field: bool,
+}
+
+impl FieldEdit {
+    /// Returns the innermost list, the name of its entry, and the path within that entry.
+    pub(crate) fn split_at_entry(&self) -> Option<(&str, &str, &str)> {
+        let (entry, suffix) = self.path.rsplit_once("].")?;
+        let (list, name) = entry.rsplit_once('[')?;
+        Some((list, name, suffix))
+    }
+
+    /// Whether only the order of a list changes.
+    pub(crate) fn is_reordering(&self) -> bool {
+        let Revisions { old: Some(Value::Array(old)), new: Some(Value::Array(new)) } = &self.values
+        else {
+            return false;
+        };
+        let sort = |items: &[Value]| {
+            let mut items: Vec<String> = items.iter().map(Value::to_string).collect();
+            items.sort_unstable();
+            items
+        };
+        old != new && sort(old) == sort(new)
+    }
+}
+
+/// Whether a dotted path is one of `fields`, or below one.
+pub(crate) fn is_within_any(path: &str, fields: &[&str]) -> bool {
+    let mut suffixes = fields.iter().filter_map(|field| path.strip_prefix(field));
+    suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with('.'))
+}

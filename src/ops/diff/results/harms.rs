@@ -1,0 +1,76 @@
+//! The ways in which an accepted edit locks users out of a Shoot, or stops its workloads.
+
+use std::sync::Arc;
+
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::Subject;
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+use crate::gardener::nodes::NodeRange;
+use crate::gardener::shoot::validation::HazardKind;
+
+/// What an edit does to a Shoot, most harmful first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    /// These ranges no longer reach the API server.
+    RangesBlocked(Vec<String>),
+    /// A new allow list blocks all but these ranges.
+    AccessRestricted(Vec<String>),
+    LoginRemoved,
+    /// Users of these OIDC issuers can no longer log in.
+    LoginIssuersRemoved(Vec<String>),
+    IssuersDropped(Vec<String>),
+    PoolStops {
+        pool: String,
+        nodes: NodeRange,
+        /// Whether this change starts the rollout.
+        is_rolling: bool,
+    },
+    /// A lint rule reports the setting.
+    Setting(HazardKind),
+    ProtectionRemoved,
+    AllPoolsTainted,
+    AccessOpened,
+    MonitoringRemoved,
+}
+
+impl Harm {
+    /// The risk that it is in a protected Shoot.
+    pub(crate) fn risk(&self) -> Option<RiskKind> {
+        match self {
+            Self::RangesBlocked(_)
+            | Self::AccessRestricted(_)
+            | Self::LoginRemoved
+            | Self::LoginIssuersRemoved(_)
+            | Self::IssuersDropped(_) => Some(RiskKind::AccessRemoved),
+            Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
+            Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
+            Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
+            Self::Setting(_)
+            | Self::AllPoolsTainted
+            | Self::AccessOpened
+            | Self::MonitoringRemoved => None,
+        }
+    }
+}
+
+/// A harm that the edit of another object does to a Shoot, which need not change itself.
+#[derive(Debug)]
+pub(crate) struct NeighborHazard {
+    pub harm: Harm,
+    /// The edit.
+    pub place: Place,
+    pub shoot: Arc<Subject>,
+    pub shoot_place: Place,
+    pub purpose: String,
+}
+
+/// The hazards of one updated Shoot, and what the policy needs to decide on them.
+#[derive(Debug)]
+pub(crate) struct ShootHazards<'a> {
+    pub harms: Vec<(Harm, Place)>,
+    /// The risks that depend on the value of a placeholder.
+    pub undetermined: Vec<(RiskKind, Place)>,
+    pub purposes: Revisions<&'a str>,
+    pub purpose_place: Place,
+}

@@ -1,0 +1,12 @@
+//! The types that hold the result of a comparison.
+
+pub(super) mod changed;
+pub(super) mod comparison;
+pub(super) mod diagnostics;
+pub(super) mod edited_value;
+pub(super) mod harms;
+pub(super) mod nodes;
+pub(super) mod outcome;
+pub(super) mod question;
+pub(super) mod released;
+pub(super) mod rendering;

@@ -1,0 +1,11 @@
+//! Decides whether each changed file was reached by a render, so that nothing passes unseen.
+
+pub(super) mod edited_inputs;
+pub(super) mod gaps;
+pub(super) mod probe;
+pub(super) mod reach;
+pub(super) mod removed;
+pub(super) mod review;
+pub(super) mod templates;
+pub(super) mod unread_templates;
+pub(super) mod unrendered_edits;

@@ -1,0 +1,72 @@
+//! Finds the objects that a change deletes together with their landscape.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::config::file::LandscapeConfig;
+use crate::base::revisions::Revisions;
+use crate::sources::landscapes::files::content::ObjectIdentity;
+use crate::sources::landscapes::loading::loaded::LoadedSources;
+use crate::sources::landscapes::loading::loader::{LandscapeManifests, ManifestLoader};
+use crate::sources::landscapes::rendering::rendered::link_rendered_revisions;
+
+/// A landscape that the change keeps or adds.
+pub(crate) struct RemainingLandscape<'m> {
+    pub manifests: &'m LandscapeManifests,
+    /// Whether it has an export in common with the removed landscape.
+    pub is_same_garden: bool,
+}
+
+impl ManifestLoader<'_> {
+    /// Loads a landscape that only the base configures, if the newer revision no longer defines some
+    /// of its objects. The others count as unchanged.
+    pub(crate) fn load_removed(
+        &mut self,
+        directory: &str,
+        landscape: &LandscapeConfig,
+        remaining: &[RemainingLandscape<'_>],
+    ) -> Option<LandscapeManifests> {
+        let old = self.load_landscape(self.base_revision()?, directory, landscape, false);
+        let unlisted = self.load_landscape(self.head_revision(), directory, landscape, false);
+        // Sources that are gone do not render, and the landscape no longer has to be complete.
+        self.cache.failures.clear();
+        self.cache.is_repair = false;
+        self.take_gaps();
+        let mut successors = unlisted.manifests;
+        self.add_embedded(&mut successors);
+        for other in remaining {
+            // An object that another garden already had only shares the name.
+            let namesakes = match other.is_same_garden {
+                true => BTreeSet::new(),
+                false => self.identities(&other.manifests.old),
+            };
+            let is_successor = |input: &&InputFile| !self.defines_only(**input, &namesakes);
+            successors.extend(other.manifests.new.iter().filter(is_successor));
+        }
+        let defined = self.identities(&successors);
+        let mut unchanged = LoadedSources::default();
+        unchanged.extend(&old);
+        let mut manifests =
+            self.assemble(Some(landscape.name.clone()), Revisions::new(old, unchanged));
+        manifests.new.retain(|input| self.defines_only(*input, &defined));
+        if manifests.new.len() == manifests.old.len() {
+            return None;
+        }
+        // A file may lose only some of its objects.
+        let mut missing = &self.identities(&manifests.old) - &self.identities(&manifests.new);
+        for input in successors {
+            let objects = self.identities(&[input]);
+            if !objects.is_disjoint(&missing) {
+                missing = &missing - &objects;
+                manifests.new.push(input);
+            }
+        }
+        link_rendered_revisions(&manifests.old, &manifests.new, self.sources);
+        manifests.is_removed = true;
+        Some(manifests)
+    }
+
+    fn defines_only(&self, input: InputFile, objects: &BTreeSet<ObjectIdentity>) -> bool {
+        self.identities(&[input]).is_subset(objects)
+    }
+}

@@ -1,0 +1,368 @@
+//! Finds the edits to templates, values, patches and variables that reach no rendered object.
+//!
+//! A hunk has reached an object if reverting it changes that object. The renderers decide, so no
+//! knowledge of their precedence rules or template languages is needed.
+
+mod equivalence;
+
+use std::cell::OnceCell;
+use std::collections::HashSet;
+use std::ops::Range;
+
+use crate::base::config::file::LandscapeConfig;
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::base::sort::StableSort as _;
+use crate::sources::landscapes::coverage::edited_inputs::{EditedInput, has_same_data};
+use crate::sources::landscapes::coverage::probe::{ProbedFile, Prober};
+use crate::sources::landscapes::files::content::first_word;
+use crate::sources::landscapes::files::hunks::{
+    Hunk, Replacement, describe_lines, is_control_line, words,
+};
+use crate::sources::landscapes::files::value_lines::{Scalars, ValueLine};
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::probe_monitor::{MAX_RENDERS, ProbeOutcome};
+use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::landscapes::scanning::object_filter::ObjectFilter;
+
+/// Limits the branches that are tested separately in a hunk that has an effect.
+const MAX_PARTS: usize = 20;
+
+/// Hunks of one input that are reverted together.
+#[derive(Clone)]
+struct Edit {
+    input: usize,
+    hunks: Vec<Hunk>,
+}
+
+impl Edit {
+    fn of_lines(input: usize, lines: Range<usize>) -> Self {
+        let hunk = Hunk { old: 0..0, new: lines };
+        Self { input, hunks: vec![hunk] }
+    }
+}
+
+/// The edits by the result of reverting each.
+#[derive(Default)]
+struct ClassifiedEdits {
+    /// An object changes.
+    effective: Vec<Edit>,
+    /// A source no longer renders.
+    required: Vec<Edit>,
+    ineffective: Vec<Edit>,
+    undetermined: Vec<Edit>,
+}
+
+struct EditAnalysis<'p, 'a> {
+    loader: &'p ManifestLoader<'a>,
+    inventory: &'p SourceInventory,
+    inputs: &'p [EditedInput],
+    prober: Prober<'p, 'a>,
+    foreign_variables: OnceCell<HashSet<String>>,
+}
+
+impl ManifestLoader<'_> {
+    /// Adds a note for each file with such edits. `configured` has all landscapes, even if only one
+    /// was loaded.
+    pub(crate) fn note_unrendered_edits(
+        &mut self,
+        configured: &[LandscapeConfig],
+        config_directory: &str,
+    ) {
+        let Some(base) = self.base else { return };
+        let inventory = self.inventory(self.head_revision(), "");
+        let inputs = self.list_edited_inputs(base, &inventory);
+        if inputs.is_empty() {
+            return;
+        }
+        let filter = ObjectFilter::new(&inventory);
+        let mut analysis = EditAnalysis {
+            loader: self,
+            inventory: &inventory,
+            inputs: &inputs,
+            prober: Prober::new(self, configured, config_directory, filter),
+            foreign_variables: OnceCell::new(),
+        };
+        let edits = analysis.run();
+        for (index, input) in inputs.iter().enumerate() {
+            let name = self.display_name(&input.path);
+            if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
+                let message = format!("{subject} changes no rendered object, and was not checked");
+                let help = match input.is_template {
+                    true => "if these lines are in a branch, add a source with values that take it",
+                    false => {
+                        "look for a misspelled or overridden key, a patch that matches nothing, or \
+                         an unused variable"
+                    }
+                };
+                self.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
+            }
+            if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
+                let message = format!("it was not determined whether {subject} changes an object");
+                let help = format!(
+                    "cpcap renders at most {MAX_RENDERS} times to find out; split the change"
+                );
+                self.add_note_at(&input.path, line, UNRENDERED_EDIT, message, &help);
+            }
+        }
+    }
+}
+
+/// Returns the first line of the edits to one input, and a phrase that names all of them.
+fn describe_edits(edits: &[Edit], input: usize, name: &str) -> Option<(usize, String)> {
+    let edits = edits.iter().filter(|edit| edit.input == input);
+    let hunks = edits.flat_map(|edit| &edit.hunks);
+    let mut lines: Vec<Range<usize>> = hunks.map(|hunk| hunk.new.clone()).collect();
+    lines.stable_sort_by_key(|range| range.start);
+    let first = lines.first()?.start + 1;
+    let noun = match lines.iter().all(Range::is_empty) {
+        true => "removal at",
+        false => "edit to",
+    };
+    let lines = describe_lines(&lines);
+    Some((first, format!("the {noun} {lines} of {name}")))
+}
+
+impl EditAnalysis<'_, '_> {
+    fn run(&mut self) -> ClassifiedEdits {
+        let mut edits = ClassifiedEdits::default();
+        for input in 0..self.inputs.len() {
+            self.classify_hunks(input, &mut edits);
+        }
+        self.remove_redundant(&mut edits.ineffective);
+        edits.ineffective.retain(|edit| !self.is_harmless(edit));
+        self.remove_refactorings(&mut edits);
+        edits.ineffective.retain(|edit| !self.is_equivalent(edit));
+        for edit in edits.effective.iter().chain(&edits.required) {
+            match self.inputs[edit.input].is_template {
+                true => edits.ineffective.extend(self.find_unused_branches(edit)),
+                false => {
+                    let mut lines = self.classify_values(edit);
+                    edits.ineffective.append(&mut lines.ineffective);
+                    edits.undetermined.append(&mut lines.undetermined);
+                }
+            }
+        }
+        edits
+    }
+
+    fn replace(&mut self, replacements: &[(usize, Replacement)]) -> ProbeOutcome {
+        let mut files = Vec::new();
+        for (index, EditedInput { path, change, .. }) in self.inputs.iter().enumerate() {
+            let own = replacements.iter().filter(|(input, _)| *input == index);
+            let own: Vec<&Replacement> = own.map(|(_, replacement)| replacement).collect();
+            if !own.is_empty() {
+                let text = change.apply(&own);
+                files.push(ProbedFile { path, text });
+            }
+        }
+        match self.prober.probe(&files) {
+            // Only the text of a template is copied into the output.
+            ProbeOutcome::Reformatted => match replacements {
+                [(input, _)] if self.inputs[*input].is_template => ProbeOutcome::Reformatted,
+                _ => ProbeOutcome::Same,
+            },
+            outcome => outcome,
+        }
+    }
+
+    fn replace_line(&mut self, input: usize, line: usize, text: String) -> ProbeOutcome {
+        let lines = line..line + 1;
+        self.replace(&[(input, Replacement { lines, text })])
+    }
+
+    fn revert(&mut self, edits: &[&Edit]) -> ProbeOutcome {
+        let mut replacements = Vec::new();
+        for Edit { input, hunks } in edits {
+            let change = &self.inputs[*input].change;
+            replacements.extend(hunks.iter().map(|hunk| (*input, change.revert(hunk))));
+        }
+        self.replace(&replacements)
+    }
+
+    fn classify_hunks(&mut self, input: usize, edits: &mut ClassifiedEdits) {
+        let (file, mut required) = (&self.inputs[input], Vec::new());
+        for hunk in &file.change.hunks {
+            let hunks = vec![hunk.clone()];
+            let edit = Edit { input, hunks };
+            match self.revert(&[&edit]) {
+                ProbeOutcome::Different | ProbeOutcome::Reformatted => edits.effective.push(edit),
+                ProbeOutcome::Broken => required.push(edit),
+                ProbeOutcome::Same => edits.ineffective.push(edit),
+                ProbeOutcome::Undetermined => edits.undetermined.push(edit),
+            }
+        }
+        // The two ends of a block can only be reverted together.
+        if file.is_template
+            && required.len() > 1
+            && self.revert(&Vec::from_iter(&required)) == ProbeOutcome::Same
+        {
+            let hunks = required.into_iter().flat_map(|edit| edit.hunks).collect();
+            edits.ineffective.push(Edit { input, hunks });
+        } else {
+            edits.required.append(&mut required);
+        }
+    }
+
+    /// Returns whether an edit without effect is formatting, sets the variable of another
+    /// workload, or only spells out values that the objects already have.
+    fn is_harmless(&mut self, edit: &Edit) -> bool {
+        let input = &self.inputs[edit.input];
+        let ([hunk], false) = (&edit.hunks[..], input.is_template) else {
+            return false;
+        };
+        let change = &input.change;
+        let reverted = change.apply(&[&change.revert(hunk)]);
+        if has_same_data(&input.path, &reverted, &change.new.raw.concat()) {
+            return true;
+        }
+        let is_container = |line: &&str| line.ends_with(':');
+        let mut lines = change.code(hunk).filter(|line| !is_container(line)).peekable();
+        if lines.peek().is_none() {
+            return false;
+        }
+        if lines
+            .all(|line| ValueLine::parse(line).is_some_and(|line| self.is_foreign(input, &line)))
+        {
+            return true;
+        }
+        let values = change.new.indices(hunk.new.clone());
+        let mut values = values
+            .filter_map(|index| Some((index, ValueLine::parse(&change.new.code[index])?)))
+            .peekable();
+        hunk.old.is_empty()
+            && values.peek().is_some()
+            && values.all(|(index, line)| {
+                self.replace_line(edit.input, index, line.with_other_value())
+                    == ProbeOutcome::Different
+            })
+    }
+
+    /// Returns whether a line sets a Flux variable that only other workloads use. Those are not
+    /// rendered, so no probe can show its effect.
+    fn is_foreign(&self, input: &EditedInput, line: &ValueLine<'_>) -> bool {
+        let find = || {
+            let (tree, mut foreign, mut own) = (self.loader.head, HashSet::new(), HashSet::new());
+            for path in tree.manifests_in("") {
+                let text = tree.read_lossy(path);
+                let uses = text.split("${").skip(1);
+                let names: Vec<String> = uses.map(|rest| first_word(rest).to_owned()).collect();
+                if names.is_empty() {
+                    continue;
+                } else if !self.prober.reads(path) && !self.inventory.is_relevant(path) {
+                    foreign.extend(names);
+                } else if self.loader.is_object_input(path, self.inventory) {
+                    own.extend(names);
+                }
+            }
+            foreign.retain(|name| !own.contains(name));
+            foreign
+        };
+        self.loader.cache.deployer_paths.contains(&input.path)
+            && self.foreign_variables.get_or_init(find).contains(line.key)
+    }
+
+    fn words(&self, edit: &Edit) -> HashSet<&str> {
+        let change = &self.inputs[edit.input].change;
+        let lines = edit.hunks.iter().flat_map(|hunk| change.code(hunk));
+        lines.flat_map(words).collect()
+    }
+
+    /// Moving a value from a template to the values, or between files, takes several hunks. Those
+    /// without an effect of their own count if they cancel the effect of another.
+    fn remove_refactorings(&mut self, edits: &mut ClassifiedEdits) {
+        let ineffective = &mut edits.ineffective;
+        edits.effective.retain(|edit| {
+            let names = self.words(edit);
+            let is_related = |other: &mut Edit| !self.words(other).is_disjoint(&names);
+            let mut related: Vec<Edit> = ineffective.extract_if(.., is_related).collect();
+            let group: Vec<&Edit> = related.iter().chain([edit]).collect();
+            if !related.is_empty() && self.revert(&group) == ProbeOutcome::Same {
+                return false;
+            }
+            ineffective.append(&mut related);
+            true
+        });
+    }
+
+    /// Two hunks that set the same value hide each other's effect.
+    fn remove_redundant(&mut self, ineffective: &mut Vec<Edit>) {
+        let all = ineffective.clone();
+        if all.len() < 2 || self.revert(&Vec::from_iter(&all)) != ProbeOutcome::Different {
+            return;
+        }
+        let mut index = 0;
+        ineffective.retain(|_| {
+            let mut others = Vec::from_iter(&all);
+            others.remove(index);
+            index += 1;
+            self.revert(&others) != ProbeOutcome::Same
+        });
+    }
+
+    /// Tests the branches that a hunk of a template adds, which its other lines can hide.
+    fn find_unused_branches(&mut self, edit: &Edit) -> Vec<Edit> {
+        let (lines, mut unused) = (&self.inputs[edit.input].change.new, Vec::new());
+        for hunk in &edit.hunks {
+            let indices: Vec<usize> = lines.indices(hunk.new.clone()).collect();
+            let is_boundary =
+                |index: &usize| is_control_line(&lines.code[*index]) || lines.code[*index] == "---";
+            let branches = indices.split(is_boundary);
+            let branches = branches.filter(|branch| (1..indices.len()).contains(&branch.len()));
+            for branch in branches.take(MAX_PARTS) {
+                let part = Edit::of_lines(edit.input, branch[0]..branch[branch.len() - 1] + 1);
+                if self.revert(&[&part]) == ProbeOutcome::Same {
+                    unused.push(part);
+                }
+            }
+        }
+        unused
+    }
+
+    /// Tests the lines of a hunk whose values are not among those that reverting it removes.
+    fn classify_values(&mut self, edit: &Edit) -> ClassifiedEdits {
+        let (input, mut edits) = (&self.inputs[edit.input], ClassifiedEdits::default());
+        let change = &input.change;
+        // The output of this probe is cached.
+        self.revert(&[edit]);
+        let effect = self.prober.list_lost_values();
+        for hunk in &edit.hunks {
+            let lines = change.new.indices(hunk.new.clone());
+            let mut lines: Vec<(usize, ValueLine<'_>)> = lines
+                .filter_map(|index| Some((index, ValueLine::parse(&change.new.code[index])?)))
+                .collect();
+            let mut written = Scalars::default();
+            for (_, line) in &lines {
+                written.add_line(line);
+            }
+            let mut replaced = Scalars::default();
+            if let ([old], [_]) = (&change.old.code[hunk.old.clone()], &lines[..])
+                && let Some(line) = ValueLine::parse(old)
+            {
+                replaced.add_line(&line);
+            }
+            // A line that was only indented or moved is not an edit.
+            let old = change.old.code[hunk.old.clone()].iter();
+            let old: HashSet<&str> = old.map(|line| line.trim()).collect();
+            lines.retain(|(index, line)| {
+                !(old.contains(change.new.code[*index].trim())
+                    || effect.confirm(line, &written, &replaced)
+                    || self.is_foreign(input, line))
+            });
+            for (index, line) in lines {
+                let outcome = match self.replace_line(edit.input, index, String::new()) {
+                    ProbeOutcome::Same => {
+                        self.replace_line(edit.input, index, line.with_other_value())
+                    }
+                    outcome => outcome,
+                };
+                let part = Edit::of_lines(edit.input, index..index + 1);
+                match outcome {
+                    ProbeOutcome::Same => edits.ineffective.push(part),
+                    ProbeOutcome::Undetermined => edits.undetermined.push(part),
+                    _ => {}
+                }
+            }
+        }
+        edits
+    }
+}

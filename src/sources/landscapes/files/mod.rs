@@ -1,0 +1,7 @@
+//! Reads one file: which objects it has, and which of its lines a change edits.
+
+pub(super) mod content;
+pub(super) mod hunks;
+pub(super) mod inline_files;
+pub(super) mod outline;
+pub(super) mod value_lines;

@@ -1,0 +1,74 @@
+//! Summarizes what one file defines, so that each is parsed once for both revisions.
+
+use std::collections::HashMap;
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use crate::sources::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
+use crate::sources::landscapes::files::content::{
+    contains_gardener_objects, kinds_in, list_at, names_gardener_kind, parse_documents, string_at,
+    strings_in,
+};
+use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
+
+/// What one file defines.
+#[derive(Default)]
+pub(crate) struct FileSummary {
+    pub has_objects: bool,
+    pub has_garden: bool,
+    pub deployers: Vec<Definition>,
+    /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
+    pub value_objects: Vec<(String, String)>,
+    /// The objects that tell deployers where their files are.
+    pub sources: Vec<Value>,
+}
+
+/// Summaries by path and git object ID, which the revisions share.
+pub(crate) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
+
+impl FileSummary {
+    pub(crate) fn read(tree: &FileTree, path: &str) -> Self {
+        let text = tree.read_lossy(path);
+        let mut summary = Self {
+            has_objects: match is_manifest_name(path) {
+                true => contains_gardener_objects(&text),
+                false => names_gardener_kind(&text),
+            },
+            has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
+            ..Self::default()
+        };
+        let may_be_kustomization = text.contains("Generator") || text.contains("patches");
+        let has_values = (text.contains("ConfigMap") || text.contains("Secret"))
+            && kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"));
+        if !has_values && !may_be_kustomization && !has_deployer_marker(&text) {
+            return summary;
+        }
+        let documents = parse_documents(&text);
+        summary.deployers = Definition::find_all(path, &text, &documents);
+        for document in &documents {
+            let name = string_at(document, "/metadata/name").to_owned();
+            match string_at(document, "/kind") {
+                "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
+                _ if is_source_object(document) => summary.sources.push(document.clone()),
+                _ => summary.add_generators(path, document),
+            }
+        }
+        summary
+    }
+
+    fn add_generators(&mut self, path: &str, kustomization: &Value) {
+        for generator in ["/configMapGenerator", "/secretGenerator"]
+            .iter()
+            .flat_map(|field| list_at(kustomization, field))
+        {
+            let files = ["files", "envs", "env"]
+                .iter()
+                .flat_map(|key| strings_in(&generator[key]))
+                .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
+            let literals = generator.get("literals").map(|_| path.to_owned());
+            let name = string_at(generator, "/name");
+            self.value_objects.extend(files.chain(literals).map(|file| (name.to_owned(), file)));
+        }
+    }
+}

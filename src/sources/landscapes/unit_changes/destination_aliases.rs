@@ -1,0 +1,91 @@
+//! Finds the landscapes that may be one garden, which Argo CD knows by a name and by an address.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::coverage::PARTIAL_FLEET;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::units::Destination;
+use crate::sources::landscapes::files::outline::list_profile_references;
+use crate::sources::landscapes::loading::loader::{LandscapeManifests, ManifestLoader};
+
+impl ManifestLoader<'_> {
+    /// Reports the destinations that use a changed profile which only another destination gets.
+    pub(crate) fn find_destination_aliases(&mut self, landscapes: &[LandscapeManifests]) {
+        let destinations: Vec<(&LandscapeManifests, &Destination)> = landscapes
+            .iter()
+            .filter_map(|landscape| Some((landscape, find_destination(landscape)?)))
+            .collect();
+        if destinations.len() < 2 {
+            return;
+        }
+        for (owner, first) in &destinations {
+            let changed = self.list_changed_profiles(&owner.old, &owner.new);
+            for (user, second) in &destinations {
+                if !changed.is_empty()
+                    && first.name != second.name
+                    && (first.is_address || second.is_address)
+                    && let Some(profile) = self.find_missing_profile(user, &changed)
+                {
+                    self.report_alias(first, second, &profile);
+                }
+            }
+        }
+    }
+
+    /// Returns the names of the profiles in the manifests that were edited or removed.
+    pub(crate) fn list_changed_profiles(
+        &self,
+        old: &[InputFile],
+        new: &[InputFile],
+    ) -> BTreeSet<String> {
+        let kept: BTreeSet<_> = new.iter().map(|input| input.file).collect();
+        let mut changed = old.to_vec();
+        changed.retain(|input| !kept.contains(&input.file));
+        self.identities(&changed)
+            .into_iter()
+            .filter(|(kind, ..)| *kind != ObjectKind::Shoot)
+            .map(|(.., name)| name)
+            .collect()
+    }
+
+    /// Returns one of `profiles` that a landscape refers to and does not define.
+    fn find_missing_profile(
+        &self,
+        landscape: &LandscapeManifests,
+        profiles: &BTreeSet<String>,
+    ) -> Option<String> {
+        let mut missing = profiles.clone();
+        for (kind, _, name) in self.identities(&landscape.new) {
+            if kind != ObjectKind::Shoot {
+                missing.remove(&name);
+            }
+        }
+        landscape
+            .new
+            .iter()
+            .flat_map(|input| list_profile_references(self.sources.get(input.file).text()))
+            .find(|name| missing.contains(name))
+    }
+
+    fn report_alias(&mut self, owner: &Destination, user: &Destination, profile: &str) {
+        let problem = format!(
+            "deploys users of the profile `{profile}` to `{}`, which may be the same garden as `{}`",
+            user.name, owner.name
+        );
+        let help = "if it is, write the destination in one way, or give one landscape an `argo-cd` source for each";
+        // Landscapes that the user has configured may well be separate.
+        if self.cache.is_discovering {
+            self.add_gap(&user.file, &problem, help, false);
+        } else {
+            let message = format!("{} {problem}", self.display_name(&user.file));
+            self.add_note(&user.file, PARTIAL_FLEET, message, help);
+        }
+    }
+}
+
+fn find_destination(landscape: &LandscapeManifests) -> Option<&Destination> {
+    std::iter::once(&landscape.units.new)
+        .chain(&landscape.units.old)
+        .find_map(|units| units.memberships().find_map(|found| found.unit.destination.as_ref()))
+}

@@ -1,0 +1,218 @@
+//! Finds the manifests and kustomizations that Flux never applies.
+//!
+//! A file that no deployer reads normally counts as applied by other means. That does not hold if Flux
+//! takes its path from another repository, or is bootstrapped here and deploys its kind of object.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::coverage::PARTIAL_FLEET;
+use crate::base::deployment::ApplyMode;
+use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
+use crate::sources::landscapes::deployers::{Definition, GapScope};
+use crate::sources::landscapes::files::content::{ObjectIdentity, object_identities};
+use crate::sources::landscapes::files::outline::list_profile_references;
+use crate::sources::landscapes::loading::loaded::LoadedSources;
+use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::repository::{is_manifest_name, is_within};
+
+/// A manifest or a kustomization that no deployer reads.
+struct LooseSource {
+    file: String,
+    inputs: Vec<String>,
+    objects: Vec<ObjectIdentity>,
+    /// The deployer that reads this path from another repository.
+    foreign_reader: Option<String>,
+}
+
+impl ManifestLoader<'_> {
+    /// Returns the files to leave out of each revision, and records them so that an edit is noted.
+    pub(crate) fn find_undeployed_sources(
+        &mut self,
+        roots: &BTreeMap<String, Revisions<LoadedSources>>,
+    ) -> Revisions<Vec<String>> {
+        let mut deployed = Revisions::<LoadedSources>::default();
+        for sides in roots.values() {
+            deployed.old.extend(&sides.old);
+            deployed.new.extend(&sides.new);
+        }
+        self.record_undeployed(&deployed, &|_, _| true)
+    }
+
+    /// Records the undeployed files in `directory` that no configured source reads.
+    pub(crate) fn find_unlisted_sources(
+        &mut self,
+        deployed: &Revisions<LoadedSources>,
+        directory: &str,
+    ) {
+        self.record_undeployed(deployed, &|loader, file| {
+            is_within(file, directory)
+                && loader.is_unrendered(file)
+                && !loader.cache.loaded_paths.contains(file)
+        });
+    }
+
+    /// Lists the undeployed manifests and kustomization files of the only revision.
+    pub(crate) fn list_undeployed_sources(&mut self, loaded: LoadedSources) -> BTreeSet<String> {
+        let head = self.head_revision();
+        let is_complete = is_followed_from_bootstrap(&self.inventory(head, ""), &loaded);
+        let deployed = Revisions::new(loaded, LoadedSources::default());
+        let mut sources = self.list_loose_sources(head, &deployed, is_complete);
+        self.retain_undeployed(&mut sources, &deployed);
+        sources.into_iter().map(|source| source.file).collect()
+    }
+
+    fn record_undeployed(
+        &mut self,
+        deployed: &Revisions<LoadedSources>,
+        is_candidate: &dyn Fn(&Self, &str) -> bool,
+    ) -> Revisions<Vec<String>> {
+        let mut skipped = Revisions::<Vec<String>>::default();
+        if self.base.is_none() {
+            return skipped;
+        }
+        let is_complete = self.revisions().into_iter().all(|revision| {
+            is_followed_from_bootstrap(&self.inventory(revision, ""), &deployed[revision.side()])
+        });
+        for revision in self.revisions() {
+            let mut sources = self.list_loose_sources(revision, deployed, is_complete);
+            sources.retain(|source| is_candidate(self, &source.file));
+            if sources.is_empty() {
+                continue;
+            }
+            self.retain_undeployed(&mut sources, deployed);
+            if revision.is_head {
+                self.note_possible_users(&sources, deployed);
+            }
+            for source in sources {
+                let reason = match source.foreign_reader {
+                    Some(reader) => format!("{reader} reads that path from another repository"),
+                    None => "no Flux Kustomization leads to it".to_owned(),
+                };
+                for file in source.inputs {
+                    self.cache.undeployed.insert(file.clone(), reason.clone());
+                    skipped[revision.side()].push(file);
+                }
+            }
+        }
+        self.cache.rendered_paths.extend(skipped.iter().flatten().cloned());
+        skipped
+    }
+
+    fn list_loose_sources(
+        &mut self,
+        revision: Revision<'_>,
+        deployed: &Revisions<LoadedSources>,
+        is_complete: bool,
+    ) -> Vec<LooseSource> {
+        let inventory = self.inventory(revision, "");
+        let files = inventory
+            .object_files
+            .iter()
+            .filter(|file| !inventory.fragments.contains(*file))
+            .map(|file| (file, vec![file.clone()]));
+        let builds = inventory
+            .root_kustomizations()
+            .filter(|root| inventory.is_relevant(&root.file))
+            .map(|root| (&root.file, root.inputs.iter().cloned().collect()));
+        let mut sources = Vec::new();
+        for (file, inputs) in files.chain(builds) {
+            let foreign_reader = inventory
+                .foreign_targets
+                .iter()
+                .find_map(|(path, reader)| is_within(file, path).then(|| reader.clone()));
+            if (is_complete || foreign_reader.is_some())
+                && !deployed.iter().any(|side| side.deployer_paths.contains(file))
+            {
+                let objects = inputs
+                    .iter()
+                    .flat_map(|input| object_identities(&revision.tree.read_lossy(input)))
+                    .collect();
+                sources.push(LooseSource { file: file.clone(), inputs, objects, foreign_reader });
+            }
+        }
+        sources
+    }
+
+    /// Removes the sources whose objects probably reach the garden by other means.
+    fn retain_undeployed(
+        &self,
+        sources: &mut Vec<LooseSource>,
+        deployed: &Revisions<LoadedSources>,
+    ) {
+        let old = self.identities(&deployed.old.manifests);
+        let new = self.identities(&deployed.new.manifests);
+        let kinds: BTreeSet<ObjectKind> = old.iter().map(|(kind, ..)| *kind).collect();
+        let used_profiles: BTreeSet<String> = deployed
+            .iter()
+            .flat_map(|side| &side.manifests)
+            .flat_map(|input| list_profile_references(self.sources.get(input.file).text()))
+            .collect();
+        let is_undeployed = |object: &ObjectIdentity| {
+            let (kind, _, name) = object;
+            // Where Shoots are applied by other means, so may their profiles be.
+            let is_managed = kinds.contains(kind) && kinds.contains(&ObjectKind::Shoot);
+            let is_used = *kind != ObjectKind::Shoot && used_profiles.contains(name);
+            old.contains(object) || is_managed && !is_used && !new.contains(object)
+        };
+        sources.retain(|source| {
+            source.foreign_reader.is_some()
+                || !source.objects.is_empty() && source.objects.iter().all(is_undeployed)
+        });
+    }
+
+    /// Someone may still have applied such an object, so a change to its profile gets no tick.
+    fn note_possible_users(
+        &mut self,
+        sources: &[LooseSource],
+        deployed: &Revisions<LoadedSources>,
+    ) {
+        let mut changed =
+            self.list_changed_profiles(&deployed.old.manifests, &deployed.new.manifests);
+        if let Some(base) = self.base {
+            for file in
+                self.head.changed_files(base).into_iter().filter(|file| is_manifest_name(file))
+            {
+                let objects = object_identities(&base.read_lossy(file));
+                changed.extend(
+                    objects
+                        .into_iter()
+                        .filter(|(kind, ..)| *kind != ObjectKind::Shoot)
+                        .map(|(.., name)| name),
+                );
+            }
+        }
+        let is_user = |file: &String| {
+            !deployed.new.deployer_paths.contains(file)
+                && list_profile_references(&self.head.read_lossy(file))
+                    .iter()
+                    .any(|name| changed.contains(name))
+        };
+        if let Some(source) = sources.iter().find(|source| source.inputs.iter().any(is_user)) {
+            let message = format!(
+                "manifests that Flux does not deploy, such as {}, use a changed profile and were not checked",
+                self.display_name(&source.file)
+            );
+            let help = "if you apply them by other means, list them under `landscapes`; otherwise add them to `exclude`";
+            self.add_note(&source.file, PARTIAL_FLEET, message, help);
+        }
+    }
+}
+
+/// Returns whether Flux deploys its own Kustomizations from here, and every deployer was rendered.
+fn is_followed_from_bootstrap(inventory: &SourceInventory, loaded: &LoadedSources) -> bool {
+    let is_flux = |found: &Definition| found.kind.deployer().apply_mode() == Some(ApplyMode::Flux);
+    let is_bootstrap =
+        |found: &Definition| found.targets.iter().any(|target| is_within(&found.file, target));
+    inventory.deployers.iter().any(is_bootstrap)
+        && inventory
+            .deployers
+            .iter()
+            .all(|found| is_flux(found) && loaded.deployer_paths.contains(&found.file))
+        && !loaded
+            .units
+            .iter()
+            .flat_map(|unit| &unit.gaps)
+            .any(|gap| matches!(gap.scope, GapScope::Unrendered(_)))
+}

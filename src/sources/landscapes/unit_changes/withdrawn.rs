@@ -1,0 +1,87 @@
+//! Finds the deployer objects that a change takes away from the unit that deployed them.
+//!
+//! A definition that no other deploys normally counts as applied by hand. One that the change moves
+//! out of a synced directory does not: the cluster loses it, as if its file had been deleted.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use crate::sources::landscapes::deployers::Definition;
+use crate::sources::landscapes::files::content::parse_documents;
+use crate::sources::landscapes::loading::discovery::list_target_inputs;
+use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::repository::FileTree;
+
+/// A definition, and one that it deploys.
+struct Nesting<'i> {
+    parent: &'i Definition,
+    child: &'i Definition,
+}
+
+impl ManifestLoader<'_> {
+    /// Returns the files of such objects. The base has none.
+    pub(crate) fn find_withdrawn(&mut self, revision: Revision<'_>) -> BTreeSet<String> {
+        let Some(base) = self.base_revision().filter(|_| revision.is_head) else {
+            return BTreeSet::new();
+        };
+        let (old, new) = (self.inventory(base, ""), self.inventory(revision, ""));
+        let before = list_nestings(base.tree, &old);
+        let after = list_nestings(revision.tree, &new);
+        let (was_loose, is_loose) = (list_loose(&old, &before), list_loose(&new, &after));
+        let was_loose: HashSet<&String> = was_loose.iter().map(|found| &found.file).collect();
+        let is_lost = |nesting: &Nesting<'_>| {
+            let is_same = |other: &Nesting<'_>| {
+                other.parent.file == nesting.parent.file && is_namesake(other.child, nesting.child)
+            };
+            !after.iter().any(is_same) && still_syncs(nesting.parent, revision.tree, &new)
+        };
+        let withdrawn = is_loose.into_iter().filter(|definition| {
+            !was_loose.contains(&definition.file)
+                && before
+                    .iter()
+                    .any(|nesting| is_namesake(nesting.child, definition) && is_lost(nesting))
+        });
+        let files: BTreeSet<String> = withdrawn.map(|found| found.file.clone()).collect();
+        self.cache.deployer_paths.extend(files.iter().cloned());
+        files
+    }
+}
+
+fn is_namesake(definition: &Definition, other: &Definition) -> bool {
+    definition.kind == other.kind && definition.name == other.name
+}
+
+fn list_nestings<'i>(tree: &'i FileTree, inventory: &'i SourceInventory) -> Vec<Nesting<'i>> {
+    let mut by_file: HashMap<&str, Vec<&Definition>> = HashMap::new();
+    for definition in &inventory.deployers {
+        by_file.entry(&definition.file).or_default().push(definition);
+    }
+    let mut nestings = Vec::new();
+    for parent in inventory.deployers.iter().filter(|found| found.kind.is_rendered()) {
+        for target in &parent.targets {
+            let files = list_target_inputs(tree, inventory, parent, target);
+            let children = files.iter().filter_map(|file| by_file.get(file)).flatten();
+            nestings.extend(children.map(|&child| Nesting { parent, child }));
+        }
+    }
+    nestings
+}
+
+/// Lists the definitions that no other deploys.
+fn list_loose<'i>(inventory: &'i SourceInventory, nestings: &[Nesting<'_>]) -> Vec<&'i Definition> {
+    let deployed: HashSet<&String> = nestings.iter().map(|found| &found.child.file).collect();
+    let mut definitions: Vec<&Definition> = inventory.deployers.iter().collect();
+    definitions.retain(|found| {
+        !deployed.contains(&found.file) && !inventory.fragments.contains(&found.file)
+    });
+    definitions
+}
+
+/// Reads the file, because the inventory omits a parent that has lost its last Gardener object.
+fn still_syncs(parent: &Definition, tree: &FileTree, inventory: &SourceInventory) -> bool {
+    let text = tree.read_lossy(&parent.file);
+    let definitions = Definition::find_all(&parent.file, &text, &parse_documents(&text));
+    let key = (parent.kind, parent.name.clone(), parent.file.clone());
+    definitions.iter().any(|found| is_namesake(found, parent))
+        && !inventory.missing_targets.contains_key(&key)
+}
