@@ -74,7 +74,8 @@ fn landscape(shoots: usize) -> Vec<String> {
     for file in 0..shoots / 50 {
         let mut text = String::new();
         for shoot in 0..50 {
-            let (image, zone) = (1 + shoot % 2, ["a", "b"][file % 2]);
+            let image = 1 + shoot % 2;
+            let zone = ["a", "b"][file % 2];
             write!(
                 text,
                 "---\napiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata:\n  name: \

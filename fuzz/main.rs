@@ -38,7 +38,8 @@ fn main() -> ExitCode {
             })
         })
     };
-    let (seed, count) = (number(0).unwrap_or(1), number(1));
+    let seed = number(0).unwrap_or(1);
+    let count = number(1);
     let holds = match words.get(2).map(String::as_str) {
         Some("trees") => compare(seed, count.unwrap_or(10_000)),
         Some(name) => {
@@ -48,7 +49,8 @@ fn main() -> ExitCode {
         }
         None => {
             // Run targets in parallel, one per thread.
-            let (next, failed) = (AtomicUsize::new(0), AtomicBool::new(false));
+            let next = AtomicUsize::new(0);
+            let failed = AtomicBool::new(false);
             let threads = std::thread::available_parallelism().map_or(1, usize::from);
             std::thread::scope(|scope| {
                 for _ in 0..threads {
@@ -76,7 +78,8 @@ fn run(target: &Target, seed: u64, count: u64) -> bool {
     let corpus: Vec<Vec<u8>> =
         engine::corpus(root(), target.name).into_iter().map(|(_, bytes)| bytes).collect();
     let mut rng = Rng::with_seed(seed);
-    let (mut worst, mut bytes) = (Duration::ZERO, 0);
+    let mut worst = Duration::ZERO;
+    let mut bytes = 0;
     let begin = Instant::now();
     for n in 0..count {
         let input = engine::input(&corpus, &mut rng);
@@ -127,7 +130,10 @@ fn save_input(name: &str, input: &[u8]) -> PathBuf {
 fn compare(seed: u64, count: u64) -> bool {
     let corpus = files();
     let mut rng = Rng::with_seed(seed);
-    let (mut bytes, mut documents, mut quick, mut differences) = (0, 0, 0, 0);
+    let mut bytes = 0;
+    let mut documents = 0;
+    let mut quick = 0;
+    let mut differences = 0;
     for n in 0..count {
         let input = trees::input(&corpus, &mut rng);
         bytes += input.len();

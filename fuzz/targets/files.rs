@@ -122,7 +122,8 @@ pub fn linting(bytes: &[u8]) -> Result<(), String> {
         all.sort();
         all
     };
-    let (forward, back) = (sorted(&outcome), sorted(&backwards));
+    let forward = sorted(&outcome);
+    let back = sorted(&backwards);
     ensure!(forward == back, "the order of files matters: {forward:#?}\n{back:#?}\n{context}");
     Ok(())
 }
@@ -324,7 +325,8 @@ pub fn configuration(bytes: &[u8]) -> Result<(), String> {
             config.overrides.len(),
         )
     };
-    let (one, other) = (output(&config, &problems), output(&other, &others));
+    let one = output(&config, &problems);
+    let other = output(&other, &others);
     ensure!(one == other, "{one}\nbut as JSON\n{other}\n{text:?}");
     Ok(())
 }

@@ -405,7 +405,8 @@ fn at(value: &mut Value, place: &mut usize, tape: &mut Tape<'_>) -> bool {
 fn change_here(value: &mut Value, tape: &mut Tape<'_>) {
     match value {
         Value::Array(items) if !items.is_empty() && tape.chance(200) => {
-            let (one, other) = (tape.below(items.len()), tape.below(items.len()));
+            let one = tape.below(items.len());
+            let other = tape.below(items.len());
             match tape.below(4) {
                 0 => drop(items.remove(one)),
                 1 => items.insert(other, items[one].clone()),

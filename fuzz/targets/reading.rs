@@ -158,7 +158,8 @@ pub fn decoding(bytes: &[u8]) -> Result<(), String> {
         let sent = document.tree.to_json(root).to_string();
         let mut sources = Sources::default();
         let [one, other] = [own, &sent].map(|text| input(&mut sources, "x.yaml", text));
-        let (one, other) = (decode_objects(&sources, one), decode_objects(&sources, other));
+        let one = decode_objects(&sources, one);
+        let other = decode_objects(&sources, other);
         ensure!(
             one.len() == other.len(),
             "{} objects, but {} as {sent}: {own:?}",

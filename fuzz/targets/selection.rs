@@ -43,8 +43,8 @@ fn list(value: &Value) -> Vec<String> {
 pub fn naive_vocabulary(vocabulary: &Value) -> Naive {
     let mut all: Naive = Vec::new();
     for definition in vocabulary.as_array().unwrap() {
-        let (name, values) =
-            (definition["name"].as_str().unwrap().to_owned(), list(&definition["values"]));
+        let name = definition["name"].as_str().unwrap().to_owned();
+        let values = list(&definition["values"]);
         match all.iter_mut().find(|(known, _)| *known == name) {
             Some(known) => known.1 = values,
             None => all.push((name, values)),

@@ -162,7 +162,8 @@ pub fn compare(text: &str) -> Result<(usize, usize), String> {
     if documents == reference {
         return Ok((documents.len(), quick));
     }
-    let (ours, theirs) = (format!("{documents:?}"), format!("{reference:?}"));
+    let ours = format!("{documents:?}");
+    let theirs = format!("{reference:?}");
     let same = ours.bytes().zip(theirs.bytes()).take_while(|(our, their)| our == their).count();
     let part = |debug: &str| -> String {
         let debug = String::from_utf8_lossy(&debug.as_bytes()[same.saturating_sub(150)..]);
@@ -276,7 +277,8 @@ fn lines(text: &mut String, kind: u8, rng: &mut Rng) {
     if lines.is_empty() {
         return;
     }
-    let (one, other) = (rng.usize(..lines.len()), rng.usize(..lines.len()));
+    let one = rng.usize(..lines.len());
+    let other = rng.usize(..lines.len());
     match kind {
         8 => drop(lines.remove(one)),
         9 => {

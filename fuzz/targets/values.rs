@@ -186,8 +186,8 @@ pub fn versions(bytes: &[u8]) -> Result<(), String> {
                 parts.iter().map(|part| Constraint::parse(part).ok()).collect();
             let each = each.ok_or_else(|| format!("a part of {text:?} is no constraint"))?;
             for version in &versions {
-                let (whole, any) =
-                    (constraint.check(version), each.iter().any(|part| part.check(version)));
+                let whole = constraint.check(version);
+                let any = each.iter().any(|part| part.check(version));
                 ensure!(whole == any, "{text:?} is {whole} for {version}, but its parts are {any}");
             }
         }

@@ -115,7 +115,8 @@ impl ManifestExtractor {
                 && tree.get(root, "metadata").is_some()
                 && object::classify_document(tree, text).iter().any(may_be_manifest)
             {
-                let (label, text) = (object_label(tree, root), quotable_text(&document, text));
+                let label = object_label(tree, root);
+                let text = quotable_text(&document, text);
                 self.manifests.push(EmbeddedManifest { label, text, span: None });
             } else if document.readable() {
                 for node in items.unwrap_or(&[root]) {

@@ -33,20 +33,16 @@ pub(crate) fn lacks_name(shoot: &DecodedObject<'_>) -> bool {
 
 /// Returns the field of `metadata` that keeps a manifest from matching a stored Shoot.
 pub(crate) fn find_unknown_key(shoot: &DecodedObject<'_>) -> &'static str {
-    match lacks_name(shoot) {
-        true => "name",
-        false => "namespace",
-    }
+    if lacks_name(shoot) { "name" } else { "namespace" }
 }
 
 /// Says how to tell cpcap the value of the field that [`find_unknown_key`] returns.
 pub(crate) fn advise_key(shoot: &DecodedObject<'_>, sources: &Sources) -> &'static str {
-    match lacks_name(shoot) {
-        true => {
-            "give the placeholder in the name a value in the `variables` of a landscape in \
+    if lacks_name(shoot) {
+        "give the placeholder in the name a value in the `variables` of a landscape in \
              .cpcap.yaml"
-        }
-        false => advise_namespace(shoot, sources),
+    } else {
+        advise_namespace(shoot, sources)
     }
 }
 
@@ -117,8 +113,7 @@ pub(crate) fn describe_candidates(
     shoot: &DecodedObject<'_>,
     candidates: &[&DecodedObject<'_>],
 ) -> String {
-    let names = candidates.iter();
-    let names = names.map(|other| quoted(&other.object.qualified()));
+    let names = candidates.iter().map(|other| quoted(&other.object.qualified()));
     format!(
         "without the {}, cpcap cannot tell whether this is {} {}",
         find_unknown_key(shoot),

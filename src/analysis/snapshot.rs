@@ -128,7 +128,8 @@ impl<'a> Snapshot<'a> {
 
     /// The second form of each object that is stored and has a manifest.
     pub(crate) fn other_forms(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> + use<'a> {
-        let (input, context) = (self.input, self.context);
+        let input = self.input;
+        let context = self.context;
         input.other_forms().iter().chain(context.other_forms())
     }
 
@@ -162,8 +163,11 @@ impl<'a> Snapshot<'a> {
 
     /// The nearest profiles that match an object's reference. Several can be equally near.
     pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
-        let positions = self.index.all_nearest(object).into_iter();
-        positions.filter_map(|position| self.objects.get(position).copied()).collect()
+        self.index
+            .all_nearest(object)
+            .into_iter()
+            .filter_map(|position| self.objects.get(position).copied())
+            .collect()
     }
 
     /// The effective profile of an object: the profile that a Shoot references, a CloudProfile as

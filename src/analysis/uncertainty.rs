@@ -105,8 +105,7 @@ impl ParsedFile<'_> {
         let mut problems = Vec::new();
         let place = |span| Place { file: self.file, span };
         for document in &self.documents {
-            let mut errors = document.problems.iter();
-            if let Some(error) = errors.find(|problem| problem.kind.rejects()) {
+            if let Some(error) = document.problems.iter().find(|problem| problem.kind.rejects()) {
                 problems.push(Uncertainty::UnreadableDocument(place(error.span)));
             } else if self.is_broken_template(document) {
                 problems.push(Uncertainty::UnreadableDocument(place(document.span)));

@@ -22,7 +22,8 @@ const EPOCH_DAYS: i64 = 719_468;
 /// The days from 1970-01-01 to a date of the proleptic Gregorian calendar.
 pub(super) fn date_to_days(year: i64, month: u32, day: u32) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
-    let (cycle, year_of_cycle) = (year.div_euclid(400), year.rem_euclid(400));
+    let cycle = year.div_euclid(400);
+    let year_of_cycle = year.rem_euclid(400);
     let month_from_march = i64::from((month + 9) % 12);
     let day_of_year = (153 * month_from_march + 2) / 5 + i64::from(day) - 1;
     let day_of_cycle = year_of_cycle * 365 + year_of_cycle / 4 - year_of_cycle / 100 + day_of_year;
@@ -32,7 +33,8 @@ pub(super) fn date_to_days(year: i64, month: u32, day: u32) -> i64 {
 /// The date at a number of days after 1970-01-01: year, month and day.
 pub(super) fn days_to_date(days: i64) -> (i64, i64, i64) {
     let days = days + EPOCH_DAYS;
-    let (cycle, day_of_cycle) = (days.div_euclid(CYCLE_DAYS), days.rem_euclid(CYCLE_DAYS));
+    let cycle = days.div_euclid(CYCLE_DAYS);
+    let day_of_cycle = days.rem_euclid(CYCLE_DAYS);
     let year_of_cycle = (day_of_cycle - day_of_cycle / 1460 + day_of_cycle / 36_524
         - day_of_cycle / (CYCLE_DAYS - 1))
         / 365;

@@ -39,7 +39,8 @@ impl FileEncoding {
     /// gets a character that the rest of the file does not contain, so the mapping is reversible.
     pub(crate) fn decode_legacy(bytes: &[u8]) -> Option<(String, Self)> {
         let valid: String = bytes.utf8_chunks().map(|chunk| chunk.valid()).collect();
-        let (mut text, mut table) = (String::new(), Vec::<(char, u8)>::new());
+        let mut text = String::new();
+        let mut table = Vec::<(char, u8)>::new();
         for chunk in bytes.utf8_chunks() {
             text.push_str(chunk.valid());
             for &byte in chunk.invalid() {

@@ -314,7 +314,8 @@ impl Finding {
         if !self.is_in_export(sources) {
             return self.lead();
         }
-        let (kind, name) = (self.subject.kind(), self.subject.qualified());
+        let kind = self.subject.kind();
+        let name = self.subject.qualified();
         format!("{kind} {name}: {}", self.relative_prefix())
     }
 

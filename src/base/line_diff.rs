@@ -33,9 +33,11 @@ fn diff_piece<'a>(old: &[&'a str], new: &[&'a str], depth: usize, lines: &mut Ve
     }
     let prefix = old.iter().zip(new).take_while(|(old, new)| old == new).count();
     lines.extend(old[..prefix].iter().map(unchanged));
-    let (old, new) = (&old[prefix..], &new[prefix..]);
+    let old = &old[prefix..];
+    let new = &new[prefix..];
     let suffix = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
-    let ((old, tail), new) = (old.split_at(old.len() - suffix), &new[..new.len() - suffix]);
+    let (old, tail) = old.split_at(old.len() - suffix);
+    let new = &new[..new.len() - suffix];
     if old != new {
         let mut splits = if depth < MAX_DEPTH { common_unique_lines(old, new) } else { Vec::new() };
         if splits.is_empty() && old.len() + new.len() > MAX_PIECE {

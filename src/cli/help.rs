@@ -44,7 +44,8 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
 }
 
 fn list_commands(cli: &Command, columns: usize) -> String {
-    let (header, literal) = (cli.get_styles().get_header(), cli.get_styles().get_literal());
+    let header = cli.get_styles().get_header();
+    let literal = cli.get_styles().get_literal();
     let mut ungrouped: Vec<&str> = cli.get_subcommands().map(Command::get_name).collect();
     let name_width = ungrouped.iter().map(|name| name.len()).max().unwrap_or_default();
     ungrouped.retain(|name| !COMMAND_GROUPS.iter().any(|(_, names)| names.contains(name)));
@@ -169,7 +170,9 @@ fn wrap_line(text: &str, indents: [&str; 2], end: &str, columns: usize, out: &mu
 
 /// Splits a command at spaces, except within quotes.
 fn split_words(text: &str) -> Vec<&str> {
-    let (mut words, mut start, mut quote) = (Vec::new(), 0, None);
+    let mut words = Vec::new();
+    let mut start = 0;
+    let mut quote = None;
     for (index, character) in text.char_indices() {
         match (quote, character) {
             (None, ' ') => {

@@ -45,7 +45,9 @@ pub fn run(args: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
         return parse_and_dispatch(&args, io, false);
     }
     let mut stderr = plugin::PluginStderr::new(&mut *io.stderr);
-    let (stdin, stdout, cwd) = (&mut *io.stdin, &mut *io.stdout, io.cwd.clone());
+    let stdin = &mut *io.stdin;
+    let stdout = &mut *io.stdout;
+    let cwd = io.cwd.clone();
     parse_and_dispatch(&args, &mut Io { stdin, stdout, stderr: &mut stderr, cwd, ..*io }, true)
 }
 
@@ -55,10 +57,7 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
         return result.unwrap_or(Exit::Failure);
     }
 
-    let command = || match plugin {
-        true => plugin::with_plugin_name(Cli::command()),
-        false => Cli::command(),
-    };
+    let command = || if plugin { plugin::with_plugin_name(Cli::command()) } else { Cli::command() };
     // Laying out the help takes longer than parsing, so it is only done if parsing fails.
     let parsed = command().try_get_matches_from(args).or_else(|_| {
         let short = args.iter().any(|arg| arg == "-h");

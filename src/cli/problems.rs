@@ -177,8 +177,8 @@ pub(super) fn with_selected_snapshot(
     body: impl FnOnce(&Snapshot<'_>, &mut ProblemReporter<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
     let sources = &loaded.sources;
-    let (input, context) =
-        (parse_files(sources, &loaded.primary), parse_files(sources, &loaded.context));
+    let input = parse_files(sources, &loaded.primary);
+    let context = parse_files(sources, &loaded.context);
     let mut manifests =
         Manifests::with_preview(&input, &context, preview).with_shoot_form(command.shoot_form());
     let has_selection = narrow(&mut manifests);

@@ -48,11 +48,13 @@ impl ShootMatches<'_> {
     }
 
     fn record(&mut self, shoot: &DecodedObject<'_>) -> bool {
-        let (qualified, name) = (shoot.object.qualified(), *shoot.object.meta.name);
+        let qualified = shoot.object.qualified();
+        let name = *shoot.object.meta.name;
         let mut is_selected = false;
         for (pattern, is_matched) in self.patterns.iter().zip(&mut self.is_matched) {
             if pattern.matches(if pattern.text().contains('/') { &qualified } else { name }) {
-                (*is_matched, is_selected) = (true, true);
+                *is_matched = true;
+                is_selected = true;
             }
         }
         if !is_selected {

@@ -42,9 +42,10 @@ fn prints_data(options: &ArgMatches) -> bool {
 impl Io<'_> {
     /// Prints a manifest or other data, which is unchanged unless it goes to a terminal.
     pub(super) fn print_data(&mut self, bytes: &[u8]) -> io::Result<()> {
-        match self.stdout_terminal {
-            true => write_escaped(bytes, self.stdout),
-            false => self.stdout.write_all(bytes),
+        if self.stdout_terminal {
+            write_escaped(bytes, self.stdout)
+        } else {
+            self.stdout.write_all(bytes)
         }
     }
 }

@@ -64,8 +64,7 @@ fn pool_id<'a>(pool: &AffectedPool<'a>) -> PoolId<'a> {
 
 fn running_versions<'a>(change: &'a Change<'a>) -> impl Iterator<Item = RunningVersion<'a>> {
     change.entry.iter().flat_map(move |entry| {
-        let pools = change.pools.iter();
-        pools.map(move |pool| (pool_id(pool), entry.of, &*entry.name))
+        change.pools.iter().map(move |pool| (pool_id(pool), entry.of, &*entry.name))
     })
 }
 

@@ -54,9 +54,10 @@ impl SourceLayout<'_> {
     ) -> Option<Edit> {
         let list = self.tree.target(list);
         let items = self.tree.items(list);
-        match self.is_flow(list) {
-            true => self.flow_insertion(items, position, copies),
-            false => self.block_insertion(items, position, copies),
+        if self.is_flow(list) {
+            self.flow_insertion(items, position, copies)
+        } else {
+            self.block_insertion(items, position, copies)
         }
     }
 
@@ -132,7 +133,8 @@ impl SourceLayout<'_> {
         let is_blank = |c: char| c == ' ' || c == '\t';
         for id in self.tree.ids() {
             if let Some(anchor) = self.tree.anchor(id).filter(|anchor| is_inside(anchor.span)) {
-                let (start, end) = (anchor.span.start as usize, anchor.span.end as usize);
+                let start = anchor.span.start as usize;
+                let end = anchor.span.end as usize;
                 let after = self.text.get(end..)?;
                 if after.starts_with(is_blank) {
                     omit(Span::new(start, end + 1));
@@ -147,7 +149,8 @@ impl SourceLayout<'_> {
             if !is_inside(span) {
                 continue;
             }
-            let (start, end) = (span.start as usize, span.end as usize);
+            let start = span.start as usize;
+            let end = span.end as usize;
             if comment.alone {
                 omit(Span::new(self.line_start(start), self.after_line(end)));
             } else {

@@ -114,14 +114,16 @@ fn deepest_existing_node<'p>(
     root: NodeId,
     path: &'p [AnnotationStep],
 ) -> Option<(NodeId, &'p [AnnotationStep])> {
-    let (mut node, mut rest) = (root, path);
+    let mut node = root;
+    let mut rest = path;
     while let Some((step, after)) = rest.split_first() {
         let next = match step {
             AnnotationStep::Key(name) => tree.get(node, name).map(|entry| entry.value),
             AnnotationStep::Item(index) => Some(*tree.items(node).get(*index)?),
         };
         let Some(next) = next else { break };
-        (node, rest) = (next, after);
+        node = next;
+        rest = after;
     }
     Some((node, rest))
 }

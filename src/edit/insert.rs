@@ -26,9 +26,10 @@ impl SourceLayout<'_> {
             };
         };
         let start = self.start(old.0);
-        let text = match self.is_flow(map) {
-            true => self.render_flow_entries(&entry),
-            false => self.render_block_entries(&entry, self.column(start)),
+        let text = if self.is_flow(map) {
+            self.render_flow_entries(&entry)
+        } else {
+            self.render_block_entries(&entry, self.column(start))
         };
         Some(self.replace(start, self.entry_end(old), &text))
     }
@@ -51,7 +52,8 @@ impl SourceLayout<'_> {
         previous: (NodeId, NodeId),
         entries: &[FragmentEntry],
     ) -> Edit {
-        let (start, end) = (self.start(previous.0), self.entry_end(previous));
+        let start = self.start(previous.0);
+        let end = self.entry_end(previous);
         if self.is_flow(map) {
             return self.insert(
                 end,

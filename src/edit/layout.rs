@@ -89,10 +89,12 @@ impl<'a> SourceLayout<'a> {
 
     /// Returns the lines of a block scalar, without its header.
     pub(super) fn block_scalar_content(&self, node: NodeId) -> Span {
-        let (start, end) = (self.content_start(node), self.end(node));
-        let start = match self.slice(start, end).starts_with('|') {
-            true => next_line(self.text, start),
-            false => self.line_start(start),
+        let start = self.content_start(node);
+        let end = self.end(node);
+        let start = if self.slice(start, end).starts_with('|') {
+            next_line(self.text, start)
+        } else {
+            self.line_start(start)
         };
         Span::new(start.min(end), self.after_line(self.slice(0, end).trim_end().len()))
     }

@@ -31,13 +31,15 @@ pub(crate) struct ObjectEditor<'a> {
 impl<'a> ObjectEditor<'a> {
     /// Returns `None` if the object has no `spec`.
     pub(crate) fn new(item: &'a DecodedObject<'_>) -> Option<Self> {
-        let (tree, root) = (&item.document.tree, item.object.node);
+        let tree = &item.document.tree;
+        let root = item.object.node;
         tree.get(root, "spec")?;
         let list_index = match tree.root()? {
-            list if list != root => {
-                let mut items = tree.items(tree.get(list, "items")?.value).iter();
-                Some(items.position(|item| tree.target(*item) == root)?)
-            }
+            list if list != root => Some(
+                tree.items(tree.get(list, "items")?.value)
+                    .iter()
+                    .position(|item| tree.target(*item) == root)?,
+            ),
             _ => None,
         };
         Some(Self {
@@ -65,8 +67,7 @@ impl<'a> ObjectEditor<'a> {
 
     /// Returns the expected value at a path.
     pub(crate) fn expected_at(&mut self, path: &FieldPath) -> Option<&mut Json> {
-        let mut steps = path.steps().iter();
-        steps.try_fold(&mut self.expected, |value, step| match step {
+        path.steps().iter().try_fold(&mut self.expected, |value, step| match step {
             PathStep::Index(index) => value.get_mut(*index),
             PathStep::Name(name) => value.get_mut(&**name),
         })
@@ -135,7 +136,8 @@ impl<'a> ObjectEditor<'a> {
     /// Replaces a list item. The caller updates the expected value.
     pub(crate) fn replace_item(&mut self, item: NodeId, value: &Fragment) {
         let layout = self.layout;
-        let (start, end) = (layout.content_start(item), layout.end(item));
+        let start = layout.content_start(item);
+        let end = layout.end(item);
         let text = if matches!(value, Fragment::FlowMap(_)) {
             layout.render_flow(value)
         } else {
@@ -176,7 +178,8 @@ impl<'a> ObjectEditor<'a> {
     pub(crate) fn reserialize(&mut self, map: NodeId, name: &str, value: &Json) -> Option<()> {
         let layout = self.layout;
         let (key, old) = self.layout.own_entry(map, name)?;
-        let (start, end) = (layout.end(key), layout.end(old));
+        let start = layout.end(key);
+        let end = layout.end(old);
         let last = layout.line_end(end);
         let is_outside = |span: Span| (span.start as usize) < start || span.start as usize > last;
         self.edits.retain(|edit| is_outside(edit.span));
@@ -206,7 +209,8 @@ pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     for editor in editors {
         by_document.entry(editor.document).or_default().push(editor);
     }
-    let (before, after) = (yaml::read(text), yaml::read(&edited));
+    let before = yaml::read(text);
+    let after = yaml::read(&edited);
     if before.len() != after.len() {
         return None;
     }

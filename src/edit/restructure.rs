@@ -40,7 +40,8 @@ pub(crate) fn map_to_definitions(tree: &Tree<'_>, text: &str, map: NodeId) -> Op
         };
         return pairs.iter().map(convert).collect();
     }
-    let (open, close) = (layout.content_start(map), layout.end(map) - 1);
+    let open = layout.content_start(map);
+    let close = layout.end(map) - 1;
     let mut edits = vec![layout.replace(open, open + 1, "[")];
     for &(key, value) in pairs {
         let new = format!(
@@ -143,7 +144,8 @@ pub(crate) fn nest_entries(
     parent: &str,
 ) -> Option<Vec<Edit>> {
     let layout = SourceLayout::for_collection(tree, text, map);
-    let (start, end) = (layout.start(entries.first()?.0), layout.entry_end(*entries.last()?));
+    let start = layout.start(entries.first()?.0);
+    let end = layout.entry_end(*entries.last()?);
     let key = layout.render_string(parent);
     if layout.is_flow(map) {
         return Some(vec![layout.insert(start, &format!("{key}: {{")), layout.insert(end, "}")]);

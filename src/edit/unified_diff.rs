@@ -31,11 +31,13 @@ pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff
         .collect();
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
     let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false };
-    let (mut inserted, mut deleted) = (0, 0);
+    let mut inserted = 0;
+    let mut deleted = 0;
     for range in add_context(changed, &is_context) {
         let hunk = &lines[range.clone()];
         let count = |tag: ChangeTag| hunk.iter().filter(|line| line.0 == tag).count();
-        let (insertions, deletions) = (count(ChangeTag::Insert), count(ChangeTag::Delete));
+        let insertions = count(ChangeTag::Insert);
+        let deletions = count(ChangeTag::Delete);
         diff.hunks += &format!(
             "@@ -{} +{} @@\n",
             hunk_range(range.start - inserted, hunk.len() - insertions),

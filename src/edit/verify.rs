@@ -228,7 +228,8 @@ struct TreeComparison<'a, 'o, 'n, 'e> {
 impl TreeComparison<'_, '_, '_, '_> {
     /// Whether two nodes are equal apart from their edited parts.
     fn are_equivalent(&self, a: NodeId, b: NodeId) -> bool {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         let is_edited = || self.patch.near(old.span(a)).next().is_some();
         let has_same_properties = old.tag(a).map(|tag| &tag.name)
             == new.tag(b).map(|tag| &tag.name)

@@ -26,8 +26,7 @@ impl TypedPath {
 
     /// Returns the field if exactly one child has it.
     fn locate_in_children(&self, name: &str, enters_lists: bool) -> Option<LocatedField> {
-        let children = self.object_type.fields.iter();
-        let children = children.filter(|child| child.name != "status");
+        let children = self.object_type.fields.iter().filter(|child| child.name != "status");
         let mut found = children.filter_map(|child| {
             let path = self.path.clone().field(child.name);
             let (path, object_type) = match child.shape {

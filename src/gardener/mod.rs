@@ -4,7 +4,7 @@ pub(crate) mod apply;
 #[doc(hidden)]
 pub mod capability;
 pub mod effective;
-pub(crate) mod field_standing;
+pub(crate) mod field_support;
 #[allow(missing_docs)]
 pub mod maintenance;
 pub mod matching;

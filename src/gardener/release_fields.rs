@@ -32,7 +32,8 @@ pub(crate) fn find_fields(object: Cursor<'_>, pattern: &str) -> Vec<FieldOccurre
             let Some(entry) = tree.get(parent.value, name) else {
                 continue;
             };
-            let (path, key) = (parent.path.field(name), entry.key);
+            let path = parent.path.field(name);
+            let key = entry.key;
             if name == step {
                 level.push(FieldOccurrence { path, key, value: entry.value });
             } else {

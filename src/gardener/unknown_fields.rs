@@ -9,7 +9,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{self, ShapeProblem};
 use crate::base::release::GardenerRelease;
 use crate::base::yaml;
-use crate::gardener::field_standing::{DecodedSection, UnknownField};
+use crate::gardener::field_support::{DecodedSection, UnknownField};
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::header::ConfigHeader;
 use crate::gardener::shoot::validation::{ConfigSection, Extension};
@@ -30,9 +30,10 @@ pub(crate) fn find_unknown_fields(
         fields.extend(problems.iter().filter_map(|problem| section.to_unknown_field(problem)));
     };
     if let Some(section) = DecodedSection::whole_object(kind) {
-        let mut problems = match preview.worker_capabilities {
-            true => shape::check_with_preview(tree, root, section.schema),
-            false => shape::check(tree, root, section.schema),
+        let mut problems = if preview.worker_capabilities {
+            shape::check_with_preview(tree, root, section.schema)
+        } else {
+            shape::check(tree, root, section.schema)
         };
         release_fields::adjust_problems(release, kind.as_str(), object, &mut problems);
         add(&section, &problems);
@@ -97,7 +98,8 @@ fn find_profile_config(profile: Cursor<'_>) -> Option<DecodedSection> {
 
 fn list_shoot_configs(shoot: Cursor<'_>) -> Vec<DecodedSection> {
     let spec = shoot.field("spec");
-    let (provider, networking) = (spec.field("provider"), spec.field("networking"));
+    let provider = spec.field("provider");
+    let networking = spec.field("networking");
     let of_provider = Extension::find_provider(*provider.field("type").string());
     let of_network = Extension::find_network(*networking.field("type").string());
     let mut configs = Vec::new();

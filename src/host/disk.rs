@@ -119,7 +119,8 @@ fn open_inherited_stream(path: &Path) -> io::Result<Option<File>> {
     let Ok(target) = fs::metadata(path) else {
         return Ok(None);
     };
-    let (stdout, stderr) = (io::stdout(), io::stderr());
+    let stdout = io::stdout();
+    let stderr = io::stderr();
     for descriptor in [stdout.as_fd(), stderr.as_fd()] {
         // A duplicate shares its offset with the shell, which a newly opened file would not.
         let stream = File::from(descriptor.try_clone_to_owned()?);

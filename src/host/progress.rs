@@ -151,7 +151,8 @@ mod tests {
 
     #[test]
     fn the_line_is_cleared_once_and_not_drawn_while_paused() {
-        let (mut line, mut terminal) = (StatusLine::HIDDEN, Vec::<u8>::new());
+        let mut line = StatusLine::HIDDEN;
+        let mut terminal = Vec::<u8>::new();
         line.clear(&mut terminal);
         line.draw("lint", Duration::from_secs(1), &mut terminal);
         line.count = (3, 9);

@@ -76,7 +76,9 @@ impl LanguageServer<'_> {
             return;
         };
         open.version = params.text_document.version;
-        let (folder, file, copies) = (open.folder, open.file, open.copies.clone());
+        let folder = open.folder;
+        let file = open.file;
+        let copies = open.copies.clone();
         let source = self.folders[folder].sources.get(file);
         let text = features::apply_changes(source, params.content_changes, self.client.encoding);
         self.set_contents(&copies, text.text());
@@ -110,10 +112,11 @@ impl LanguageServer<'_> {
         // Later folders shift down by one.
         let moved = |index: usize| if index > folder { index - 1 } else { index };
         let others = |index: &usize| *index != folder;
-        let dirty_folders = std::mem::take(&mut self.dirty_folders).into_iter();
-        self.dirty_folders = dirty_folders.filter(others).map(moved).collect();
-        let cached = std::mem::take(&mut self.cached_findings).into_iter();
-        let cached = cached.filter(|(index, _)| others(index));
+        self.dirty_folders =
+            std::mem::take(&mut self.dirty_folders).into_iter().filter(others).map(moved).collect();
+        let cached = std::mem::take(&mut self.cached_findings)
+            .into_iter()
+            .filter(|(index, _)| others(index));
         self.cached_findings = cached.map(|(index, cached)| (moved(index), cached)).collect();
         for open in self.open.values_mut() {
             open.folder = moved(open.folder);
@@ -134,7 +137,8 @@ impl LanguageServer<'_> {
     /// The findings in a folder's open documents. Cached.
     pub(super) fn outcome(&mut self, folder: usize) -> &LintOutcome {
         let files: Vec<FileId> = self.documents_in(folder).map(|open| open.file).collect();
-        let (folders, clock) = (&self.folders, self.environment.clock);
+        let folders = &self.folders;
+        let clock = self.environment.clock;
         let cached = self.cached_findings.entry(folder).or_insert_with(|| {
             let now = clock();
             CachedFindings {
@@ -161,8 +165,8 @@ impl LanguageServer<'_> {
             return;
         }
         let today = (self.environment.clock)().day();
-        let entries = self.cached_findings.iter();
-        let old = entries.filter(|(_, cached)| cached.computed_at.day() != today);
+        let old =
+            self.cached_findings.iter().filter(|(_, cached)| cached.computed_at.day() != today);
         let old: Vec<usize> = old.map(|(folder, _)| *folder).collect();
         self.needs_refresh |= !old.is_empty();
         old.into_iter().for_each(|folder| self.invalidate(folder));

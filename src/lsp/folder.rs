@@ -105,7 +105,8 @@ impl LoadedFolder {
             folder.adopt(loader.load_folder(&mut io), environment.args, &mut io);
         }
         // The loader leaves these unset if the feature gates are invalid.
-        let (flags, config) = (&environment.args.settings, folder.config.as_ref());
+        let flags = &environment.args.settings;
+        let config = folder.config.as_ref();
         folder.settings.provider_rules = settings::provider_rules(&flags.provider, config);
         folder.settings.level = settings::minimum_severity(flags, config);
         folder.settings.silences = true;
@@ -119,8 +120,10 @@ impl LoadedFolder {
         for failure in loaded.failures.iter().filter(|failure| failure.path != ".") {
             io.complain(&failure.to_string());
         }
-        let with = loaded.reader.configured_context_paths(&io.cwd).into_iter();
-        self.external_paths = with
+        self.external_paths = loaded
+            .reader
+            .configured_context_paths(&io.cwd)
+            .into_iter()
             .chain(args.settings.context.with.iter().cloned())
             .chain(loaded.reader.exports().paths().iter().cloned())
             .map(|path| normalize_path(&io.cwd.join(path)))
@@ -128,8 +131,9 @@ impl LoadedFolder {
             .collect();
         self.config = loaded.reader.config().cloned();
         self.settings = loaded.settings;
-        (self.sources, self.inputs, self.context_inputs) =
-            (loaded.sources, loaded.primary, loaded.context);
+        self.sources = loaded.sources;
+        self.inputs = loaded.primary;
+        self.context_inputs = loaded.context;
         // Embedded manifests have no URI of their own, so they only resolve references.
         let is_embedded = |input: &mut InputFile| self.sources.get(input.file).embedding.is_some();
         self.context_inputs.extend(self.inputs.extract_if(.., is_embedded));
@@ -138,7 +142,8 @@ impl LoadedFolder {
 
     /// Recomputes the rule selection after files were added or removed.
     fn update_rule_selection(&mut self, environment: ServerEnvironment<'_>) {
-        let (flags, config) = (&environment.args.settings, self.config.as_ref());
+        let flags = &environment.args.settings;
+        let config = self.config.as_ref();
         let inputs = self.inputs().concat();
         self.settings.choice =
             settings::build_rule_selection(flags, config, &inputs, &self.sources, &self.root);
@@ -163,8 +168,7 @@ impl LoadedFolder {
 
     /// Whether a file existed on disk when the folder was loaded.
     pub(crate) fn is_saved(&self, file: FileId) -> bool {
-        let mut context_inputs = self.context_inputs.iter();
-        self.on_disk.contains(&file) || context_inputs.any(|input| input.file == file)
+        self.on_disk.contains(&file) || self.context_inputs.iter().any(|input| input.file == file)
     }
 
     /// Whether manifests were extracted from other files. Only a reload updates them.

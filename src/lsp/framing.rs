@@ -94,7 +94,8 @@ pub(super) fn read_frame(reader: &mut impl BufRead) -> io::Result<Option<Incomin
 
 /// Reads the headers and returns the body length.
 fn read_headers(reader: &mut impl BufRead) -> io::Result<Option<Result<u64, HeaderError>>> {
-    let (mut length, mut is_empty) = (None, true);
+    let mut length = None;
+    let mut is_empty = true;
     let mut line = Vec::new();
     loop {
         let count = reader.take(MAX_HEADER_BYTES).read_until(b'\n', &mut line)?;

@@ -24,7 +24,8 @@ pub(super) fn strip_markdown(content: &mut MarkupContent) {
 }
 
 fn unescape_line(line: &str) -> String {
-    let (mut plain, mut in_code) = (String::new(), false);
+    let mut plain = String::new();
+    let mut in_code = false;
     let mut chars = line.chars().peekable();
     while let Some(next) = chars.next() {
         in_code ^= next == '`';

@@ -142,7 +142,8 @@ fn summarize_folder(
     let skipped = files.iter().filter(|file| !file.strangers.is_empty());
     let skipped = skipped.map(|file| file.source.name().to_owned()).collect();
 
-    let (mut shoots, mut children) = (SuccessCount::default(), SuccessCount::default());
+    let mut shoots = SuccessCount::default();
+    let mut children = SuccessCount::default();
     let mut missing = BTreeSet::new();
     let mut count: BTreeMap<_, usize> = BTreeMap::new();
     let mut samples = BTreeMap::new();

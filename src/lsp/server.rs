@@ -336,8 +336,9 @@ impl<'a> LanguageServer<'a> {
                 let result = self.at_position(&position, |analysis, byte, _| {
                     features::highlights(analysis, byte)
                 });
-                let result = result.unwrap_or_default().into_iter();
-                to_response(result.map(highlight).collect::<Vec<_>>())
+                to_response(
+                    result.unwrap_or_default().into_iter().map(highlight).collect::<Vec<_>>(),
+                )
             }
             _ => self.handle_document_request(request),
         }

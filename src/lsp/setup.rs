@@ -113,9 +113,8 @@ impl LanguageServer<'_> {
         if !self.client.watches || !self.client.watches_anywhere {
             return;
         }
-        let folders = self.folders.iter();
         let paths: BTreeSet<PathBuf> =
-            folders.flat_map(|folder| folder.external_paths.clone()).collect();
+            self.folders.iter().flat_map(|folder| folder.external_paths.clone()).collect();
         if paths == self.watched {
             return;
         }
@@ -130,9 +129,10 @@ impl LanguageServer<'_> {
         }
         let pattern = |path: &PathBuf| {
             // A single file is watched through its directory.
-            let (dir, pattern) = match path.is_file() {
-                true => (path.parent()?, path.file_name()?.to_str()?),
-                false => (path.as_path(), FILES),
+            let (dir, pattern) = if path.is_file() {
+                (path.parent()?, path.file_name()?.to_str()?)
+            } else {
+                (path.as_path(), FILES)
             };
             let base_uri = OneOf::Right(uris::from_path(dir)?);
             let pattern = pattern.to_owned();

@@ -132,7 +132,8 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
     editor.ask("textDocument/hover", json!({"textDocument": document, "position": position}));
     editor.ask("textDocument/diagnostic", json!({"textDocument": document}));
     if round.is_multiple_of(40) {
-        let (old, new) = (dir.join("work/other.yaml"), dir.join("work/renamed.yaml"));
+        let old = dir.join("work/other.yaml");
+        let new = dir.join("work/renamed.yaml");
         let settings = dir.join("work/.cpcap.yaml");
         for (from, to, text) in [(&old, &new, "ignore: [lifecycle]\n"), (&new, &old, "")] {
             fs::rename(from, to).expect("a file");
@@ -341,7 +342,8 @@ fn ad_hoc_folders_close_with_their_last_document() {
         ("b/x.yaml", PROFILE),
     ];
     let dir = create_dir("leave", &texts);
-    let (line, work) = (TestCommandLine::parse_from(["cpcap"]), dir.join("work"));
+    let line = TestCommandLine::parse_from(["cpcap"]);
+    let work = dir.join("work");
     let mut editor = TestClient::new(ServerEnvironment {
         args: &line.args,
         env: &|_| None,

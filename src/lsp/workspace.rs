@@ -19,9 +19,11 @@ impl LanguageServer<'_> {
         &mut self,
         params: &WorkspaceDiagnosticParams,
     ) -> WorkspaceDiagnosticReport {
-        let previous_ids = params.previous_result_ids.iter();
-        let mut previous_ids: BTreeMap<&str, &str> =
-            previous_ids.map(|previous| (previous.uri.as_str(), previous.value.as_str())).collect();
+        let mut previous_ids: BTreeMap<&str, &str> = params
+            .previous_result_ids
+            .iter()
+            .map(|previous| (previous.uri.as_str(), previous.value.as_str()))
+            .collect();
         let mut items = Vec::new();
         for (uri, version, diagnostics) in self.all_diagnostics() {
             let before = previous_ids.remove(uri.as_str());
@@ -63,7 +65,8 @@ impl LanguageServer<'_> {
                 let items = by_file.entry(finding.place.file).or_default();
                 items.push(finding.clone());
             }
-            let (loaded, uris) = (&self.folders[folder], self.document_uris(folder));
+            let loaded = &self.folders[folder];
+            let uris = self.document_uris(folder);
             let encoding = self.client.encoding;
             for file in loaded.files() {
                 let Some(uri) = uris.uri(file) else {

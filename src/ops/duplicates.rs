@@ -61,7 +61,8 @@ impl Duplicates {
     /// A second definition is an error. It only rules out a green verdict if the base has it too,
     /// if it may belong to another garden, or if it is identical and there is no export.
     pub(crate) fn find(own: LandscapeDefinitions<'_>, all: &[LandscapeDefinitions<'_>]) -> Self {
-        let (definitions, sources) = (own.definitions, own.sources);
+        let definitions = own.definitions;
+        let sources = own.sources;
         let mut duplicates = Self::default();
         for repeated in &definitions.repeated {
             duplicates.add_repeated(*repeated, sources);
@@ -269,10 +270,7 @@ impl Duplicates {
     }
 
     fn add(&mut self, duplicate: &Duplicate<'_>, sources: &Sources) {
-        let severity = match duplicate.fails {
-            true => Severity::Error,
-            false => Severity::Warning,
-        };
+        let severity = if duplicate.fails { Severity::Error } else { Severity::Warning };
         let subject = duplicate.item.subject();
         let message = format!(
             "{} {} is defined twice, {}",
@@ -302,8 +300,11 @@ impl Duplicates {
 
 impl<'a> LandscapeDefinitions<'a> {
     fn exports(self) -> impl Iterator<Item = &'a Source> {
-        let files = self.sources.deployment().stored_files.iter();
-        files.map(move |file| self.sources.get(FileId(*file)))
+        self.sources
+            .deployment()
+            .stored_files
+            .iter()
+            .map(move |file| self.sources.get(FileId(*file)))
     }
 
     fn shared_exports(self, other: LandscapeDefinitions<'_>) -> Vec<&'a Source> {
@@ -337,8 +338,8 @@ fn list_inputs<'s>(manifest: &'s Source, sources: &'s Sources) -> Vec<&'s str> {
 /// Whether two objects are one definition, which a second source includes without patching it.
 fn is_read_twice(left: &DecodedObject<'_>, right: &DecodedObject<'_>, sources: &Sources) -> bool {
     let includes = |outer: &DecodedObject<'_>, inner: &DecodedObject<'_>| {
-        let (outer, inner) =
-            (list_inputs(outer.source, sources), list_inputs(inner.source, sources));
+        let outer = list_inputs(outer.source, sources);
+        let inner = list_inputs(inner.source, sources);
         outer.len() > inner.len()
             && (inner.len() == 1 || inner.first() == outer.first())
             && inner.iter().all(|path| outer.contains(path))
@@ -358,7 +359,8 @@ fn find_name(file: FileId, name: &str, sources: &Sources) -> Place {
 
 /// Groups the objects that are applied under a known name.
 fn group_definitions<'a>(landscape: &'a Landscape<'a>, sources: &Sources) -> DefinitionsByKey<'a> {
-    let (mut groups, mut exports) = (DefinitionsByKey::new(), ExportFiles::default());
+    let mut groups = DefinitionsByKey::new();
+    let mut exports = ExportFiles::default();
     for item in landscape.all() {
         let (_, namespace, name) = item.key();
         let is_templated = [namespace, name].iter().any(|text| text.contains(['{', '$', '<']));

@@ -290,14 +290,17 @@ impl SourceCode for IndexedSource<'_> {
         before: usize,
         after: usize,
     ) -> Result<Box<dyn SpanContents<'a> + 'a>, MietteError> {
-        let (source, text) = (self.source, self.text);
-        let (from, to) = (span.offset(), span.offset() + span.len());
+        let source = self.source;
+        let text = self.text;
+        let from = span.offset();
+        let to = span.offset() + span.len();
         if to > text.len() {
             return Err(MietteError::OutOfBounds);
         }
         let line_of = |offset: usize| source.line_index(Span::at(offset).start);
         let bounds = |line: usize| source.line_span(line).range();
-        let (first, last) = (line_of(from), line_of(to.saturating_sub(1).max(from)));
+        let first = line_of(from);
+        let last = line_of(to.saturating_sub(1).max(from));
         // The text of a stored object lacks some lines of its export.
         let number =
             |line: usize| source.position(Span::at(bounds(line).start).start).line as usize;

@@ -318,7 +318,8 @@ impl DocumentInterner {
         let heading: Vec<usize> =
             grid.heading.iter().map(|text| self.intern_text(text, TextStyle::default())).collect();
         let heading = self.lines.add(heading);
-        let (mut parts, mut rows) = (Vec::new(), vec![heading]);
+        let mut parts = Vec::new();
+        let mut rows = vec![heading];
         for row in &grid.rows {
             match row {
                 GridRow::Cells(cells) => {

@@ -13,7 +13,9 @@ pub(crate) const COMMENT_LIMIT: usize = 60_000;
 
 /// Renders blocks, separated by blank lines.
 pub(super) fn render_blocks(blocks: &[DocumentBlock]) -> String {
-    let (mut out, mut in_list, mut margin) = (String::new(), false, 0);
+    let mut out = String::new();
+    let mut in_list = false;
+    let mut margin = 0;
     for (index, block) in blocks.iter().enumerate() {
         // The next block adds its own blank line.
         if matches!(block, DocumentBlock::Blank) && index + 1 < blocks.len() {
@@ -135,7 +137,8 @@ fn emphasis_delimiters(text: &str) -> Vec<bool> {
     let is_word = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     let is_blank = |c: Option<char>| c.is_none_or(char::is_whitespace);
     let mut flanks = vec![false; text.len()];
-    let (mut offset, mut before) = (0, None);
+    let mut offset = 0;
+    let mut before = None;
     while let Some(c) = text[offset..].chars().next() {
         let rest = text[offset..].trim_start_matches(c);
         let end = text.len() - rest.len();
@@ -144,7 +147,8 @@ fn emphasis_delimiters(text: &str) -> Vec<bool> {
             let in_word = c == '_' && is_word(before) && is_word(after);
             flanks[offset..end].fill(!(is_blank(before) && is_blank(after) || in_word));
         }
-        (offset, before) = (end, Some(c));
+        offset = end;
+        before = Some(c);
     }
     flanks
 }
@@ -189,17 +193,15 @@ pub(crate) fn escape_comment(text: &str) -> String {
 /// Escapes text for a table cell in a pull request comment. A `|` would end the cell even inside a
 /// code span, so text that has one loses its code spans.
 pub(crate) fn escape_comment_cell(text: &str) -> String {
-    match text.contains('|') {
-        true => escape_comment(&text.replace('`', "'")),
-        false => escape_comment(text),
-    }
+    if text.contains('|') { escape_comment(&text.replace('`', "'")) } else { escape_comment(text) }
 }
 
 /// Wraps mentions, issue references and URLs in code spans, and returns the new text with all its
 /// code spans. Escaping is not enough, because GitHub and GitLab link them after rendering.
 fn quote_references(text: &str, code: &[Range<usize>]) -> (String, Vec<Range<usize>>) {
     let is_separator = |c: char| !c.is_ascii_alphanumeric() && !"@#!_-./:".contains(c);
-    let (mut out, mut spans) = (String::with_capacity(text.len()), Vec::new());
+    let mut out = String::with_capacity(text.len());
+    let mut spans = Vec::new();
     let mut position = 0;
     for span in code.iter().cloned().chain(std::iter::once(text.len()..text.len())) {
         for piece in text[position..span.start].split_inclusive(is_separator) {

@@ -401,8 +401,7 @@ impl Document {
     pub(crate) fn item(&mut self, marker: ListMarker, write: impl FnOnce(&mut Self)) {
         let mut item = Self::default();
         write(&mut item);
-        let blocks = item.blocks.into_iter();
-        self.blocks.extend(blocks.enumerate().map(|(index, block)| {
+        self.blocks.extend(item.blocks.into_iter().enumerate().map(|(index, block)| {
             let marker = if index == 0 { marker } else { ListMarker::Below };
             DocumentBlock::Item(marker, Box::new(block))
         }));

@@ -194,7 +194,8 @@ pub(crate) fn share_layout(tables: &mut [DocumentTable]) {
 fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut String) {
     let indent = table.indent + usize::from(table.padding.0);
     let labels = table.header.iter().skip(1).map(|cell| display_width(&cell.lines)).max();
-    let (first, rest) = (indent + HANGING, labels.unwrap_or(0) + HANGING);
+    let first = indent + HANGING;
+    let rest = labels.unwrap_or(0) + HANGING;
     for row in &table.rows {
         let texts = |cell: &TableCell, available: usize| -> Vec<String> {
             cell.lines

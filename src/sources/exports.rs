@@ -71,9 +71,10 @@ impl ExportPlan {
         for value in &args.stored {
             let (landscape, path) = split_landscape(value, cwd);
             let landscape = landscape.map(str::to_owned);
-            let origin = match path.as_os_str() == "-" {
-                true => ExportOrigin::Stdin,
-                false => ExportOrigin::Path(path.to_owned()),
+            let origin = if path.as_os_str() == "-" {
+                ExportOrigin::Stdin
+            } else {
+                ExportOrigin::Path(path.to_owned())
             };
             plan.add_argument(origin, landscape, Precedence::StoredFlag, cwd);
         }
@@ -83,8 +84,11 @@ impl ExportPlan {
                 plan.add_setting(config, path, Some(&landscape.name), cwd);
             }
         }
-        let with = config.file.with.iter();
-        let with = with.filter(|path| is_export_file(&config.dir.join(&path.value), 0, cwd));
+        let with = config
+            .file
+            .with
+            .iter()
+            .filter(|path| is_export_file(&config.dir.join(&path.value), 0, cwd));
         for path in config.file.stored.iter().chain(with) {
             plan.add_setting(config, path, None, cwd);
         }
@@ -155,8 +159,7 @@ impl ExportPlan {
 
     /// The absolute paths of the files that kubectl wrote, as opposed to plain manifests.
     pub(crate) fn list_paths(&self, cwd: &Path) -> Vec<PathBuf> {
-        let paths = self.paths.iter();
-        let lists = paths.filter(|path| is_export_file(path, 0, cwd));
+        let lists = self.paths.iter().filter(|path| is_export_file(path, 0, cwd));
         lists.cloned().collect()
     }
 }
@@ -203,9 +206,8 @@ fn read_start(path: &Path, limit: u64, cwd: &Path) -> Option<Export> {
         return None;
     }
     // A compressed file may expand far beyond the limit.
-    let mut observe = |_: usize, size: usize| match size as u64 > limit {
-        true => Err(io::Error::from(io::ErrorKind::FileTooLarge)),
-        false => Ok(()),
+    let mut observe = |_: usize, size: usize| {
+        if size as u64 > limit { Err(io::Error::from(io::ErrorKind::FileTooLarge)) } else { Ok(()) }
     };
     let has_manifest = |_: &OwnedObjectKey| false;
     let mut reader = ExportReader::new(&has_manifest, &mut observe);

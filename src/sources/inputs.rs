@@ -66,7 +66,8 @@ pub(crate) fn collect_inputs(
             search.add_argument(path, &io.cwd);
         }
     }
-    let (mut files, mut failures) = (search.files, search.failures);
+    let mut files = search.files;
+    let mut failures = search.failures;
     files.retain(|(_, path), file| file.root.is_none() || !exports.contains(&normalize_path(path)));
     let confinement = Confinement::new(&io.cwd);
     files.retain(|(name, path), _| {
@@ -283,7 +284,7 @@ pub(crate) fn add_source(
         Ok((text, encoding)) => {
             InputFile { file: sources.add(source(text).with_encoding(encoding)), fault: None }
         }
-        Err((fault, text)) => InputFile { file: sources.add(source(text)), fault: Some(fault) },
+        Err((problem, text)) => InputFile { file: sources.add(source(text)), fault: Some(problem) },
     }
 }
 
@@ -316,7 +317,8 @@ impl<'a> FileSearch<'a> {
 
     /// Adds a file, a directory or a glob.
     fn add_argument(&mut self, path: &Path, cwd: &Path) {
-        let (absolute, text) = (cwd.join(path), path.to_string_lossy());
+        let absolute = cwd.join(path);
+        let text = path.to_string_lossy();
         if absolute.is_dir() {
             let failed = self.failures.len();
             if !self.add_directory(&absolute, path) && self.failures.len() == failed {
@@ -377,7 +379,8 @@ impl<'a> FileSearch<'a> {
             .follow_links(false)
             .filter_entry(move |entry| !matches_patterns(&exclude, entry.path()))
             .build();
-        let (mut directories, mut visited) = (Vec::new(), HashSet::new());
+        let mut directories = Vec::new();
+        let mut visited = HashSet::new();
         for entry in walker {
             match entry {
                 Ok(entry) => {

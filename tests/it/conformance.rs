@@ -400,8 +400,13 @@ fn compare_cloudprofile_update(case: &Value) -> Result<(), String> {
     }
     ensure_decoded(&outcome.findings)?;
     // A running API server clears the namespace, so it cannot change either.
-    let errors = expect["errors"].as_array().unwrap().iter();
-    let errors = errors.filter(|error| error["field"] != "metadata.namespace").cloned().collect();
+    let errors = expect["errors"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|error| error["field"] != "metadata.namespace")
+        .cloned()
+        .collect();
     compare(&errors, &server_errors(&outcome.findings), true)?;
     if let Some(wanted) = expect.get("canonical") {
         let files = parse_files(&texts.sources, &texts.inputs);
@@ -480,7 +485,8 @@ fn compare_canonical(wanted: &Value, got: &Value) -> Result<(), String> {
             other => other.clone(),
         }
     }
-    let (wanted, got) = (normal(wanted), normal(got));
+    let wanted = normal(wanted);
+    let got = normal(got);
     if wanted == got { Ok(()) } else { Err(format!("canonical: expected {wanted}, got {got}")) }
 }
 

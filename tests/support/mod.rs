@@ -66,7 +66,8 @@ impl Dir {
     /// Overwrites a file in place. Truncating it first can make the file system flush to disk, and
     /// tests rewrite the same file thousands of times.
     pub fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
-        let (path, contents) = (self.path().join(name), contents.as_ref());
+        let path = self.path().join(name);
+        let contents = contents.as_ref();
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         let mut options = fs::OpenOptions::new();
         let mut file = options.write(true).create(true).truncate(false).open(path).unwrap();
@@ -131,7 +132,8 @@ fn ran(
     width: Option<usize>,
     run: impl FnOnce(&mut cpcap::cli::Io<'_>) -> cpcap::cli::Exit,
 ) -> Ran {
-    let (mut stdout, mut stderr) = (Vec::new(), Vec::new());
+    let mut stdout = Vec::new();
+    let mut stderr = Vec::new();
     let exit = run(&mut cpcap::cli::Io {
         stdin: &mut stdin,
         stdout: &mut stdout,

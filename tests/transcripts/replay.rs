@@ -14,14 +14,16 @@ use crate::support::{Dir, compare_golden, files_below, git, root, run_in};
 
 /// Runs a `case.md` in a copy of its directory.
 pub fn run_case(case: &Path) -> Result<(), String> {
-    let (dir, inputs) = (Dir::new(), case.parent().unwrap());
+    let dir = Dir::new();
+    let inputs = case.parent().unwrap();
     copy_files(inputs, inputs, &dir);
     compare_golden(case, &replay(&fs::read_to_string(case).unwrap(), &dir))
 }
 
 /// Runs the examples of a page, on copies of the `testdata` paths that they name.
 pub fn run_page(page: &Path) -> Result<(), String> {
-    let (dir, text) = (Dir::new(), fs::read_to_string(page).unwrap());
+    let dir = Dir::new();
+    let text = fs::read_to_string(page).unwrap();
     let commands = text.lines().filter(|line| line.starts_with("$ "));
     for word in commands.flat_map(str::split_whitespace) {
         let path = root().join(word);
@@ -33,9 +35,10 @@ pub fn run_page(page: &Path) -> Result<(), String> {
 }
 
 fn copy_files(source: &Path, relative_to: &Path, dir: &Dir) {
-    let files = match source.is_dir() {
-        true => files_below(source.to_str().unwrap()),
-        false => vec![source.to_owned()],
+    let files = if source.is_dir() {
+        files_below(source.to_str().unwrap())
+    } else {
+        vec![source.to_owned()]
     };
     for file in files {
         let name = file.strip_prefix(relative_to).unwrap();

@@ -70,7 +70,8 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         if !window.plan.moves() {
             return Vec::new();
         }
-        let (forecaster, item) = (self.forecaster, self.subject.item);
+        let forecaster = self.forecaster;
+        let item = self.subject.item;
         let old = with_versions(self.subject.shoot, &window.cluster);
         let new = with_versions(self.subject.shoot, &window.cluster.after(&window.plan));
         let mut cleanup = FieldOverlay::default();
@@ -135,7 +136,8 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         (new, manifest): (&Shoot<'a>, Cursor<'_>),
         catalog: Option<&ProfileCatalog<'a>>,
     ) -> Vec<Rejection<'a>> {
-        let (forecaster, item) = (self.forecaster, self.subject.item);
+        let forecaster = self.forecaster;
+        let item = self.subject.item;
         let profile = forecaster.profile;
         let mut extension = ExtensionInputs {
             provider: profile.artifacts.as_ref().map(|artifacts| artifacts.provider.name),

@@ -25,7 +25,8 @@ pub(crate) fn compare_forecasts<'a>(
     if !old.is_maintained() || !new.is_maintained() {
         return ForecastDifference::default();
     }
-    let (old_forecaster, forecaster) = (forecasters.old, forecasters.new);
+    let old_forecaster = forecasters.old;
+    let forecaster = forecasters.new;
     let is_affected =
         |cluster: &Cluster<'a>| edits.is_none_or(|edits| edits.affects(new.shoot, cluster));
     let checks_state = is_affected(&Cluster::new(new.shoot));
@@ -173,7 +174,8 @@ pub(crate) fn is_unaffected<'a>(
             forecasters.map(|forecaster| forecaster.plan_schedule(part.clone()));
         old.len() == new.len()
             && old.iter().zip(new.iter()).all(|(old, new)| {
-                let (old, new) = (&old.simulated, &new.simulated);
+                let old = &old.simulated;
+                let new = &new.simulated;
                 old.at == new.at
                     && forecasters.new.is_equivalent(old, new)
                     && !edits.affects_window(shoot, new)
@@ -201,11 +203,12 @@ struct UpdateSummary<'a> {
 impl<'a> UpdateSummary<'a> {
     fn new(outcome: &Outcome<'a>) -> Self {
         let state = outcome.moves().and_then(|update| update.state);
-        let mut inactive = [Classification::Unavailable, Classification::Expired].into_iter();
         Self {
             target: outcome.moves().map(|update| update.to),
             is_forced: outcome.cause().map(UpdateCause::forces),
-            inactive: inactive.find(|name| state.is_some_and(|state| state == *name)),
+            inactive: [Classification::Unavailable, Classification::Expired]
+                .into_iter()
+                .find(|name| state.is_some_and(|state| state == *name)),
         }
     }
 

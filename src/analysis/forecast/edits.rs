@@ -42,7 +42,8 @@ impl<'a> ProfileEditsCache<'a> {
         old: &EffectiveProfile<'a>,
         new: &EffectiveProfile<'a>,
     ) -> ProfileEdits<'a> {
-        let (old_root, new_root) = (old.parent.unwrap_or(old.item), new.parent.unwrap_or(new.item));
+        let old_root = old.parent.unwrap_or(old.item);
+        let new_root = new.parent.unwrap_or(new.item);
         let key = Revisions::new(old_root, new_root).map(DecodedObject::object_id);
         let compare_roots = || ProfileEdits::between(old_root, new_root);
         let mut edits = self.0.entry(key).or_insert_with(compare_roots).clone();
@@ -85,9 +86,11 @@ impl<'a> ProfileEdits<'a> {
     pub(crate) fn overlaps(&self, child: &CloudProfile<'_>) -> bool {
         let machines = child.machine_types.iter().map(|entry| *entry.name);
         let mut types = machines.chain(child.volume_types.iter().map(|entry| *entry.name));
-        let mut images = child.machine_images.iter();
         types.any(|name| self.is_global || self.names.contains(name))
-            || images.any(|image| self.is_global || self.affects_image(*image.name))
+            || child
+                .machine_images
+                .iter()
+                .any(|image| self.is_global || self.affects_image(*image.name))
     }
 
     /// Whether the machine type, volume type or region of this name may differ.
@@ -227,15 +230,18 @@ fn is_equal(old: Cursor<'_>, new: Cursor<'_>) -> bool {
     let (Some(old_node), Some(new_node)) = (old.node(), new.node()) else {
         return old.is_set() == new.is_set();
     };
-    let (old_tree, new_tree) = (old.tree(), new.tree());
+    let old_tree = old.tree();
+    let new_tree = new.tree();
     match (old.value(), new.value()) {
         (NodeValue::Sequence, NodeValue::Sequence) => {
-            let (before, after) = (old_tree.items(old_node), new_tree.items(new_node));
+            let before = old_tree.items(old_node);
+            let after = new_tree.items(new_node);
             before.len() == after.len()
                 && before.iter().zip(after).all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
         }
         (NodeValue::Mapping, NodeValue::Mapping) => {
-            let (before, after) = (old_tree.entries(old_node), new_tree.entries(new_node));
+            let before = old_tree.entries(old_node);
+            let after = new_tree.entries(new_node);
             before.len() == after.len()
                 && before.zip(after).all(|(a, b)| {
                     old_tree.key(a.key) == new_tree.key(b.key)

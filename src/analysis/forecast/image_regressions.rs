@@ -31,7 +31,8 @@ impl<'a> PoolComparison<'_, 'a> {
         &self,
         steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) -> Vec<(Option<Time>, Harm<'a>)> {
-        let (previous, pool) = (self.previous, self.pool);
+        let previous = self.previous;
+        let pool = self.pool;
         let mut harms: Vec<_> =
             self.compare_current_image().into_iter().map(|harm| (None, harm)).collect();
         // A pool's images after the first are the targets of its last updates, in order.
@@ -112,7 +113,8 @@ impl<'a> PoolComparison<'_, 'a> {
     }
 
     fn compare_current_image(&self) -> Vec<Harm<'a>> {
-        let (previous, pool) = (self.previous, self.pool);
+        let previous = self.previous;
+        let pool = self.pool;
         let (Some(old), Some(new)) =
             (self.old.images[previous].first(), self.new.images[pool].first())
         else {
@@ -176,7 +178,8 @@ impl<'a> PoolComparison<'_, 'a> {
         old: &SelectedImage<'a>,
         new: &SelectedImage<'a>,
     ) -> Option<Harm<'a>> {
-        let (before, after) = (old.fields()?, new.fields()?);
+        let before = old.fields()?;
+        let after = new.fields()?;
         let [old_pool, pool] =
             [self.old.cluster.pools.get(self.previous)?, self.new.cluster.pools.get(self.pool)?]
                 .map(|pool| (pool.machine_type, pool.architecture, pool.demand));
@@ -278,8 +281,11 @@ fn has_other_features(
     if suffix(first.version.1) == suffix(second.version.1) {
         return false;
     }
-    let definitions = forecaster.profile.profile.machine_capabilities.iter();
-    let defined: BTreeSet<String> = definitions
+    let defined: BTreeSet<String> = forecaster
+        .profile
+        .profile
+        .machine_capabilities
+        .iter()
         .flat_map(|definition| definition.values.iter())
         .map(|value| value.value.to_ascii_lowercase())
         .filter(|value| value.len() > 1 && value.bytes().any(|byte| byte.is_ascii_alphabetic()))

@@ -99,8 +99,10 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// Whether `machineCapabilities` defines a value.
     pub(super) fn defines_value(&self, capability: &str, value: &str) -> bool {
-        let definitions = self.profile.profile.machine_capabilities.iter();
-        definitions
+        self.profile
+            .profile
+            .machine_capabilities
+            .iter()
             .filter(|definition| *definition.name == capability)
             .any(|definition| definition.values.iter().any(|defined| defined.value == value))
     }
@@ -113,7 +115,8 @@ impl<'a> Forecaster<'_, 'a> {
     ) -> Option<Result<ArtifactFields<'a>, MissingArtifact>> {
         let profile = self.profile;
         let catalog = self.artifacts.get_or_init(|| profile.decoded_catalog()).as_ref()?;
-        let (machine_type, architecture) = (pool.machine_type, pool.architecture);
+        let machine_type = pool.machine_type;
+        let architecture = pool.architecture;
         let artifact = catalog.find_for(version, region, machine_type, architecture, pool.demand);
         let machine = self.maintenance.machine(machine_type);
         let machine_type = machine.map(|machine| machine.machine_type);

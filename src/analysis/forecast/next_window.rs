@@ -103,7 +103,8 @@ impl<'a> NextWindow<'_, 'a> {
         let stays_rejected = self.is_rejected() && old.is_rejected();
         let takes_effect =
             |update: &NextUpdate<'a>| !stays_rejected || *update != NextUpdate::Rejected;
-        let (before, after) = (old.find_update(previous), self.find_update(component));
+        let before = old.find_update(previous);
+        let after = self.find_update(component);
         let is_same = match (&before, &after) {
             (Some(before), Some(after)) if before.target() == after.target() => {
                 before.missing().is_some() || after.missing().is_none()

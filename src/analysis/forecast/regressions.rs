@@ -69,7 +69,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
 
     /// Pools are matched by name. A new pool has no counterpart, so it cannot get worse.
     fn find_previous_pool(&self, index: usize) -> Option<usize> {
-        let (old, name) = (&self.old.cluster.pools, self.new.cluster.pools.get(index)?.name);
+        let old = &self.old.cluster.pools;
+        let name = self.new.cluster.pools.get(index)?.name;
         let in_place = old.get(index).is_some_and(|pool| pool.name == name);
         in_place.then_some(index).or_else(|| old.iter().position(|pool| pool.name == name))
     }
@@ -98,7 +99,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
     }
 
     fn compare_admission(&mut self) {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         for rejection in &new.blockers {
             // The API server rejects a limit that a Shoot exceeds, so that never takes effect.
             if self.is_new(rejection, &old.blockers) && rejection.cause != RejectionCause::NodeLimit
@@ -136,11 +138,13 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
     }
 
     fn compare_rejected_windows(&mut self) {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         let Some(window) = new.windows.iter().find(|window| !window.rejections.is_empty()) else {
             return;
         };
-        let (time, mut moves) = (window.simulated.at, Vec::new());
+        let time = window.simulated.at;
+        let mut moves = Vec::new();
         let mut failed_before =
             old.windows.iter().any(|old| !old.rejections.is_empty() && old.simulated.at <= time);
         for component in Component::list(&new.cluster) {
@@ -176,12 +180,12 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             let plan = &forecast.windows.first()?.simulated.plan;
             plan.images.as_ref().err().copied()
         };
-        let (None, Some(fault)) = (find_fault(self.old), find_fault(self.new)) else {
+        let (None, Some(problem)) = (find_fault(self.old), find_fault(self.new)) else {
             return;
         };
-        let (ImagesFault::UnknownMachineType(faulty) | ImagesFault::UnknownImage(faulty)) = fault;
+        let (ImagesFault::UnknownMachineType(faulty) | ImagesFault::UnknownImage(faulty)) = problem;
         let pools = &self.new.cluster.pools;
-        let find_cause = |index: usize| match fault {
+        let find_cause = |index: usize| match problem {
             ImagesFault::UnknownMachineType(_) => {
                 Some(RejectionCause::UnknownType(TypeName::Machine(pools.get(index)?.machine_type)))
             }
@@ -210,7 +214,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 continue;
             };
             if !has_failed_by(old, step.time()) {
-                let (update, date) = (describe_step(component, *step), step.window.simulated.date);
+                let update = describe_step(component, *step);
+                let date = step.window.simulated.date;
                 if date.is_none() {
                     self.add(component.pool(), date, Harm::UpdateFails(update, *fault));
                 }
@@ -240,7 +245,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 && second.time().unix() - first.time().unix() <= WINDOW_INTERVAL_SECONDS
         };
         for (position, &step) in new.iter().enumerate() {
-            let (minor, date) = (step.reached_minor(), step.window.simulated.date);
+            let minor = step.reached_minor();
+            let date = step.window.simulated.date;
             let earlier = || old.iter().filter(|known| known.time() <= step.time());
             if let Some(&first) = position.checked_sub(1).and_then(|previous| new.get(previous))
                 && let Some(target) = step.target().filter(|_| is_consecutive(first, step))

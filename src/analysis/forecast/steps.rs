@@ -101,7 +101,6 @@ impl<'f, 'a> UpdateStep<'f, 'a> {
 
 impl<'a> Forecast<'a> {
     pub(super) fn list_steps(&self, component: Component) -> Vec<UpdateStep<'_, 'a>> {
-        let windows = self.windows.iter();
-        windows.filter_map(|window| UpdateStep::find(window, component)).collect()
+        self.windows.iter().filter_map(|window| UpdateStep::find(window, component)).collect()
     }
 }

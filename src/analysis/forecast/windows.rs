@@ -198,7 +198,8 @@ impl<'a> Forecaster<'_, 'a> {
     ) -> Arc<[ForecastWindow<'a>]> {
         let mut windows: Vec<ForecastWindow<'a>> = Vec::new();
         let mut transitions = self.transitions.get_or_init(|| self.list_transitions()).iter();
-        let (mut date, mut updates_left) = (None, self.maintenance.max_update_windows(&cluster));
+        let mut date = None;
+        let mut updates_left = self.maintenance.max_update_windows(&cluster);
         loop {
             let previous =
                 windows.last().filter(|last| last.simulated.date == date && last.updates_shoot());

@@ -48,9 +48,10 @@ struct ArtifactImpacts<'a> {
 
 /// Without flavors, the machine type's architecture selects the provider image.
 fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
-    match old.unwrap_or(DEFAULT_ARCHITECTURE) == new.unwrap_or(DEFAULT_ARCHITECTURE) {
-        true => ImpactCause::ChangedProviderPart,
-        false => ImpactCause::ChangedMachineType,
+    if old.unwrap_or(DEFAULT_ARCHITECTURE) == new.unwrap_or(DEFAULT_ARCHITECTURE) {
+        ImpactCause::ChangedProviderPart
+    } else {
+        ImpactCause::ChangedMachineType
     }
 }
 
@@ -59,7 +60,9 @@ pub(super) fn compare_artifacts<'a>(
     machines: &[MachineTypeGroup<'a>],
     changes: &mut Vec<Change<'a>>,
 ) {
-    let (old, new, vocabulary) = (comparison.old, comparison.new, comparison.vocabulary);
+    let old = comparison.old;
+    let new = comparison.new;
+    let vocabulary = comparison.vocabulary;
     let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
         return;
     };
@@ -80,15 +83,16 @@ pub(super) fn compare_artifacts<'a>(
             [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
         let entry = new.image_version(*index);
         let is_edited = version_key(entry) != version_key(old.image_version(*previous));
-        let (own, version_at) = (is_defined_locally(entry), new.place(entry.version().span));
+        let own = is_defined_locally(entry);
+        let version_at = new.place(entry.version().span);
         // Groups machine types with the same `providerConfig` change.
         let mut by_replacement: BTreeMap<
             (Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool),
             usize,
         > = BTreeMap::new();
         for (position, machine) in machines.iter().enumerate() {
-            let (a, b) =
-                (&old.matcher.machines()[machine.old], &new.matcher.machines()[machine.new]);
+            let a = &old.matcher.machines()[machine.old];
+            let b = &new.matcher.machines()[machine.new];
             let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
                 revision.matcher.answer(machine, &revision.matcher.versions()[index]).compatible
             };
@@ -96,10 +100,8 @@ pub(super) fn compare_artifacts<'a>(
             if !compatible(old, a, *previous) || !compatible(new, b, *index) {
                 continue;
             }
-            let (was, is) = (
-                look_up_regions((old, before), &available, a, &regions),
-                look_up_regions((new, after), &artifacts, b, &regions),
-            );
+            let was = look_up_regions((old, before), &available, a, &regions);
+            let is = look_up_regions((new, after), &artifacts, b, &regions);
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
             for change in group_regional_changes((old, &was), (new, &is), &regions, version_at) {

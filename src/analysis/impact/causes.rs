@@ -101,8 +101,7 @@ impl ProfileComparison<'_, '_> {
 
     fn strategy_causes(self, image: &str) -> Vec<ImpactCause> {
         let strategy_in = |revision: &ProfileRevision<'_>| {
-            let mut images = revision.spec().machine_images.iter();
-            let entry = images.find(|entry| *entry.name == image);
+            let entry = revision.spec().machine_images.iter().find(|entry| *entry.name == image);
             entry.map(|entry| Strategy::of(entry.update_strategy.value))
         };
         match (strategy_in(self.old), strategy_in(self.new)) {
@@ -129,7 +128,8 @@ impl ProfileComparison<'_, '_> {
                 return causes.push(attribute_listing(&self.new.image_version(index).expirable));
             }
         };
-        let (was, is) = (self.old.image_version(before), self.new.image_version(after));
+        let was = self.old.image_version(before);
+        let is = self.new.image_version(after);
         if self.classify(&was.expirable) != self.classify(&is.expirable) {
             causes.push(ImpactCause::ChangedDates);
         }
@@ -170,8 +170,7 @@ struct ImageRequirements<'a> {
 
 fn image_requirements<'a>(version: &MachineImageVersion<'a>) -> ImageRequirements<'a> {
     let cri = version.cri.iter().map(|cri| {
-        let runtimes = cri.container_runtimes.iter();
-        (*cri.name, runtimes.map(|runtime| runtime.value).collect())
+        (*cri.name, cri.container_runtimes.iter().map(|runtime| runtime.value).collect())
     });
     let in_place = version.in_place_updates.as_ref();
     ImageRequirements {

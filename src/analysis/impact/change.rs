@@ -188,19 +188,15 @@ impl<'a> Change<'a> {
 
     /// The new expiration date of a version, if the change adds it or brings it forward.
     pub(crate) fn earlier_expiration(&self) -> Option<Time> {
-        let (old, new) = (
-            self.before.as_ref().and_then(ChangeValue::expiration),
-            self.after.as_ref()?.expiration()?,
-        );
+        let old = self.before.as_ref().and_then(ChangeValue::expiration);
+        let new = self.after.as_ref()?.expiration()?;
         old.is_none_or(|old| new < old).then_some(new)
     }
 
     /// When a version expires without an upgrade path, unless the change postpones that.
     pub(crate) fn upgrade_path_lost_at(&self) -> Option<Time> {
-        let (old, new) = (
-            self.before.as_ref().and_then(ChangeValue::expiration),
-            self.after.as_ref()?.expiration()?,
-        );
+        let old = self.before.as_ref().and_then(ChangeValue::expiration);
+        let new = self.after.as_ref()?.expiration()?;
         old.is_none_or(|old| new <= old).then_some(new)
     }
 }
@@ -227,8 +223,7 @@ impl ChangeValue {
             Self::Expiration(date) => Some(*date),
             Self::Lifecycle(lifecycle) if lifecycle.current == expired => Some(Time::MIN),
             Self::Lifecycle(lifecycle) => {
-                let mut stages = lifecycle.later.iter();
-                stages.find_map(|(date, stage)| (stage == expired).then_some(*date))
+                lifecycle.later.iter().find_map(|(date, stage)| (stage == expired).then_some(*date))
             }
             _ => None,
         }
@@ -273,10 +268,12 @@ impl Lifecycle {
         current: CurrentClassification<'t>,
         later: impl IntoIterator<Item = (Time, CurrentClassification<'t>)>,
     ) -> Self {
-        let later = later.into_iter();
         Self {
             current: current.as_str().to_owned(),
-            later: later.map(|(date, stage)| (date, stage.as_str().to_owned())).collect(),
+            later: later
+                .into_iter()
+                .map(|(date, stage)| (date, stage.as_str().to_owned()))
+                .collect(),
         }
     }
 }
@@ -285,7 +282,6 @@ impl Lifecycle {
 impl fmt::Display for Lifecycle {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.current)?;
-        let mut stages = self.later.iter();
-        stages.try_for_each(|(date, stage)| write!(out, "; {stage} after {date}"))
+        self.later.iter().try_for_each(|(date, stage)| write!(out, "; {stage} after {date}"))
     }
 }

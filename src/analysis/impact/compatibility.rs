@@ -47,8 +47,9 @@ pub(super) fn compare_compatibility<'a>(
         let pairs = versions.iter().enumerate().filter_map(|(index, version)| {
             Some((Some(index), compare_pair(comparison, machine, version)?))
         });
-        let defaults = compare_defaults(comparison, machine).into_iter();
-        for (version, change) in pairs.chain(defaults.map(|change| (None, change))) {
+        for (version, change) in pairs
+            .chain(compare_defaults(comparison, machine).into_iter().map(|change| (None, change)))
+        {
             let subject = (machine.own, version, change.entry.clone(), change.old, change.new);
             let effect = (change.kind(), change.causes.clone());
             let values = Revisions::new(change.before.clone(), change.after.clone());
@@ -85,8 +86,8 @@ fn group_machine_types<'a>(
         let key = (classes, accelerated.as_ref().map(|names| names.contains(name)), keys, own);
         Some((key, (name, previous, index)))
     });
-    let groups = group_by_key(keyed).into_iter();
-    groups
+    group_by_key(keyed)
+        .into_iter()
         .map(|((_, _, keys, own), members)| MachineTypeGroup {
             names: members.iter().map(|(name, ..)| *name).collect(),
             old: members[0].1,
@@ -125,8 +126,8 @@ fn group_image_versions<'a>(
                 Some((key, (name, previous, index)))
             },
         );
-    let groups = group_by_key(keyed).into_iter();
-    groups
+    group_by_key(keyed)
+        .into_iter()
         .map(|((_, _, keys, _), members)| ImageVersionGroup {
             names: members.iter().map(|(name, ..)| *name).collect(),
             old: members[0].1,
@@ -146,11 +147,11 @@ fn compare_pair<'a>(
     machine: &MachineTypeGroup<'a>,
     version: &ImageVersionGroup<'a>,
 ) -> Option<Change<'a>> {
-    let (old, new, vocabulary) = (comparison.old, comparison.new, comparison.vocabulary);
-    let ((was_compatible, before), (is_compatible, after)) = (
-        select_flavor(old, machine.old, version.old),
-        select_flavor(new, machine.new, version.new),
-    );
+    let old = comparison.old;
+    let new = comparison.new;
+    let vocabulary = comparison.vocabulary;
+    let (was_compatible, before) = select_flavor(old, machine.old, version.old);
+    let (is_compatible, after) = select_flavor(new, machine.new, version.new);
     let detail = match (was_compatible, is_compatible) {
         (true, false) => ImpactDetail::Incompatible,
         (false, true) => ImpactDetail::Compatible,
@@ -162,14 +163,16 @@ fn compare_pair<'a>(
         (true, true) if before != after => ImpactDetail::Flavor,
         _ => return None,
     };
-    let (was, is) = (old.image_version(version.old), new.image_version(version.new));
+    let was = old.image_version(version.old);
+    let is = new.image_version(version.new);
     let causes = selection_causes(machine.changed, version.changed, vocabulary)
         .into_iter()
         .map(|cause| new.attribute_flavor_change(is, cause));
     let mut change = Change::new(detail, causes.collect());
     change.machine_types.clone_from(&machine.names);
     change.images.clone_from(&version.names);
-    (change.before, change.after) = (before, after);
+    change.before = before;
+    change.after = after;
     let locate = |revision: &ProfileRevision<'a>,
                   machine_index,
                   entry: &MachineImageVersion<'a>,
@@ -212,8 +215,8 @@ fn compare_defaults<'a>(
     let old_images = &old.spec().machine_images;
     let both = names.filter(|name| old_images.iter().any(|image| *image.name == *name));
     for image in std::iter::once(None).chain(both.map(Some)) {
-        let (before, after) =
-            (find_default(old, machine.old, image), find_default(new, machine.new, image));
+        let before = find_default(old, machine.old, image);
+        let after = find_default(new, machine.new, image);
         let key = |default: &Option<(&'a str, Spanned<&'a str>)>| {
             default.map(|(image, version)| (image, version.value))
         };
@@ -235,7 +238,8 @@ fn compare_defaults<'a>(
                 version: version.value.to_owned(),
             })
         };
-        (change.before, change.after) = (text(&before), text(&after));
+        change.before = text(&before);
+        change.after = text(&after);
         change.old = before.and_then(|(_, version)| old.place(version.span));
         change.new = after.and_then(|(_, version)| new.place(version.span));
         changes.push(change);

@@ -30,8 +30,8 @@ pub(super) fn compare_entries<'a>(
 ) {
     let regions = new.spec().regions.iter().map(|region| *region.name);
     let in_both: BTreeSet<&str> = regions.filter(|name| old.offer.region(name).is_some()).collect();
-    let (before, after) =
-        (index_entries(old.spec(), edits, &in_both), index_entries(new.spec(), edits, &in_both));
+    let before = index_entries(old.spec(), edits, &in_both);
+    let after = index_entries(new.spec(), edits, &in_both);
     for (key, (span, _)) in &before {
         if !after.contains_key(key) {
             let mut change = build_entry_change(ImpactDetail::Removed, *key);
@@ -48,19 +48,20 @@ pub(super) fn compare_entries<'a>(
             continue;
         };
         if let (Some(before), Some(after)) = (before, version) {
-            let (was, is) = (describe_lifecycle(before, now), describe_lifecycle(after, now));
+            let was = describe_lifecycle(before, now);
+            let is = describe_lifecycle(after, now);
             if was != is {
                 let mut change = build_entry_change(ImpactDetail::Classification, *key);
                 change.causes = vec![ImpactCause::ChangedDates];
-                let mut transitions = after.transitions().into_iter();
-                change.past_expiration = transitions
+                change.past_expiration = after
+                    .transitions()
+                    .into_iter()
                     .find(|(date, stage)| *stage == Classification::Expired && *date < now)
                     .map(|(date, _)| date);
-                (change.before, change.after) = (Some(was), Some(is));
-                (change.old, change.new) = (
-                    old.place(locate_dates(*span_before, before)),
-                    new.place(locate_dates(*span, after)),
-                );
+                change.before = Some(was);
+                change.after = Some(is);
+                change.old = old.place(locate_dates(*span_before, before));
+                change.new = new.place(locate_dates(*span, after));
                 changes.push(change);
             }
         }
@@ -158,7 +159,8 @@ fn compare_capabilities<'a>(
     causes: &[ImpactCause],
     changes: &mut Vec<Change<'a>>,
 ) {
-    let (before, after) = (&old.spec().machine_capabilities, &new.spec().machine_capabilities);
+    let before = &old.spec().machine_capabilities;
+    let after = &new.spec().machine_capabilities;
     // Reordering is reported later, when its effects are known.
     let causes: Vec<ImpactCause> =
         causes.iter().copied().filter(|cause| *cause != ImpactCause::ReorderedVocabulary).collect();
@@ -171,8 +173,10 @@ fn compare_capabilities<'a>(
         let gains_value = |definition: &&CapabilityDefinition<'a>| {
             let known = before.iter().find(|known| *known.name == *definition.name);
             known.is_some_and(|known| {
-                let mut values = definition.values.iter();
-                values.any(|value| !known.values.iter().any(|old| old.value == value.value))
+                definition
+                    .values
+                    .iter()
+                    .any(|value| !known.values.iter().any(|old| old.value == value.value))
             })
         };
         let gained = after.iter().filter(gains_value);
@@ -211,7 +215,8 @@ pub(super) fn report_reordering<'a>(
         return;
     }
     let mut change = build_capabilities_change(old, new, &[ImpactCause::ReorderedVocabulary]);
-    let (mut machine_types, mut images) = (BTreeSet::new(), BTreeSet::new());
+    let mut machine_types = BTreeSet::new();
+    let mut images = BTreeSet::new();
     for other in
         changes.iter().filter(|other| other.causes.contains(&ImpactCause::ReorderedVocabulary))
     {
@@ -241,13 +246,15 @@ fn build_capabilities_change<'a>(
         if format { ImpactDetail::Format } else { ImpactDetail::Vocabulary },
         causes.to_vec(),
     );
-    (change.before, change.after) = (text(old.spec()), text(new.spec()));
+    change.before = text(old.spec());
+    change.after = text(new.spec());
     let place = |revision: &ProfileRevision<'a>| {
         let definitions = &revision.spec().machine_capabilities;
         revision.place(
             definitions.first().map_or(revision.spec().at, |definition| definition.name.span),
         )
     };
-    (change.old, change.new) = (place(old), place(new));
+    change.old = place(old);
+    change.new = place(new);
     change
 }

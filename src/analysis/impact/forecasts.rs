@@ -77,7 +77,8 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
         user: &ReferencingShoot<'a>,
         stored: &Shoot<'a>,
     ) -> ShootOutcome<'a> {
-        let (forecasters, edits) = (self.forecasters.as_ref(), self.comparison.edits);
+        let forecasters = self.forecasters.as_ref();
+        let edits = self.comparison.edits;
         if is_unaffected(forecasters, edits, stored, self.shares_pools || user.changed) {
             return ShootOutcome::default();
         }
@@ -176,7 +177,8 @@ fn locate_regressions<'a>(
     if regressions.is_empty() {
         return Vec::new();
     }
-    let (whole, cluster) = (AffectedPool::whole(item), Arc::new(Cluster::new(shoot)));
+    let whole = AffectedPool::whole(item);
+    let cluster = Arc::new(Cluster::new(shoot));
     let locate = |regression: Regression<'a>| {
         let pool = regression.pool.and_then(|index| cluster.pools.get(index));
         PoolRegression {

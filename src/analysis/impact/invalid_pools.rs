@@ -66,7 +66,8 @@ pub(super) fn add_invalid_pools<'a>(
             change.causes.first().copied()
         };
         if let Some(edit) = by_entry.get(&(change.entry.clone(), kind)) {
-            (change.before, change.after) = (edit.before.clone(), edit.after.clone());
+            change.before = edit.before.clone();
+            change.after = edit.after.clone();
             (change.old, change.new) = (edit.old, edit.new.or(change.new));
         }
         change.pools.extend(group.iter().map(|(located, _)| located.affected));
@@ -82,7 +83,9 @@ fn describe_invalid_pool<'a>(
 ) -> Option<Change<'a>> {
     use RejectionCause as Cause;
 
-    let (old, new, region) = (comparison.old, comparison.new, located.affected.region);
+    let old = comparison.old;
+    let new = comparison.new;
+    let region = located.affected.region;
     let (entry, edit) = find_rejected_entry(cause, region)?;
     let removed = matches!(edit, ImpactCause::ChangedLists | ImpactCause::RemovedZone);
     let rejection = match (&located.regression.harm, cause) {
@@ -112,7 +115,8 @@ fn describe_invalid_pool<'a>(
     {
         change.machine_types.push(pool.machine_type);
         change.images.extend(pool.image.map(|image| (image.name, image.version)));
-        (change.old, change.new) = (find_version(old, &entry), find_version(new, &entry));
+        change.old = find_version(old, &entry);
+        change.new = find_version(new, &entry);
     }
     if matches!(entry.list, ImpactEntryKind::Region | ImpactEntryKind::Zone) {
         change.regions.push(region);
@@ -139,8 +143,10 @@ fn describe_invalid_pool<'a>(
             change.machine_types.push(name);
             let [before, after] =
                 [old, new].map(|revision| find_capacity(revision, name, resource).unzip());
-            (change.before, change.old) = (before.0.and_then(text), before.1);
-            (change.after, change.new) = (after.0.and_then(text), after.1);
+            change.before = before.0.and_then(text);
+            change.old = before.1;
+            change.after = after.0.and_then(text);
+            change.new = after.1;
         }
         Cause::Incompatible(name, (image, version)) => {
             let machines = Revisions::new(old, new).map(|revision| {
@@ -156,7 +162,8 @@ fn describe_invalid_pool<'a>(
                 versions.is_changed(),
                 comparison.vocabulary,
             );
-            (change.entry, change.new) = (None, None);
+            change.entry = None;
+            change.new = None;
         }
         Cause::UnsupportedRuntime(_, runtime) => change.before = text(format!("runs {runtime}")),
         Cause::UnsupportedInPlaceUpdate(_) => {

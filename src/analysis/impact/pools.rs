@@ -85,8 +85,11 @@ impl<'a> PoolIndex<'a> {
             add(Kind::Setting, "", ZONE_PINNING, whole);
         }
         let changed: Option<HashMap<_, _>> = changed.map(|changed| {
-            let pools = Cluster::new(changed).pools.into_iter();
-            pools.map(|pool| (pool.name, machine_and_image(&pool))).collect()
+            Cluster::new(changed)
+                .pools
+                .into_iter()
+                .map(|pool| (pool.name, machine_and_image(&pool)))
+                .collect()
         });
         for (pool, worker) in cluster.pools.iter().zip(stored.workers.iter()) {
             let pair @ (machine_type, image, version) = machine_and_image(pool);
@@ -146,9 +149,10 @@ impl<'a> PoolIndex<'a> {
                                 || dead_end.kubernetes.contains(&pool.kubernetes))
                     })
                 };
-                let images = change.images.iter();
-                let pools =
-                    images.flat_map(|image| self.find_running(&change.machine_types, *image));
+                let pools = change
+                    .images
+                    .iter()
+                    .flat_map(|image| self.find_running(&change.machine_types, *image));
                 pools.filter(is_affected).map(|pool| pool.user).collect()
             }
             (ImpactKind::Removed | ImpactKind::Classification | ImpactKind::Stuck, _)
@@ -188,8 +192,9 @@ pub(super) fn compare_pools<'a>(
         return ObjectImpact::default();
     }
     let forecasts = ProfileForecasts::new(comparison, users.len());
-    let (mut index, mut regressions, mut updates) =
-        (PoolIndex::new(changes), Vec::new(), Vec::new());
+    let mut index = PoolIndex::new(changes);
+    let mut regressions = Vec::new();
+    let mut updates = Vec::new();
     let mut scheduled = Vec::new();
     let mut releases = Vec::new();
     let mut users: Vec<_> = users

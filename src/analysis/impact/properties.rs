@@ -34,7 +34,8 @@ impl ChangedProperty {
         let Revisions { old: (before, old_span), new: (after, new_span) } = self.sides;
         change.before = Some(ChangeValue::Text(before));
         change.after = Some(ChangeValue::Text(after));
-        (change.old, change.new) = (profiles.old.place(old_span), profiles.new.place(new_span));
+        change.old = profiles.old.place(old_span);
+        change.new = profiles.new.place(new_span);
         change.entry = Some(entry);
         change
     }
@@ -134,12 +135,15 @@ fn compare_settings<'a>(revisions: Revisions<&ProfileRevision<'a>>, changes: &mu
         (ImpactEntryKind::Setting, ZONE_PINNING, zone_pinning),
         (ImpactEntryKind::Limit, "maxNodesTotal", limits),
     ] {
-        let ((before, old), (after, new)) = (settings.old, settings.new);
+        let (before, old) = settings.old;
+        let (after, new) = settings.new;
         if before != after {
             let mut change = Change::new(ImpactDetail::Changed, vec![ImpactCause::ChangedEntry]);
             change.entry = Some(ImpactEntry::new(kind, name));
-            (change.before, change.after) = (before, after);
-            (change.old, change.new) = (old, new);
+            change.before = before;
+            change.after = after;
+            change.old = old;
+            change.new = new;
             changes.push(change);
         }
     }
@@ -230,20 +234,20 @@ fn compare_availability<'a>(
     changes: &mut Vec<Change<'a>>,
 ) {
     let Revisions { old, new } = profiles;
-    let (before, after) = (zones.old, zones.new);
+    let before = zones.old;
+    let after = zones.new;
     // A type that is added or removed does not become available or unavailable.
     let lists = |zone: &Zone<'a>| {
-        let (mut machines, mut volumes) = (
-            collect_names(&zone.unavailable_machine_types),
-            collect_names(&zone.unavailable_volume_types),
-        );
+        let mut machines = collect_names(&zone.unavailable_machine_types);
+        let mut volumes = collect_names(&zone.unavailable_volume_types);
         machines.retain(|name| old.machines.contains_key(name) == new.machines.contains_key(name));
         volumes.retain(|name| {
             old.offer.volume_type(name).is_some() == new.offer.volume_type(name).is_some()
         });
         [machines, volumes]
     };
-    let ([types_before, volumes_before], [types, volumes]) = (lists(before), lists(after));
+    let [types_before, volumes_before] = lists(before);
+    let [types, volumes] = lists(after);
     let subtract = |a: &BTreeSet<&'a str>, b: &BTreeSet<&'a str>| -> Vec<&'a str> {
         a.difference(b).copied().collect()
     };
@@ -271,7 +275,8 @@ fn compare_availability<'a>(
         };
         let entry = ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name);
         let mut change = property.into_change(profiles, entry);
-        (change.machine_types, change.volume_types) = (machine_types, volume_types);
+        change.machine_types = machine_types;
+        change.volume_types = volume_types;
         changes.push(change);
     }
 }

@@ -37,7 +37,8 @@ impl<'a> ProfileRevision<'a> {
     /// Prepares a profile for comparison as of `now`.
     #[must_use]
     pub fn new(profile: &'a EffectiveProfile<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
-        let (mut machines, mut versions) = (BTreeMap::new(), BTreeMap::new());
+        let mut machines = BTreeMap::new();
+        let mut versions = BTreeMap::new();
         for (index, machine) in matcher.machines().iter().enumerate() {
             machines.entry(*machine.machine_type.name).or_insert(index);
         }
@@ -82,9 +83,10 @@ impl<'a> ProfileRevision<'a> {
     ) -> Option<Span> {
         self.usable.artifacts.as_ref()?.provider.derive?;
         let (_, others) = version_key(other);
-        let mut flavors = version.capability_flavors.iter();
-        let differs =
-            flavors.find(|flavor| !others.contains(&sort_capabilities(&flavor.capabilities)));
+        let differs = version
+            .capability_flavors
+            .iter()
+            .find(|flavor| !others.contains(&sort_capabilities(&flavor.capabilities)));
         let flavor = differs.or_else(|| version.capability_flavors.first())?;
         Some(flavor.capabilities.first()?.name.span)
     }
@@ -132,8 +134,8 @@ pub(super) fn version_key<'a>(
     version: &MachineImageVersion<'a>,
 ) -> (BTreeSet<&'a str>, Vec<FlavorValues<'a>>) {
     let architectures = version.architectures.iter().map(|name| name.value);
-    let flavors = version.capability_flavors.iter();
-    let flavors = flavors.map(|flavor| sort_capabilities(&flavor.capabilities));
+    let flavors =
+        version.capability_flavors.iter().map(|flavor| sort_capabilities(&flavor.capabilities));
     (architectures.collect(), flavors.collect())
 }
 
@@ -151,8 +153,7 @@ pub(super) fn classify_capability_changes(
     }
     let [before, after] = [before, after].map(|definitions| -> Vec<(&str, &str)> {
         let pairs = definitions.iter().flat_map(|definition| {
-            let values = definition.values.iter();
-            values.map(|value| (*definition.name, value.value))
+            definition.values.iter().map(|value| (*definition.name, value.value))
         });
         pairs.collect()
     });
@@ -180,7 +181,8 @@ pub(super) fn select_flavor(
     machine: usize,
     version: usize,
 ) -> (bool, Option<ChangeValue>) {
-    let (matcher, version) = (revision.matcher, &revision.matcher.versions()[version]);
+    let matcher = revision.matcher;
+    let version = &revision.matcher.versions()[version];
     let compatibility = matcher.answer(&matcher.machines()[machine], version);
     let (selected, tied) = compatibility.selected.parts();
     let flavors: Vec<_> = selected

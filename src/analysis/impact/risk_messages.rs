@@ -171,9 +171,9 @@ fn describe_reason<'a>(
         Harm::WindowRejected(..) => {
             "the API server rejects the updated Shoot, so the window changes no version".to_owned()
         }
-        Harm::UpdateFails(update, fault) | Harm::NoUpgradePath(update, fault) => {
+        Harm::UpdateFails(update, problem) | Harm::NoUpgradePath(update, problem) => {
             let excluded = find_excluded_targets(located, *update, profile);
-            explain_missing_upgrade_path(*fault, excluded.as_ref(), QuoteStyle::Plain)
+            explain_missing_upgrade_path(*problem, excluded.as_ref(), QuoteStyle::Plain)
         }
         Harm::ConsecutiveUpgrades(first, _) => {
             format!("{} has expired by then, or does within a day", first.to?)
@@ -198,7 +198,8 @@ fn find_excluded_targets<'a>(
     profile: &ProfileRevision<'a>,
 ) -> Option<ExcludedTargets<'a>> {
     let time = located.regression.date.map_or(profile.offer.now, just_after);
-    let (maintenance, (name, version)) = (&profile.maintenance, update.from);
+    let maintenance = &profile.maintenance;
+    let (name, version) = update.from;
     let Component::Image(_) = update.component else {
         return maintenance.find_excluded_kubernetes(version, time);
     };
@@ -252,9 +253,9 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         Harm::WindowRejected(updates, rejections) => {
             let causes = rejections.iter().map(|rejection| &rejection.cause);
             // A missing provider image is the fault, whichever other update it holds up.
-            let (faults, obstacles): (Vec<_>, Vec<_>) =
+            let (problems, obstacles): (Vec<_>, Vec<_>) =
                 causes.partition(|cause| matches!(cause, RejectionCause::NoArtifact(..)));
-            faults
+            problems
                 .into_iter()
                 .filter_map(rejected)
                 .chain(updates.iter().flat_map(|update| versions(update, false)))

@@ -31,7 +31,8 @@ pub(super) fn locate_updates<'a>(
     if updates.is_empty() {
         return Vec::new();
     }
-    let (pools, is_hibernated) = (PoolState::read_all(shoot), is_hibernated(item.cursor()));
+    let pools = PoolState::read_all(shoot);
+    let is_hibernated = is_hibernated(item.cursor());
     let locate = |update: ScheduledUpdate<'a>| {
         let is_drained = |index: usize| match update.component {
             _ if is_hibernated || !update.drains_nodes() => false,

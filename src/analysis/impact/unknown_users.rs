@@ -59,7 +59,8 @@ fn list_typical_users<'a>(
     else {
         return Vec::new();
     };
-    let (mut classes, mut users) = (Vec::new(), Vec::new());
+    let mut classes = Vec::new();
+    let mut users = Vec::new();
     for (position, machine) in profile.matcher.machines().iter().enumerate() {
         let class = (machine.class, machine.architecture);
         if classes.contains(&class) || !select_flavor(profile, position, index).0 {

@@ -100,8 +100,10 @@ fn explain_update<'a>(
     comparison: ProfileComparison<'_, 'a>,
     update: &PoolUpdate<'a>,
 ) -> Change<'a> {
-    let (machine_type, update) = (update.machine_type, &update.change);
-    let ((image, from), mut change) = (update.from, describe_update(update));
+    let machine_type = update.machine_type;
+    let update = &update.change;
+    let (image, from) = update.from;
+    let mut change = describe_update(update);
     let targets = update.old.iter().chain(&update.new);
     let versions = std::iter::once(from).chain(targets.filter_map(NextUpdate::target));
     change.causes = if update.conflict.is_some() {

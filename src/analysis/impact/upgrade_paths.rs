@@ -78,12 +78,11 @@ pub(super) fn compare_upgrade_paths<'a>(
     comparison: ProfileComparison<'_, 'a>,
     changes: &mut Vec<Change<'a>>,
 ) {
-    let (old, new) = (comparison.old, comparison.new);
+    let old = comparison.old;
+    let new = comparison.new;
     let images = select_changed_images(comparison);
-    let (before, after) = (
-        find_dead_ends(old, &images, comparison.now),
-        find_dead_ends(new, &images, comparison.now),
-    );
+    let before = find_dead_ends(old, &images, comparison.now);
+    let after = find_dead_ends(new, &images, comparison.now);
     let shared: Vec<&'a str> =
         new.kubernetes.keys().filter(|name| old.kubernetes.contains_key(*name)).copied().collect();
     let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
@@ -93,11 +92,12 @@ pub(super) fn compare_upgrade_paths<'a>(
     > = BTreeMap::new();
     for key in keys {
         let (list, image, version, fault, in_place) = *key;
-        let (listed_before, listed) =
-            (find_version(old, list, image, version), find_version(new, list, image, version));
+        let listed_before = find_version(old, list, image, version);
+        let listed = find_version(new, list, image, version);
         // Removed versions are reported separately.
         let Some(listed) = listed else { continue };
-        let (was, is) = (before.get(key), after.get(key));
+        let was = before.get(key);
+        let is = after.get(key);
         let new_version = listed_before.is_none();
         // Adding or removing a machine type is not a change of this version.
         let in_both = |name: &&'a str| {
@@ -108,14 +108,16 @@ pub(super) fn compare_upgrade_paths<'a>(
             pools.flat_map(|pools| pools.machines.iter().copied()).filter(in_both).collect()
         };
         for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
-            let (types_before, types) = (machines(was, &pools.old), machines(is, &pools.new));
+            let types_before = machines(was, &pools.old);
+            let types = machines(is, &pools.new);
             let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
                 let applies = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
                 dead_end
                     .filter(|_| applies)
                     .map(|dead_end| ChangeValue::Expiration(dead_end.date.unwrap_or(Time::MIN)))
             };
-            let (date_before, date_after) = (date(was, &types_before), date(is, &types));
+            let date_before = date(was, &types_before);
+            let date_after = date(is, &types);
             if (&date_before, &types_before) == (&date_after, &types) {
                 continue;
             }
@@ -153,11 +155,10 @@ pub(super) fn compare_upgrade_paths<'a>(
                 change.images.push((image, version));
             }
             change.entry = Some(ImpactEntry::nested(list, image, version));
-            (change.before, change.after) = (date_before, date_after);
-            (change.old, change.new) = (
-                listed_before.and_then(|version| old.place(version.version.span)),
-                new.place(listed.version.span),
-            );
+            change.before = date_before;
+            change.after = date_after;
+            change.old = listed_before.and_then(|version| old.place(version.version.span));
+            change.new = new.place(listed.version.span);
             changes.push(change);
         }
     }
@@ -165,13 +166,13 @@ pub(super) fn compare_upgrade_paths<'a>(
 
 /// The images whose upgrade paths may differ. Computing those is expensive.
 fn select_changed_images<'a>(comparison: ProfileComparison<'_, 'a>) -> BTreeSet<&'a str> {
-    let (old, new) = (comparison.old, comparison.new);
+    let old = comparison.old;
+    let new = comparison.new;
     let has_same_kubelets = old.kubernetes.keys().eq(new.kubernetes.keys());
     let may_change = |image: &&MachineImage<'a>| {
-        let mut versions = image.versions.iter();
         comparison.edits.may_change_updates(*image.name)
             || !has_same_kubelets
-                && versions.any(|version| version.kubelet_version_constraint.is_some())
+                && image.versions.iter().any(|version| version.kubelet_version_constraint.is_some())
     };
     let images = new.spec().machine_images.iter().filter(may_change);
     images.map(|image| *image.name).collect()
@@ -219,7 +220,8 @@ fn find_dead_ends<'a>(
             }
             StuckOn::Image { version, machines, kubernetes, in_place } => {
                 let entry = &revision.matcher.versions()[version];
-                let (image, version) = (*entry.image.name, *entry.version.version());
+                let image = *entry.image.name;
+                let version = *entry.version.version();
                 let list = ImpactEntryKind::ImageVersion;
                 let name = |index| *revision.machine_type(index).name;
                 let selector = PoolSelector {
@@ -229,7 +231,8 @@ fn find_dead_ends<'a>(
                 ((list, image, version, dead_end.fault, in_place), selector)
             }
         };
-        let (date, pools) = (dead_end.date, Vec::new());
+        let date = dead_end.date;
+        let pools = Vec::new();
         let known = by_version.entry(key).or_insert(DeadEnd { date, pools });
         known.pools.push(selector);
     }

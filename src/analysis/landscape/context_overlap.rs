@@ -40,7 +40,8 @@ impl<'t> Landscape<'t> {
         // Deduplicate by file, since one file can contain many Shoots.
         let users: BTreeMap<FileId, &Source> =
             self.users().map(|user| (user.file, user.source)).collect();
-        let (mut replaced, mut origins) = (BTreeSet::new(), HomeFiles::new());
+        let mut replaced = BTreeSet::new();
+        let mut origins = HomeFiles::new();
         for (key, position) in &context_by_key {
             let Some(sides) = by_key.get(key) else {
                 continue;

@@ -132,8 +132,8 @@ impl<'t> Landscape<'t> {
         let is_updated =
             |key| matches!(instances.get(&key), None | Some(StoredInstance::MayBeUpdated));
         let is_replaced = |key| matches!(instances.get(&key), None | Some(StoredInstance::Deleted));
-        let exports = self.items.iter();
-        let exports = exports.filter(|item| key_with_manifest(item).is_some_and(is_updated));
+        let exports =
+            self.items.iter().filter(|item| key_with_manifest(item).is_some_and(is_updated));
         let exports = exports.map(|item| item.with_content(None)).collect();
         self.retain(|_, item| !key_with_manifest(item).is_some_and(is_replaced));
         exports

@@ -69,8 +69,7 @@ impl<'t> Landscape<'t> {
     /// The unresolved duplicates that include `item`, if any.
     #[must_use]
     pub fn unclear_with(&self, item: &DecodedObject<'_>) -> Option<DuplicateObjects> {
-        let mut duplicates = self.unclear().into_iter();
-        duplicates.find(|copies| copies.places.contains(&item.name_at()))
+        self.unclear().into_iter().find(|copies| copies.places.contains(&item.name_at()))
     }
 
     /// All objects in input order, including superseded duplicates.

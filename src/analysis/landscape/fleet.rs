@@ -6,8 +6,11 @@ use crate::base::source::Sources;
 
 /// Whether an export has the Shoots of all namespaces.
 pub(crate) fn has_whole_fleet(sources: &Sources) -> bool {
-    let mut exports = sources.deployment().exports.iter();
-    exports.any(|export| export.namespaces.is_none() && export.shoots > 0)
+    sources
+        .deployment()
+        .exports
+        .iter()
+        .any(|export| export.namespaces.is_none() && export.shoots > 0)
 }
 
 /// If users of `profile` may be in a namespace that was not read, describes those that were.
@@ -15,8 +18,8 @@ pub(crate) fn describe_partial_fleet(
     profile: &DecodedObject<'_>,
     sources: &Sources,
 ) -> Option<String> {
-    let mut exports = sources.deployment().exports.iter();
-    let namespaces = exports.find_map(|export| export.namespaces.as_deref())?;
+    let namespaces =
+        sources.deployment().exports.iter().find_map(|export| export.namespaces.as_deref())?;
     let is_read = profile.object.kind == ObjectKind::NamespacedCloudProfile
         && namespaces.iter().any(|name| name == profile.object.namespace());
     (!is_read && !has_whole_fleet(sources)).then(|| describe_namespaces(namespaces))

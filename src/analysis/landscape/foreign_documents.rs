@@ -72,7 +72,8 @@ fn may_be_gardener_manifest(text: &str, document: &YamlDocument<'_>) -> bool {
 /// Whether the text mentions a version of the API group. With `top_level_only`, only in a top-level
 /// `apiVersion`.
 fn mentions_group(text: &str, top_level_only: bool) -> bool {
-    let (mut checked, mut first) = (0, false);
+    let mut checked = 0;
+    let mut first = false;
     memmem::find_iter(text.as_bytes(), GROUP).any(|offset| {
         let own = !text[..offset].ends_with(|before: char| {
             before.is_ascii_alphanumeric() || matches!(before, '.' | '-')

@@ -58,18 +58,14 @@ pub(crate) fn select_shoot_form<'t>(
         });
         shoots.map(|item| (item.object.owned_key(), item)).collect()
     };
-    let (mut in_input, mut in_context) = (take_stored(input), take_stored(context));
+    let mut in_input = take_stored(input);
+    let mut in_context = take_stored(context);
     for is_input in [true, false] {
-        let items = match is_input {
-            true => input.take_items(),
-            false => context.take_items(),
-        };
+        let items = if is_input { input.take_items() } else { context.take_items() };
         for manifest in items {
             let key = manifest.object.owned_key();
-            let target = match is_input || in_input.contains_key(&key) {
-                true => &mut *input,
-                false => &mut *context,
-            };
+            let target =
+                if is_input || in_input.contains_key(&key) { &mut *input } else { &mut *context };
             let Some(stored) = in_input.remove(&key).or_else(|| in_context.remove(&key)) else {
                 target.push(manifest);
                 continue;

@@ -47,7 +47,7 @@ use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
-use crate::gardener::field_standing::DecodedSection;
+use crate::gardener::field_support::DecodedSection;
 use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 use crate::gardener::shoot::unmanaged::read_shoot;
@@ -311,8 +311,7 @@ pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<Parsed
     let bytes: usize = inputs.iter().map(|input| sources.get(input.file).text().len()).sum();
     let threads = (bytes / BYTES_PER_THREAD).min(threads::MOST);
     let parse = |inputs: &[InputFile]| -> Vec<_> {
-        let inputs = inputs.iter();
-        inputs.map(|input| parse_file(sources, *input)).collect()
+        inputs.iter().map(|input| parse_file(sources, *input)).collect()
     };
     let batches = threads::parallel_map(inputs, threads, 1, parse, &mut |_, _| {});
     let mut files: Vec<ParsedFile<'s>> = batches.into_iter().flatten().collect();
@@ -334,7 +333,7 @@ fn parse_file(sources: &Sources, input: InputFile) -> ParsedFile<'_> {
     let text = source.text();
     let mut documents = match input.fault {
         None => read_documents(source),
-        Some(fault) => vec![YamlDocument::undecodable(text, fault)],
+        Some(problem) => vec![YamlDocument::undecodable(text, problem)],
     };
     documents.shrink_to_fit();
     let foreign_documents = if source.was_searched() {
@@ -453,7 +452,8 @@ impl<'t> Landscape<'t> {
     }
 
     fn add_file(&mut self, file: &'t ParsedFile<'t>, preview: Preview) {
-        let (items, others) = (self.items.len(), self.others.len());
+        let items = self.items.len();
+        let others = self.others.len();
         let hid_objects = std::mem::take(&mut self.hides_objects);
         for document in &file.documents {
             self.add_document(file, document, preview);

@@ -19,8 +19,7 @@ impl<'s> ParsedFile<'s> {
             return FieldPath::ROOT;
         };
         let tree = &document.tree;
-        let steps = tree.way_to(offset).into_iter();
-        steps.fold(FieldPath::ROOT, |path, step| match step {
+        tree.way_to(offset).into_iter().fold(FieldPath::ROOT, |path, step| match step {
             TreeStep::Key(key) => path.field(tree.key(key)),
             TreeStep::Item(index, _) => path.index(index),
         })

@@ -59,7 +59,8 @@ impl DecodedObject<'_> {
             self.object.prefix.is_root() && other.object.prefix.is_root() && own_text == other_text;
         // Objects of different `Sources` can have equal IDs.
         let is_same = std::ptr::eq(self.text, other.text) && self.is_same_object(other);
-        let (tree, node) = (&other.document.tree, other.object.node);
+        let tree = &other.document.tree;
+        let node = other.object.node;
         matched || is_same || self.document.tree.has_same_json(self.object.node, tree, node)
     }
 
@@ -226,10 +227,8 @@ impl<'a> RevisionPairing<'a> {
         let mut ambiguous: BTreeMap<ObjectId<'a>, AmbiguousGroup<'a>> = BTreeMap::new();
         let mut take = |items: &mut Vec<&'a DecodedObject<'a>>, is_new: bool| {
             items.retain(|item| {
-                let oriented = |pair: &(&'a DecodedObject<'a>, &'a DecodedObject<'a>)| match is_new
-                {
-                    true => (pair.1, pair.0),
-                    false => (pair.0, pair.1),
+                let oriented = |pair: &(&'a DecodedObject<'a>, &'a DecodedObject<'a>)| {
+                    if is_new { (pair.1, pair.0) } else { (pair.0, pair.1) }
                 };
                 let mut beside = matched.iter().map(oriented);
                 let Some((beside, other)) =
@@ -240,10 +239,7 @@ impl<'a> RevisionPairing<'a> {
                 if !item.is_equivalent(beside) {
                     let group = ambiguous.entry(beside.object_id()).or_default();
                     group.beside = Some(beside);
-                    match is_new {
-                        true => group.new.push(item),
-                        false => group.old.push(item),
-                    }
+                    if is_new { group.new.push(item) } else { group.old.push(item) }
                 } else if is_new {
                     pairs.push((Some(other), Some(*item)));
                 }

@@ -88,8 +88,9 @@ impl<'t> DecodedObject<'t> {
 
 /// Whether a part of a source has a placeholder for which `variables` can supply a value.
 pub(crate) fn has_placeholder(source: &Source, span: Span) -> bool {
-    let mut found = find_placeholders(source.slice(span), source.substitution).into_iter();
-    found.any(|placeholder| is_replaceable(placeholder.level, source))
+    find_placeholders(source.slice(span), source.substitution)
+        .into_iter()
+        .any(|placeholder| is_replaceable(placeholder.level, source))
 }
 
 /// Whether `variables` can supply a value. It cannot for what is encrypted, or for the expressions
@@ -107,9 +108,8 @@ pub(super) fn is_always_invalid(path: &FieldPath, value: &str) -> bool {
     if pattern.contains(['{', '}', '<', '>', '$', '(', ')', '%', '@']) {
         return false;
     }
-    let is_never = |faults: fn(&str) -> Vec<name::NameFault>| {
-        let mut values = ["a", ""].into_iter();
-        values.all(|text| !faults(&pattern.replace(HOLE, text)).is_empty())
+    let is_never = |problems: fn(&str) -> Vec<name::NameFault>| {
+        ["a", ""].into_iter().all(|text| !problems(&pattern.replace(HOLE, text)).is_empty())
     };
     match path.pattern().to_string().as_str() {
         "metadata.name" | "metadata.namespace" | "spec.provider.workers[].name" => {
@@ -154,8 +154,9 @@ fn may_be_cidr(pattern: &str) -> bool {
     };
     let is_ipv4 = address.contains('.') && !address.contains(':');
     let exceeds = |text: &str, limit: u32| text.parse().is_ok_and(|number: u32| number > limit);
-    match is_ipv4 {
-        true => !exceeds(length, 32) && address.split('.').all(|octet| !exceeds(octet, 255)),
-        false => !exceeds(length, 128),
+    if is_ipv4 {
+        !exceeds(length, 32) && address.split('.').all(|octet| !exceeds(octet, 255))
+    } else {
+        !exceeds(length, 128)
     }
 }

@@ -93,8 +93,8 @@ impl fmt::Display for ShootCounts {
                 f.write_str(" (an empty List)")?;
             }
         }
-        let exports = self.exports.iter();
-        let stored: usize = exports.map(|export| export.shoots - export.repeated_shoots).sum();
+        let stored: usize =
+            self.exports.iter().map(|export| export.shoots - export.repeated_shoots).sum();
         match (self.shoots_in_manifests + stored).saturating_sub(self.shoots) {
             0 => {}
             both if self.exports.len() > 1 => {

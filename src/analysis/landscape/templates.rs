@@ -62,13 +62,15 @@ fn locate_marker(
     marker: yaml::TemplateMarker,
     document: &YamlDocument<'_>,
 ) -> yaml::TemplateMarker {
-    let (start, range) = (document.span.start as usize, marker.span.range());
+    let start = document.span.start as usize;
+    let range = marker.span.range();
     yaml::TemplateMarker { span: Span::new(start + range.start, start + range.end), ..marker }
 }
 
 /// Lists the first placeholder of each line that has one.
 fn list_markers(text: &str, document: &YamlDocument<'_>) -> Vec<yaml::TemplateMarker> {
-    let (tree, mut markers) = (&document.tree, Vec::new());
+    let tree = &document.tree;
+    let mut markers = Vec::new();
     if tree.substitution >= Substitution::Expressions {
         let expressions = yaml::templates(text.get(document.span.range()).unwrap_or_default());
         markers.extend(expressions.map(|marker| locate_marker(marker, document)));
@@ -118,15 +120,16 @@ pub(super) fn find_template(
     }
     let objects = own().filter(|document| may_be_gardener_object(document, text));
     let mut lines = objects.flat_map(|document| {
-        let markers = list_markers(text, document).into_iter();
-        markers.map(move |marker| marked(marker, document, false))
+        list_markers(text, document).into_iter().map(move |marker| marked(marker, document, false))
     });
-    let (first, more) = (lines.next()?, lines.count());
+    let first = lines.next()?;
+    let more = lines.count();
     Some(UnrenderedTemplate { more, ..first })
 }
 
 /// Whether a document may be a Gardener object. Other objects may contain templates on purpose.
 fn may_be_gardener_object(document: &YamlDocument<'_>, text: &str) -> bool {
-    let mut units = object::classify_document(&document.tree, text).into_iter();
-    units.any(|unit| unit.may_be_ours() || !matches!(unit, DocumentContent::Foreign(_)))
+    object::classify_document(&document.tree, text)
+        .into_iter()
+        .any(|unit| unit.may_be_ours() || !matches!(unit, DocumentContent::Foreign(_)))
 }

@@ -6,7 +6,7 @@ use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Source;
-use crate::gardener::field_standing::{FieldClassifier, FieldStanding, UnknownField};
+use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
 use crate::gardener::unknown_fields::find_unknown_fields;
 
 pub(super) fn build_classifier<'t>(
@@ -23,7 +23,7 @@ impl<'t> DecodedObject<'t> {
     }
 
     /// Lists the unknown fields that are not rejected, including those in extension configurations.
-    pub(crate) fn unchecked_fields(&self, preview: Preview) -> Vec<(UnknownField, FieldStanding)> {
+    pub(crate) fn unchecked_fields(&self, preview: Preview) -> Vec<(UnknownField, FieldSupport)> {
         let classifier = self.field_classifier();
         if classifier.evidence.is_empty() && !classifier.release.is_newer_than_snapshots() {
             return Vec::new();
@@ -31,8 +31,8 @@ impl<'t> DecodedObject<'t> {
         find_unknown_fields(classifier.kind, classifier.object, classifier.release, preview)
             .into_iter()
             .filter_map(|field| match classifier.classify(&field) {
-                FieldStanding::Rejected => None,
-                standing => Some((field, standing)),
+                FieldSupport::Rejected => None,
+                support => Some((field, support)),
             })
             .collect()
     }

@@ -202,7 +202,8 @@ impl UnreadableFieldFinder<'_> {
     /// Visits a value. `from` is the offset just after its key.
     fn visit(&mut self, id: NodeId, from: u32, path: &Path<'_>) {
         let tree = self.tree;
-        let (target, span) = (tree.target(id), tree.span(id));
+        let target = tree.target(id);
+        let span = tree.span(id);
         let before = self.problems_between(from, span.start) > 0;
         let unread = match tree.value(id) {
             NodeValue::Invalid => true,
@@ -224,7 +225,8 @@ impl UnreadableFieldFinder<'_> {
 
     /// Visits a collection's children. Returns whether it has an error outside all of them.
     fn visit_children(&mut self, id: NodeId, path: &Path<'_>) -> bool {
-        let (tree, span) = (self.tree, self.tree.span(id));
+        let tree = self.tree;
+        let span = self.tree.span(id);
         let mut known = 0;
         let mut from = span.start;
         for (index, item) in tree.items(id).iter().enumerate() {
@@ -235,7 +237,8 @@ impl UnreadableFieldFinder<'_> {
         }
         for entry in tree.entries(id) {
             // The value of a merged entry is defined elsewhere in the document.
-            let (key, value) = (tree.span(entry.key), tree.span(entry.value));
+            let key = tree.span(entry.key);
+            let value = tree.span(entry.value);
             let from = if key.end <= value.start { key.end } else { value.start };
             known += self.problems_between(from, value.end);
             self.visit(entry.value, from, &path.field(tree.key(entry.key)));

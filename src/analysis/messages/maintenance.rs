@@ -59,12 +59,12 @@ const MAX_EXCLUSIONS: usize = 3;
 
 /// Like [`describe_missing_upgrade_path`], and names the newer versions that are ruled out.
 pub(crate) fn explain_missing_upgrade_path(
-    fault: UpdateFailure,
+    problem: UpdateFailure,
     excluded: Option<&ExcludedTargets<'_>>,
     names: QuoteStyle,
 ) -> String {
-    let Some(excluded) = excluded.filter(|_| fault != UpdateFailure::NotAVersion) else {
-        return describe_missing_upgrade_path(fault, names);
+    let Some(excluded) = excluded.filter(|_| problem != UpdateFailure::NotAVersion) else {
+        return describe_missing_upgrade_path(problem, names);
     };
     let context =
         PoolContext { pool: excluded.pool.as_ref(), kubernetes: excluded.kubernetes, names };
@@ -76,14 +76,14 @@ pub(crate) fn explain_missing_upgrade_path(
     });
     match (reasons.collect::<Vec<_>>().join("; "), &excluded.pool) {
         (reasons, Some(_)) if reasons.is_empty() => "the profile has no newer version".to_owned(),
-        (reasons, None) if reasons.is_empty() => describe_missing_upgrade_path(fault, names),
+        (reasons, None) if reasons.is_empty() => describe_missing_upgrade_path(problem, names),
         (reasons, _) => format!("no newer version is eligible: {reasons}"),
     }
 }
 
 /// Explains why a forced update has no target, as a clause.
-pub(crate) fn describe_missing_upgrade_path(fault: UpdateFailure, names: QuoteStyle) -> String {
-    match fault {
+pub(crate) fn describe_missing_upgrade_path(problem: UpdateFailure, names: QuoteStyle) -> String {
+    match problem {
         UpdateFailure::NoHigherMinor => {
             "the profile has no eligible newer version with the same major version".to_owned()
         }
@@ -107,7 +107,8 @@ pub(crate) fn describe_blocked_updates(
     pool: &str,
     names: QuoteStyle,
 ) -> String {
-    let (name, pool) = (names.format_name(name), names.format_name(pool));
+    let name = names.format_name(name);
+    let pool = names.format_name(pool);
     format!(
         "{profile} has no {symbol} {name}, which pool {pool} uses, so maintenance cannot update \
          the image of any pool in this Shoot"

@@ -255,7 +255,8 @@ pub(crate) fn join_truncated(
 /// Formats a timestamp. The time is omitted at the end of a day, which is how readers understand
 /// `until 2027-02-28`.
 pub(crate) fn format_date(time: Time) -> String {
-    let (date, whole) = (time.date(), time.to_string());
+    let date = time.date();
+    let whole = time.to_string();
     if whole.starts_with(&format!("{date}T23:59:59")) { date } else { whole }
 }
 
@@ -309,9 +310,10 @@ pub(crate) fn ask_to_select_profile(
     };
     let name = |item: &&DecodedObject<'_>| {
         let source = sources.get(item.file);
-        let line = match is_duplicated_in_file(item) {
-            true => format!(":{}", source.position(item.name_at().span.start).line),
-            false => String::new(),
+        let line = if is_duplicated_in_file(item) {
+            format!(":{}", source.position(item.name_at().span.start).line)
+        } else {
+            String::new()
         };
         format!("{} ({}{line})", describe_object(item), source.name())
     };

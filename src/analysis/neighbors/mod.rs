@@ -95,12 +95,12 @@ impl<'a> ObjectIndex<'a> {
             (object.is_deployed_with(shoot), nearness)
         };
         let nearest = candidates.iter().copied().max_by_key(rank)?;
-        let is_rival = |other: &InputObject<'a>| {
+        let is_competitor = |other: &InputObject<'a>| {
             other.file != nearest.file
                 && rank(other) == rank(&nearest)
                 && !other.has_same_content(nearest)
         };
-        (!candidates.iter().any(is_rival)).then_some(nearest)
+        (!candidates.iter().any(is_competitor)).then_some(nearest)
     }
 
     /// Whether a placeholder hides the identity of an object of this kind.
@@ -187,9 +187,10 @@ impl<'a> Neighbors<'a> {
         shoot: InputObject<'_>,
         reference: ShootReference,
     ) -> Option<InputObject<'a>> {
-        let object = match self.manifests.candidates(shoot, reference).is_empty() {
-            true => self.stored.candidates(shoot, reference).first().copied(),
-            false => self.manifests.resolve(shoot, reference),
+        let object = if self.manifests.candidates(shoot, reference).is_empty() {
+            self.stored.candidates(shoot, reference).first().copied()
+        } else {
+            self.manifests.resolve(shoot, reference)
         };
         object.filter(|object| object.is_readable)
     }

@@ -66,7 +66,8 @@ pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item =
         let nodes = items.iter().copied().chain(item_kind.is_none().then_some(root));
         nodes.filter_map(move |node| {
             // The items of a typed list may omit their type.
-            let (object, list) = (cursor(node), cursor(root));
+            let object = cursor(node);
+            let list = cursor(root);
             let kind = object.field("kind").optional_string().value.or(item_kind)?;
             let version = object.field("apiVersion").optional_string().value;
             let version = version.or_else(|| list.field("apiVersion").optional_string().value)?;
@@ -178,8 +179,7 @@ impl<'a> InputObject<'a> {
     /// Lists the fields that differ from `old`, unless they only describe the object.
     pub(crate) fn list_effective_edits(self, old: InputObject<'a>) -> Vec<String> {
         let list_changed = |old: Cursor<'a>, new: Cursor<'a>| {
-            let keys = [old, new].into_iter();
-            let keys = keys.flat_map(|map| map.map(|key, _| key.value).value);
+            let keys = [old, new].into_iter().flat_map(|map| map.map(|key, _| key.value).value);
             keys.filter(|key| !old.field(key).same_as(new.field(key))).collect::<BTreeSet<_>>()
         };
         let mut paths = Vec::new();
@@ -207,7 +207,8 @@ impl<'a> InputObject<'a> {
 
     /// Whether both are plain files in one directory.
     pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
-        let (own, other) = (self.source.path(), other.source.path());
+        let own = self.source.path();
+        let other = other.source.path();
         [own, other].into_iter().all(|path| strip_object_label(path) == path)
             && Path::new(own).parent() == Path::new(other).parent()
     }

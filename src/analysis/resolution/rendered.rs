@@ -91,11 +91,13 @@ pub fn render<'p, 'a>(
     sources: &Sources,
     settings: &Settings,
 ) -> Result<RenderedProfile<'p, 'a>, RenderError> {
-    let require_parsed =
-        |item: &DecodedObject<'_>| match item.document.incomplete || !item.document.readable() {
-            true => Err(RenderError::BreaksOff(item.file)),
-            false => Ok(()),
-        };
+    let require_parsed = |item: &DecodedObject<'_>| {
+        if item.document.incomplete || !item.document.readable() {
+            Err(RenderError::BreaksOff(item.file))
+        } else {
+            Ok(())
+        }
+    };
     require_parsed(item)?;
     let ParentMatch { parent, candidates, .. } =
         parents.find(item, child, sources).ok_or(RenderError::NoParent)?;

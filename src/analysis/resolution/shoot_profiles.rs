@@ -67,7 +67,8 @@ impl<'a> ShootProfiles<'a> {
         }
         let mut named = BTreeMap::new();
         for &item in &items {
-            let (kind, meta) = (item.object.kind, &item.object.meta);
+            let kind = item.object.kind;
+            let meta = &item.object.meta;
             if kind != ObjectKind::Shoot {
                 let key = (kind, *meta.name, *meta.namespace);
                 named.entry(key).or_insert(item);

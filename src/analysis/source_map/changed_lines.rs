@@ -55,7 +55,8 @@ impl<'s> ChangedLines<'s> {
     }
 
     pub(super) fn follows_deletion(&self, span: Span) -> bool {
-        let (line, last) = (self.source.line_index(span.start), count_lines(self.source) - 1);
+        let line = self.source.line_index(span.start);
+        let last = count_lines(self.source) - 1;
         let mut deletions = self.hunks.iter().filter(|hunk| hunk.own.len() < hunk.other.len());
         deletions.any(|hunk| hunk.own.end.min(last) == line)
     }
@@ -93,11 +94,14 @@ impl<'s> ChangedLines<'s> {
 /// `own` is the tag of the lines that only the file in question has.
 fn find_hunks(old: &Source, new: &Source, own: ChangeTag) -> Vec<Hunk> {
     let lines = diff_lines(&list_lines(old), &list_lines(new));
-    let (mut own_line, mut other_line, mut hunks) = (0, 0, Vec::new());
+    let mut own_line = 0;
+    let mut other_line = 0;
+    let mut hunks = Vec::new();
     let is_equal = |line: &(ChangeTag, &str)| line.0 == ChangeTag::Equal;
     for run in lines.chunk_by(|left, right| is_equal(left) == is_equal(right)) {
         if is_equal(&run[0]) {
-            (own_line, other_line) = (own_line + run.len(), other_line + run.len());
+            own_line += run.len();
+            other_line += run.len();
             continue;
         }
         let count = run.iter().filter(|line| line.0 == own).count();
@@ -105,7 +109,8 @@ fn find_hunks(old: &Source, new: &Source, own: ChangeTag) -> Vec<Hunk> {
             own: own_line..own_line + count,
             other: other_line..other_line + run.len() - count,
         };
-        (own_line, other_line) = (hunk.own.end, hunk.other.end);
+        own_line = hunk.own.end;
+        other_line = hunk.other.end;
         hunks.push(hunk);
     }
     hunks

@@ -92,7 +92,8 @@ impl SourceMap<'_> {
             let lists_origin = |text: &str| {
                 list_words(text).any(|word| origin.starts_with(resolve_path(directory, word)))
             };
-            let (lines, current) = (self.files.lines(file), self.sources.get(new));
+            let lines = self.files.lines(file);
+            let current = self.sources.get(new);
             let line = lines.lines().find(|line| lists_origin(source.slice(*line)))?;
             let span = lines.find_replacement(line, current)?;
             Some(Place { file: new, span })

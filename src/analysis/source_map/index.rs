@@ -193,7 +193,8 @@ struct IndexBuilder<'b> {
 
 impl IndexBuilder<'_> {
     fn add_documents(&mut self, span: Span) {
-        let (masked, outer) = (self.masked, self.offset);
+        let masked = self.masked;
+        let outer = self.offset;
         self.offset = span.start;
         for document in yaml::read(masked.get(span.range()).unwrap_or_default()) {
             if let Some(root) = document.tree.root() {
@@ -228,7 +229,8 @@ impl IndexBuilder<'_> {
     /// Returns a name, unless a template computes a part of it.
     fn read_label(&self, tree: &Tree<'_>, node: NodeId) -> Option<Word> {
         let span = self.locate(tree, node).range();
-        let (before, rest) = (self.text.get(..span.start)?, self.text.get(span.end..)?);
+        let before = self.text.get(..span.start)?;
+        let rest = self.text.get(span.end..)?;
         let written = self.text.get(span)?;
         let is_computed = ["{{", "${"].iter().any(|start| written.contains(start))
             || before.ends_with("}}")
@@ -240,7 +242,8 @@ impl IndexBuilder<'_> {
         let Some(label) = label else {
             return add(self);
         };
-        let (number, start) = (self.index.scopes.len(), self.index.scalars.len());
+        let number = self.index.scopes.len();
+        let start = self.index.scalars.len();
         let parent = self.scope.replace(number);
         self.index.scopes.push(Scope { kind, label, parent, scalars: start..start });
         let same_label = self.index.scopes_by_label.entry(label).or_default();
@@ -308,7 +311,8 @@ impl IndexBuilder<'_> {
         if span.is_empty() {
             return;
         }
-        let (number, text) = (self.index.scalars.len(), Word::new(tree.key(node)));
+        let number = self.index.scalars.len();
+        let text = Word::new(tree.key(node));
         let is_edited = self.lines.touches(span);
         self.index.by_text.entry(text).or_default().push(number);
         self.index.edited.extend(is_edited.then_some(number));

@@ -267,8 +267,8 @@ impl<'s> SourceMap<'s> {
             return None;
         };
         let name = self.sources.get(*copy).name();
-        let mut files = self.sources.iter();
-        let wrapper = files.find(|(_, other)| other.name() == name && !other.text().is_empty());
+        let wrapper =
+            self.sources.iter().find(|(_, other)| other.name() == name && !other.text().is_empty());
         wrapper.map(|(file, _)| file).filter(|_| self.uses_diff)
     }
 

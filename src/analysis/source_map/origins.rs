@@ -71,7 +71,8 @@ impl<'c, 's> OriginSearch<'c, 's> {
     fn list_origins(&self, value: &RenderedValue<'_>) -> Vec<Origin> {
         // A JSON patch has its payload under `value`.
         let keys = [value.key, "value"].map(|key| Some(Word::new(key)));
-        let (mut origins, mut has_manifest) = (Vec::new(), false);
+        let mut origins = Vec::new();
+        let mut has_manifest = false;
         for &file in &self.inputs {
             let index = self.files.index(file);
             has_manifest |= index.object_names.contains(&value.object_name);
@@ -161,9 +162,10 @@ impl<'c, 's> OriginSearch<'c, 's> {
                         continue;
                     }
                     let lines = self.files.lines(revision);
-                    let span = match revision == file {
-                        true => Some(lines.narrow(span)),
-                        false => lines.find_replacement(span, sources.get(file)),
+                    let span = if revision == file {
+                        Some(lines.narrow(span))
+                    } else {
+                        lines.find_replacement(span, sources.get(file))
                     };
                     best = span.map(|span| (score, Place { file, span })).or(best);
                 }
@@ -174,7 +176,8 @@ impl<'c, 's> OriginSearch<'c, 's> {
 
     /// Returns a changed line of a file, preferably one that mentions `value`.
     fn find_changed_line(&self, file: FileId, value: &RenderedValue<'_>) -> Option<Place> {
-        let (lines, source) = (self.files.lines(file), self.files.sources.get(file));
+        let lines = self.files.lines(file);
+        let source = self.files.sources.get(file);
         let mentioning = |word: &str| {
             let mut spans = lines.lines().take(MAX_SEARCHED_LINES);
             spans.find(|span| source.slice(*span).contains(word))

@@ -81,8 +81,7 @@ impl<'t> RenderedValue<'t> {
 
     fn for_object(tree: &'t Tree<'_>, root: NodeId) -> Self {
         let field = |path: &[&str]| {
-            let mut keys = path.iter();
-            let node = keys.try_fold(root, |node, key| Some(tree.get(node, key)?.value));
+            let node = path.iter().try_fold(root, |node, key| Some(tree.get(node, key)?.value));
             node.map(|node| tree.key(node))
         };
         let name = field(&["metadata", "name"]).unwrap_or_default();
@@ -152,11 +151,12 @@ pub(super) fn list_enclosures(tree: &Tree<'_>, offset: u32) -> Vec<Enclosure> {
             TreeStep::Item(_, item) => {
                 node = Some(item);
                 let first_key = tree.entries(item).next().map(|entry| entry.key);
-                let mut names = [Some(item), first_key, find_identity(tree, item)].into_iter();
                 enclosures.push(Enclosure {
                     span: tree.span(item),
                     is_item: true,
-                    is_named: names.any(|name| name.is_some_and(|n| tree.span(n).start == offset)),
+                    is_named: [Some(item), first_key, find_identity(tree, item)]
+                        .into_iter()
+                        .any(|name| name.is_some_and(|n| tree.span(n).start == offset)),
                 });
             }
         }

@@ -32,7 +32,8 @@ impl Extent {
     }
 
     fn of_entry(tree: &Tree<'_>, entry: MappingEntry) -> Self {
-        let (key, value) = (tree.span(entry.key), Self::of_node(tree, entry.value));
+        let key = tree.span(entry.key);
+        let value = Self::of_node(tree, entry.value);
         Self {
             whole: key.to(value.whole),
             focus: if value.focus.is_empty() { key } else { value.focus },
@@ -54,14 +55,16 @@ pub(super) fn find_edited_values(
     old: &[YamlDocument<'_>],
     new: &[YamlDocument<'_>],
 ) -> Vec<EditedValue> {
-    let (mut before, after) = (index_objects(old), index_objects(new));
+    let mut before = index_objects(old);
+    let after = index_objects(new);
     let is_single = before.len() == 1 && after.len() == 1;
     let mut edits = Vec::new();
     let document = |old, new| EditedValue { key: String::new(), old, new, parent: None };
     for (identity, (new, new_root)) in after {
-        let counterpart = match is_single {
-            true => before.pop_first().map(|(_, root)| root),
-            false => before.remove(&identity),
+        let counterpart = if is_single {
+            before.pop_first().map(|(_, root)| root)
+        } else {
+            before.remove(&identity)
         };
         match counterpart {
             Some((old, old_root)) => {
@@ -122,9 +125,11 @@ impl TreeComparer<'_, '_> {
     }
 
     fn compare(&mut self, old: NodeId, new: NodeId, key: &str, parent: Option<Span>) {
-        let (was, is) = (self.old.value(old), self.new.value(new));
+        let was = self.old.value(old);
+        let is = self.new.value(new);
         if was != is {
-            let (old, new) = (Extent::of_node(self.old, old), Extent::of_node(self.new, new));
+            let old = Extent::of_node(self.old, old);
+            let new = Extent::of_node(self.new, new);
             self.add(key, Some(old), Some(new), parent);
         } else if is == NodeValue::Mapping {
             self.compare_maps(old, new);
@@ -134,7 +139,8 @@ impl TreeComparer<'_, '_> {
     }
 
     fn compare_maps(&mut self, old_map: NodeId, new_map: NodeId) {
-        let (old, new) = (self.old, self.new);
+        let old = self.old;
+        let new = self.new;
         let parent = Some(new.span(new_map));
         let entries = old.entries(old_map);
         let mut before: BTreeMap<_, _> = entries.map(|entry| (old.key(entry.key), entry)).collect();
@@ -151,9 +157,12 @@ impl TreeComparer<'_, '_> {
     }
 
     fn compare_lists(&mut self, old_list: NodeId, new_list: NodeId, key: &str) {
-        let (old, new) = (self.old, self.new);
-        let (old_items, new_items) = (old.items(old_list), new.items(new_list));
-        let (parent, known) = (Some(new.span(new_list)), self.edits.len());
+        let old = self.old;
+        let new = self.new;
+        let old_items = old.items(old_list);
+        let new_items = new.items(new_list);
+        let parent = Some(new.span(new_list));
+        let known = self.edits.len();
         let old_names = number_repeats(old_items.iter().map(|item| name_item(old, *item)));
         let mut before: BTreeMap<_, usize> = old_names.zip(0..).collect();
         let new_names = number_repeats(new_items.iter().map(|item| name_item(new, *item)));

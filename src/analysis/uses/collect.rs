@@ -149,8 +149,11 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
 
     /// `now` is needed only to recognise preview versions.
     fn new(snapshot: &'s Snapshot<'a>, now: Option<Time>) -> Self {
-        let (selected, context, items) = (snapshot.input, snapshot.context, snapshot.objects());
-        let (mut profiles, mut profile_at) = (Vec::new(), BTreeMap::new());
+        let selected = snapshot.input;
+        let context = snapshot.context;
+        let items = snapshot.objects();
+        let mut profiles = Vec::new();
+        let mut profile_at = BTreeMap::new();
         for (index, item) in items.iter().enumerate() {
             let (spec, parent) = match &item.body {
                 ObjectSpec::CloudProfile(profile) => (&**profile, None),
@@ -193,8 +196,12 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
     }
 
     fn find_nearest_profiles(&self, item: &DecodedObject<'a>) -> Vec<usize> {
-        let positions = self.snapshot.index().all_nearest(item).into_iter();
-        positions.filter_map(|index| self.profile_indexes.get(&index).copied()).collect()
+        self.snapshot
+            .index()
+            .all_nearest(item)
+            .into_iter()
+            .filter_map(|index| self.profile_indexes.get(&index).copied())
+            .collect()
     }
 
     fn add_children(&mut self) {
@@ -257,18 +264,19 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         let (Some(applied), Some(running)) = (manifest.shoot(), stored.shoot()) else {
             return;
         };
-        let (current, used) = (self.find_nearest_profiles(stored), shoot_keys(stored, &running));
+        let current = self.find_nearest_profiles(stored);
+        let used = shoot_keys(stored, &running);
         for index in self.find_nearest_profiles(manifest) {
             self.count_shoot(stored, index);
             // A Shoot that moves to another child of its profile still uses the same parent.
             let is_related = |own: &usize| {
                 let family = self.with_parents(*own);
-                let mut others = self.with_parents(index).into_iter();
-                others.any(|other| family.contains(&other))
+                self.with_parents(index).into_iter().any(|other| family.contains(&other))
             };
-            let keys = match current.iter().any(is_related) {
-                true => pending_keys(manifest, stored),
-                false => shoot_keys(manifest, &applied),
+            let keys = if current.iter().any(is_related) {
+                pending_keys(manifest, stored)
+            } else {
+                shoot_keys(manifest, &applied)
             };
             let (shared, own) =
                 keys.into_iter().partition(|(key, ..)| used.iter().any(|(other, ..)| other == key));

@@ -249,7 +249,8 @@ impl<'a> RemovedVersions<'a> {
     #[must_use]
     pub fn new(old: &CloudProfile<'a>, new: &CloudProfile<'a>, now: Time) -> Self {
         let change = EntryChanges::new(old, new, false);
-        let (mut kubernetes, mut images) = (change.kubernetes, change.versions);
+        let mut kubernetes = change.kubernetes;
+        let mut images = change.versions;
         let is_preview = |version: &ExpirableVersion<'_>| {
             version.classification_at(now) == Classification::Preview
         };
@@ -385,7 +386,8 @@ impl<'a> EntryChanges<'a> {
                 add(change, self.kubernetes.get(*entry.version), entry.version.span);
             }
             for entry in child.spec.machine_images.iter() {
-                let (image, span) = (*entry.name, entry.name.span);
+                let image = *entry.name;
+                let span = entry.name.span;
                 add(ConflictingChange::Image(image), self.images.get(image), span);
                 let change = ConflictingChange::ImageAdded(image);
                 add(change, self.added_images.get(image), span);
@@ -415,7 +417,8 @@ impl<'a> EntryChanges<'a> {
         for &ProfileShoot { item, through } in live {
             let Some(shoot) = item.shoot() else { continue };
             let full = prefixes.of(item);
-            let (written, span) = (*shoot.kubernetes_version, shoot.kubernetes_version.span);
+            let written = *shoot.kubernetes_version;
+            let span = shoot.kubernetes_version.span;
             let stored = full.and_then(|full| full.kubernetes.as_deref());
             if let Some((&version, &at)) = self.kubernetes.get_key_value(stored.unwrap_or(written))
                 && (filter.kubernetes)(version)
@@ -514,8 +517,7 @@ fn index_versions<'p, 'a>(
 ) -> (VersionIndex<'p, 'a, &'a str>, VersionIndex<'p, 'a, (&'a str, &'a str)>) {
     let kubernetes = profile.kubernetes_versions.iter().map(|entry| (*entry.version, entry));
     let images = profile.machine_images.iter().flat_map(|image| {
-        let versions = image.versions.iter();
-        versions.map(|entry| ((*image.name, *entry.version()), &entry.expirable))
+        image.versions.iter().map(|entry| ((*image.name, *entry.version()), &entry.expirable))
     });
     (kubernetes.collect(), images.collect())
 }
@@ -581,7 +583,8 @@ fn removed_values<'a>(
 fn written_capabilities<'a>(
     child: &'a NamespacedCloudProfile<'a>,
 ) -> impl Iterator<Item = &'a Capability<'a>> {
-    let (images, types) = (&child.spec.machine_images, &child.spec.machine_types);
+    let images = &child.spec.machine_images;
+    let types = &child.spec.machine_types;
     let versions = images.iter().flat_map(|image| image.versions.iter());
     let flavors = versions.flat_map(|version| version.capability_flavors.iter());
     flavors

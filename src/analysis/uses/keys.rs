@@ -31,8 +31,10 @@ pub(super) fn profile_keys<'a>(spec: &'a CloudProfile<'a>) -> impl Iterator<Item
         .iter()
         .map(|image| EntryKey::named(EntryKind::MachineImage, *image.name));
     let versions = spec.machine_images.iter().flat_map(|image| {
-        let versions = image.versions.iter();
-        versions.map(|entry| EntryKey::for_image_version(*image.name, *entry.version()))
+        image
+            .versions
+            .iter()
+            .map(|entry| EntryKey::for_image_version(*image.name, *entry.version()))
     });
     let machine_types =
         spec.machine_types.iter().map(|entry| EntryKey::named(EntryKind::MachineType, *entry.name));
@@ -68,7 +70,8 @@ pub(super) fn pending_keys<'a>(
         let keys = item.shoot().map(|shoot| shoot_keys(item, &shoot));
         keys.unwrap_or_default()
     };
-    let (mut keys, running) = (list(manifest), list(stored));
+    let mut keys = list(manifest);
+    let running = list(stored);
     keys.retain(|(key, pool, _)| {
         !running.iter().any(|(used, used_by, _)| {
             let rest = used.name.strip_prefix(key.name);

@@ -190,8 +190,7 @@ impl<'a> UsageIndex<'a> {
     /// The users of one profile.
     #[must_use]
     pub fn of(&self, profile: &DecodedObject<'_>) -> Option<&ProfileUses<'a>> {
-        let mut profiles = self.profiles.iter();
-        profiles.find(|uses| uses.item.object_id() == profile.object_id())
+        self.profiles.iter().find(|uses| uses.item.object_id() == profile.object_id())
     }
 }
 

@@ -45,10 +45,7 @@ fn may_have_type(profile: &DecodedObject<'_>, provider_type: &str) -> bool {
 /// A Shoot's provider type, or an empty string if it is unknown.
 fn provider_type<'a>(shoot: &DecodedObject<'a>) -> &'a str {
     let provider = shoot.cursor().field("spec").field("provider");
-    match shoot.unread.is_empty() {
-        true => *provider.field("type").string(),
-        false => "",
-    }
+    if shoot.unread.is_empty() { *provider.field("type").string() } else { "" }
 }
 
 /// Whether a missing NamespacedCloudProfile may override this kind of entry, which would block its

@@ -38,8 +38,12 @@ impl<'a> Snapshot<'a> {
             orphaned_shoots::may_be_overridden(key.what)
                 || orphaned_shoots::requested_entries(shoot).contains(&key)
         };
-        let orphans = self.orphaned_shoots(profile.item).into_iter();
-        possible.extend(orphans.filter(may_use).map(Uncertainty::MissingProfile));
+        possible.extend(
+            self.orphaned_shoots(profile.item)
+                .into_iter()
+                .filter(may_use)
+                .map(Uncertainty::MissingProfile),
+        );
         let partial = entry.and_then(|entry| entry.first_partial_user);
         possible.extend(partial.map(Uncertainty::PartialVersion));
         if !self.has_shoots(profile.item) {

@@ -72,7 +72,8 @@ impl RequiredFields {
             spec.map_or(Json::Null, |spec| item.document.tree.to_json(spec))
         });
         let is_child = new.object.kind == ObjectKind::NamespacedCloudProfile;
-        let (old, new) = (&before, &after);
+        let old = &before;
+        let new = &after;
         let differs = |field: &str| old.get(field) != new.get(field);
         let has =
             |field: &str| old.get(field).or(new.get(field)).is_some_and(|value| !value.is_null());
@@ -84,7 +85,8 @@ impl RequiredFields {
         ) {
             required.add(&[KUBERNETES, &[VERSIONS]]);
         }
-        let (images, after) = (summarize_image_versions(old), summarize_image_versions(new));
+        let images = summarize_image_versions(old);
+        let after = summarize_image_versions(new);
         if has_removed_entry(&images, &after) {
             required.add(&[IMAGE_VERSION, &[IMAGES, IMAGE_VERSIONS]]);
         }
@@ -307,10 +309,7 @@ pub fn unreadable_update_field(shoot: &DecodedObject<'_>) -> Option<FieldPath> {
 /// Names an unreadable field in a message, or returns "all" if parsing stopped before it.
 #[must_use]
 pub fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
-    match is_truncated(item, path) {
-        true => "all".to_owned(),
-        false => path.to_string(),
-    }
+    if is_truncated(item, path) { "all".to_owned() } else { path.to_string() }
 }
 
 /// The location of a field or its nearest ancestor, or of the syntax error that precedes it.
@@ -334,7 +333,8 @@ fn is_truncated(item: &DecodedObject<'_>, path: &FieldPath) -> bool {
 }
 
 fn node_at(item: &DecodedObject<'_>, path: &FieldPath) -> NodeId {
-    let (tree, mut node) = (&item.document.tree, item.object.node);
+    let tree = &item.document.tree;
+    let mut node = item.object.node;
     for step in path.steps() {
         let Some(next) = step.node(tree, node) else {
             break;
@@ -445,8 +445,10 @@ fn summarize_fields(entry: &Json, fields: &[&str]) -> String {
 }
 
 fn summarize_kubernetes_versions(spec: &Json) -> EntrySummaries {
-    let versions = json_items(&spec["kubernetes"], "versions").iter();
-    versions.map(|entry| (summarize_fields(entry, &["version"]), String::new())).collect()
+    json_items(&spec["kubernetes"], "versions")
+        .iter()
+        .map(|entry| (summarize_fields(entry, &["version"]), String::new()))
+        .collect()
 }
 
 fn summarize_image_versions(spec: &Json) -> EntrySummaries {

@@ -170,8 +170,7 @@ pub fn read(
         .first()
         .and_then(|document| Some((document, document.tree.root()?)))
         .ok_or_else(|| (Span::default(), expected.to_owned()))?;
-    let mut problems = document.problems.iter();
-    if let Some(problem) = problems.find(|problem| problem.kind.rejects()) {
+    if let Some(problem) = document.problems.iter().find(|problem| problem.kind.rejects()) {
         let message = format!("invalid or truncated JSON; {expected}");
         return Err((problem.span, message));
     }

@@ -146,7 +146,8 @@ impl<'a> DurationComponent<'a> {
         }
         // Digits beyond 63 bits are dropped. Floating-point numbers are what Go uses, so these are
         // exact to the same nanosecond.
-        let (mut digits, mut scale): (u64, f64) = (0, 1.0);
+        let mut digits: u64 = 0;
+        let mut scale: f64 = 1.0;
         for byte in self.fraction.bytes() {
             if digits > (LARGEST - 1) / 10 {
                 break;
@@ -155,7 +156,8 @@ impl<'a> DurationComponent<'a> {
             if next > LARGEST {
                 break;
             }
-            (digits, scale) = (next, scale * 10.0);
+            digits = next;
+            scale *= 10.0;
         }
         let fraction = if digits > 0 { (digits as f64 * (unit as f64 / scale)) as u64 } else { 0 };
         integer.checked_mul(unit)?.checked_add(fraction).filter(|value| *value <= LARGEST)

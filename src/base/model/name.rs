@@ -141,7 +141,7 @@ impl fmt::Display for NameFault {
 
 /// Validates a DNS-1123 subdomain, such as an object name (`docs/gardener/cloudprofile.md#names`).
 pub fn subdomain_faults(name: &str) -> Vec<NameFault> {
-    subdomain_part_faults(name, NamePart::Whole).collect()
+    check_subdomain_part(name, NamePart::Whole).collect()
 }
 
 /// Validates a DNS-1123 label: up to 63 characters of `[a-z0-9-]`, alphanumeric at both ends.
@@ -166,26 +166,26 @@ pub fn label_value_faults(value: &str) -> Vec<NameFault> {
 /// Validates a qualified name, such as a label key (`docs/gardener/cloudprofile.md#names`). An
 /// empty name part yields two errors: empty and malformed.
 pub fn qualified_name_faults(name: &str) -> Vec<NameFault> {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let (name, part) = match name.split_once('/') {
         Some((_, rest)) if rest.contains('/') => return vec![NameFault::SeveralSlashes],
         Some((prefix, rest)) => {
             if prefix.is_empty() {
-                faults.push(NameFault::Empty { part: NamePart::Prefix });
+                problems.push(NameFault::Empty { part: NamePart::Prefix });
             } else {
-                faults.extend(subdomain_part_faults(prefix, NamePart::Prefix));
+                problems.extend(check_subdomain_part(prefix, NamePart::Prefix));
             }
             (rest, NamePart::Name)
         }
         None => (name, NamePart::Whole),
     };
     if name.is_empty() {
-        faults.extend([NameFault::Empty { part }; 2]);
+        problems.extend([NameFault::Empty { part }; 2]);
     } else {
-        faults.extend(check_length(name, part, MAX_LABEL_BYTES));
-        faults.extend(check_characters(name, part, Alphabet::Qualified));
+        problems.extend(check_length(name, part, MAX_LABEL_BYTES));
+        problems.extend(check_characters(name, part, Alphabet::Qualified));
     }
-    faults
+    problems
 }
 
 /// Validates an annotation key, which is a case-insensitive qualified name.
@@ -213,7 +213,7 @@ pub fn unprefixed_fault(name: &str) -> Option<NameFault> {
         .or_else(|| check_characters(name, part, Alphabet::Qualified))
 }
 
-fn subdomain_part_faults(name: &str, part: NamePart) -> impl Iterator<Item = NameFault> {
+fn check_subdomain_part(name: &str, part: NamePart) -> impl Iterator<Item = NameFault> {
     let form = if name.is_empty() {
         Some(NameFault::Empty { part })
     } else {
@@ -263,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_the_faults_of_each_rule() {
+    fn counts_the_errors_of_each_rule() {
         let long = |n| "x".repeat(n);
         let table = [
             // name, qualified name, label value, subdomain, label
@@ -291,7 +291,7 @@ mod tests {
         for (name, expected) in table {
             let counts =
                 [qualified_name_faults, label_value_faults, subdomain_faults, label_faults]
-                    .map(|faults| faults(&name).len());
+                    .map(|problems| problems(&name).len());
             assert_eq!(counts, expected, "{name:?}");
         }
     }

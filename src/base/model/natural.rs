@@ -15,15 +15,16 @@ pub fn natural_all<const N: usize>(a: [&str; N], b: [&str; N]) -> Ordering {
 /// Compares two names. Only identical strings are equal.
 #[must_use]
 pub fn compare_naturally(a: &str, b: &str) -> Ordering {
-    let (mut left, mut right) = (a.as_bytes(), b.as_bytes());
+    let mut left = a.as_bytes();
+    let mut right = b.as_bytes();
     loop {
         match (left, right) {
             ([], []) => return a.cmp(b),
             ([], _) => return Ordering::Less,
             (_, []) => return Ordering::Greater,
             ([x, ..], [y, ..]) if x.is_ascii_digit() && y.is_ascii_digit() => {
-                let ((number_left, rest_left), (number_right, rest_right)) =
-                    (split_number(left), split_number(right));
+                let (number_left, rest_left) = split_number(left);
+                let (number_right, rest_right) = split_number(right);
                 let order = number_left
                     .len()
                     .cmp(&number_right.len())
@@ -31,13 +32,15 @@ pub fn compare_naturally(a: &str, b: &str) -> Ordering {
                 if order != Ordering::Equal {
                     return order;
                 }
-                (left, right) = (rest_left, rest_right);
+                left = rest_left;
+                right = rest_right;
             }
             ([x, rest_left @ ..], [y, rest_right @ ..]) => {
                 if x != y {
                     return x.cmp(y);
                 }
-                (left, right) = (rest_left, rest_right);
+                left = rest_left;
+                right = rest_right;
             }
         }
     }

@@ -215,7 +215,8 @@ fn find_overlap_reason(
     if version.stages().is_empty() || other.stages().is_empty() {
         return Some(OverlapReason::NoLifecycle);
     }
-    let (version, other) = (find_support_period(version)?, find_support_period(other)?);
+    let version = find_support_period(version)?;
+    let other = find_support_period(other)?;
     let (endless, end) = match (version.end, other.end) {
         (None, None) => return Some(OverlapReason::BothEndless),
         (None, Some(end)) => (version, end),

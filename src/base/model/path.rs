@@ -128,8 +128,7 @@ impl FieldPath {
 
     /// The node that the path leads to from `root`.
     pub(crate) fn find_node(&self, tree: &Tree<'_>, root: NodeId) -> Option<NodeId> {
-        let mut steps = self.0.iter();
-        steps.try_fold(root, |node, step| step.node(tree, node))
+        self.0.iter().try_fold(root, |node, step| step.node(tree, node))
     }
 
     /// Appends a relative path.

@@ -174,7 +174,8 @@ mod tests {
         let body =
             ED25519.lines().filter(|line| !line.starts_with('-')).collect::<Vec<_>>().join("\n");
         let block = |begin: &str, body: &str, end: &str| format!("{begin}\n{body}\n{end}\n");
-        let (begin, end) = ("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----");
+        let begin = "-----BEGIN CERTIFICATE-----";
+        let end = "-----END CERTIFICATE-----";
         let table = [
             ("".to_owned(), "none"),
             ("not a pem".to_owned(), "none"),

@@ -224,8 +224,7 @@ impl<'a> ShapeChecker<'a> {
                 if self.preview {
                     schema.preview_field(name)
                 } else if self.ignores_case {
-                    let mut fields = schema.fields.iter();
-                    fields.find(|field| field.name.eq_ignore_ascii_case(name))
+                    schema.fields.iter().find(|field| field.name.eq_ignore_ascii_case(name))
                 } else {
                     None
                 }

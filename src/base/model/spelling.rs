@@ -73,7 +73,8 @@ fn same_numbers(a: &str, b: &str) -> bool {
         }
         digits
     };
-    let (a, b) = (digits(a), digits(b));
+    let a = digits(a);
+    let b = digits(b);
     a == b || a.is_empty() || b.is_empty()
 }
 
@@ -82,7 +83,8 @@ fn may_be_near(text: &str, candidate: &str) -> bool {
     if text.len().max(candidate.len()) > MAX_BYTES {
         return false;
     }
-    let (a, b) = (text.chars().count(), candidate.chars().count());
+    let a = text.chars().count();
+    let b = candidate.chars().count();
     let letters = |name: &str| name.bytes().fold(0_u32, |set, byte| set | 1 << (byte % 32));
     let missing = if text.is_ascii() && candidate.is_ascii() {
         (letters(candidate) & !letters(text)).count_ones() as usize
@@ -104,7 +106,8 @@ pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
 pub fn is_location_typo(name: &str, region: &str) -> bool {
-    let (name, region) = (name.to_lowercase(), region.to_lowercase());
+    let name = name.to_lowercase();
+    let region = region.to_lowercase();
     let parts = |text: &str, belongs: fn(char) -> bool| -> Vec<String> {
         text.split(|character| !belongs(character))
             .filter(|part| !part.is_empty())
@@ -125,7 +128,7 @@ pub fn is_location_typo(name: &str, region: &str) -> bool {
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    differs_by_one_typo as slip, is_location_typo as is_place_slip, unique_closest_match as only,
+    differs_by_one_typo as mistake, is_location_typo as is_place_slip, unique_closest_match as only,
 };
 
 #[cfg(test)]
@@ -154,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn other_regions_of_a_cloud_are_no_slips() {
+    fn other_regions_of_a_cloud_are_no_mistakes() {
         for (name, region) in [
             ("westeuorpe", "westeurope"),
             ("EU-DE-1", "eu-de-1"),

@@ -42,7 +42,8 @@ impl<'a> Version<'a> {
     /// Parses the common case of exactly three numbers.
     pub(super) fn parse_plain(text: &str) -> Option<Version<'static>> {
         let is_dot = |byte: u8| byte == b'.';
-        let (first, last) = (text.bytes().position(is_dot)?, text.bytes().rposition(is_dot)?);
+        let first = text.bytes().position(is_dot)?;
+        let last = text.bytes().rposition(is_dot)?;
         Some(Version {
             major: parse_number(&text[..first])?,
             minor: parse_number(text.get(first + 1..last)?)?,
@@ -146,7 +147,8 @@ pub(super) fn cmp_pre_release(left: &str, right: &str) -> Ordering {
         (false, true) => return Ordering::Less,
         (false, false) => {}
     }
-    let (mut lefts, mut rights) = (left.split('.'), right.split('.'));
+    let mut lefts = left.split('.');
+    let mut rights = right.split('.');
     loop {
         let order = match (lefts.next(), rights.next()) {
             (None, None) => return Ordering::Equal,

@@ -301,7 +301,8 @@ fn is_time((tag, data): (u8, &[u8])) -> bool {
     let time = |index: usize| pair(time, century + index);
     // A two-digit year of 00 means 2000, which is a leap year.
     let year = time(0) + if century == 0 { 2000 } else { pair(data, 0) * 100 };
-    let (month, day) = (time(2), time(4));
+    let month = time(2);
+    let day = time(4);
     let is_date =
         (1..=12).contains(&month) && (1..=days_in_month(year.into(), month)).contains(&day);
     let zoned = match zone {

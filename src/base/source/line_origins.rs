@@ -69,7 +69,8 @@ impl LineOrigins {
 
     /// Records that the whole text of `other` was copied to `offset`.
     pub(crate) fn append(&mut self, offset: usize, other: &Self) {
-        let (offset, indents) = (Span::at(offset).start, Span::at(self.indents.len()).start);
+        let offset = Span::at(offset).start;
+        let indents = Span::at(self.indents.len()).start;
         self.runs.extend(other.runs.iter().map(|run| Run {
             offset: run.offset.saturating_add(offset),
             start: run.start,

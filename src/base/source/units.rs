@@ -30,7 +30,8 @@ pub(crate) struct UnitId {
 impl fmt::Display for UnitId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let separator = if self.namespace.is_empty() { "" } else { "/" };
-        let (namespace, name) = (self.namespace.escape_debug(), self.name.escape_debug());
+        let namespace = self.namespace.escape_debug();
+        let name = self.name.escape_debug();
         write!(f, "{} `{namespace}{separator}{name}`", self.kind)
     }
 }
@@ -205,10 +206,9 @@ impl RevisionUnits {
     }
 
     pub(crate) fn memberships(&self) -> impl Iterator<Item = Membership<'_>> {
-        self.units.iter().flat_map(|unit| {
-            let members = unit.members.iter();
-            members.map(move |member| Membership { unit, member })
-        })
+        self.units
+            .iter()
+            .flat_map(|unit| unit.members.iter().map(move |member| Membership { unit, member }))
     }
 
     /// Lists the units that have an object. Several may include the same profile.
@@ -224,13 +224,15 @@ impl RevisionUnits {
 
     /// Returns the unit of an object, preferring one that updates it.
     pub(crate) fn find(&self, key: &OwnedObjectKey) -> Option<Membership<'_>> {
-        let all = self.find_all(key).into_iter();
-        all.min_by_key(|found| (!found.is_updated(), !found.is_created()))
+        self.find_all(key)
+            .into_iter()
+            .min_by_key(|found| (!found.is_updated(), !found.is_created()))
     }
 
     /// Lists the units that `unit` waits for, directly or not. In a cycle, that includes itself.
     pub(crate) fn list_dependencies<'u>(&'u self, unit: &'u ApplyUnit) -> Vec<&'u ApplyUnit> {
-        let (mut found, mut seen) = (Vec::new(), HashSet::new());
+        let mut found = Vec::new();
+        let mut seen = HashSet::new();
         let mut pending: Vec<&UnitId> = unit.after.iter().rev().collect();
         while let Some(id) = pending.pop() {
             if let Some(dependency) = self.get(id).filter(|_| seen.insert(id)) {

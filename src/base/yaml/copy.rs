@@ -116,7 +116,8 @@ impl TreeCopier<'_, '_> {
             .collect();
         let mut children = Vec::new();
         for entry in node.into_iter().flat_map(|node| original.entries(node)) {
-            let (name, span) = (original.key(entry.key), original.span(entry.key));
+            let name = original.key(entry.key);
+            let span = original.span(entry.key);
             let group = groups.binary_search_by_key(&name, |group| group.0);
             let group = group.map_or(&[][..], |index| std::mem::take(&mut groups[index].1));
             let key = self.copy.push_scalar(name.into(), Style::Plain, span);
@@ -135,7 +136,8 @@ impl TreeCopier<'_, '_> {
 
     fn copy_scalar(&mut self, node: NodeId) -> NodeId {
         let original = self.original;
-        let (target, span) = (original.target(node), original.span(node));
+        let target = original.target(node);
+        let span = original.span(node);
         match original.node(target).kind {
             NodeKind::Scalar { text, style } if original.tag(target).is_none() => {
                 self.copy.push_scalar(text.into(), style, span)

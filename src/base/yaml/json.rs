@@ -67,7 +67,8 @@ pub(super) fn parse_stream<'s>(
         let empty = parser.tree.root.is_none_or(|root| parser.tree.raw(root, text) == "null");
         if incomplete || !empty {
             parser.problems.stable_sort_by_key(|problem| problem.span);
-            let (mut tree, problems) = (parser.tree, parser.problems);
+            let mut tree = parser.tree;
+            let problems = parser.problems;
             tree.trim();
             documents.push(YamlDocument {
                 index: documents.len(),

@@ -179,7 +179,8 @@ impl CollectedEntries {
         if repeated.is_none() {
             origin.first = entry.key;
         }
-        (origin.key_type, origin.explicit) = (key_type, true);
+        origin.key_type = key_type;
+        origin.explicit = true;
         repeated
     }
 
@@ -192,7 +193,8 @@ impl CollectedEntries {
         self.entries[index] = entry;
         let origin = &mut self.origins[index];
         let overridden = origin.explicit.then_some(origin.first);
-        (origin.key_type, origin.explicit) = (key_type, false);
+        origin.key_type = key_type;
+        origin.explicit = false;
         overridden
     }
 }

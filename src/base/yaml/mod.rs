@@ -75,8 +75,8 @@ pub struct YamlDocument<'s> {
 impl<'s> YamlDocument<'s> {
     /// An empty document that represents a file with an encoding error.
     #[must_use]
-    pub fn undecodable(text: &'s str, fault: TextError) -> Self {
-        let span = match fault {
+    pub fn undecodable(text: &'s str, problem: TextError) -> Self {
+        let span = match problem {
             // Lossy decoding preserves offsets up to the first invalid byte.
             TextError::Utf8 { offset } => Span::at(offset),
             TextError::Utf16 { .. } => Span::at(0),
@@ -85,7 +85,7 @@ impl<'s> YamlDocument<'s> {
             index: 0,
             span: Span::new(0, text.len()),
             tree: Tree::default(),
-            problems: vec![SyntaxProblem::new(ProblemKind::Encoding(fault), span)],
+            problems: vec![SyntaxProblem::new(ProblemKind::Encoding(problem), span)],
             json: false,
             incomplete: true,
             quick: false,

@@ -46,7 +46,8 @@ impl Placeholder {
 
 /// Lists everything that has the syntax of a placeholder.
 pub(crate) fn scan_placeholders(text: &str) -> impl Iterator<Item = Placeholder> {
-    let (mut offset, mut line_end) = (0, 0);
+    let mut offset = 0;
+    let mut line_end = 0;
     std::iter::from_fn(move || {
         let bytes = text.as_bytes();
         while let Some(byte) = bytes.get(offset) {
@@ -137,9 +138,10 @@ fn match_delimited(rest: &str, open: &str, close: &str) -> Option<(usize, Substi
 
 fn match_variable(rest: &str) -> Option<(usize, Substitution)> {
     let name = take_name(&rest[1..], b"_");
-    let level = match has_lowercase(name) {
-        true => Substitution::AmbiguousMarkers,
-        false => Substitution::Expressions,
+    let level = if has_lowercase(name) {
+        Substitution::AmbiguousMarkers
+    } else {
+        Substitution::Expressions
     };
     name.starts_with(|first: char| first.is_ascii_alphabetic()).then_some((1 + name.len(), level))
 }
@@ -217,7 +219,8 @@ pub(crate) fn replace_placeholders(
     placeholders: &[Placeholder],
     replacement: &str,
 ) -> String {
-    let (mut result, mut end) = (String::new(), 0);
+    let mut result = String::new();
+    let mut end = 0;
     for Placeholder { range, .. } in placeholders {
         result.extend([&value[end..range.start], replacement]);
         end = range.end;

@@ -228,7 +228,8 @@ pub(super) fn check_tabs(
     if tabs.is_empty() {
         return;
     }
-    let (mut next, mut last) = (0, None);
+    let mut next = 0;
+    let mut last = None;
     for id in tree.ids() {
         let span = tree.span(id).range();
         match tree.node(id).kind {

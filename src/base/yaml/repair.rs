@@ -69,8 +69,9 @@ impl RepairSet {
                 edits: Vec::new(),
             };
         }
-        let (mut repaired, mut offset, mut edits) =
-            (String::with_capacity(range.len() + 16), base, Vec::new());
+        let mut repaired = String::with_capacity(range.len() + 16);
+        let mut offset = base;
+        let mut edits = Vec::new();
         for edit in self
             .edits
             .values()
@@ -205,7 +206,8 @@ fn anchor_name_end(bytes: &[u8], from: usize) -> usize {
 /// Repairs a plain scalar in flow context. For kubectl, a leading `?` is always an indicator, and a
 /// colon without a following space is content.
 pub(super) fn repair_flow_scalar(bytes: &[u8], span: Span) -> Vec<SyntaxRepair> {
-    let (start, end) = (span.start as usize, span.end as usize);
+    let start = span.start as usize;
+    let end = span.end as usize;
     if bytes[start] == b'?' {
         return if end > start + 1 {
             vec![SyntaxRepair::insert(start + 1, " ")]

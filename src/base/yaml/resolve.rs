@@ -203,7 +203,8 @@ fn is_timestamp(text: &str) -> bool {
         return false;
     }
     let Some(time) = time else { return true };
-    let (spaced, clock) = (time.starts_with(' '), &time[1..]);
+    let spaced = time.starts_with(' ');
+    let clock = &time[1..];
     // There is no zone after a space, and one after `T`.
     let clock = if spaced {
         clock

@@ -213,7 +213,8 @@ fn outside_quotes(text: &str) -> impl Iterator<Item = char> + '_ {
 
 /// Blanks out template expressions, so that the lists between them parse at the same offsets.
 pub(crate) fn mask_expressions(text: &str) -> String {
-    let (mut masked, mut rest) = (String::with_capacity(text.len()), text);
+    let mut masked = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some(start) = rest.find("{{")
         && let Some(length) = rest[start..].find("}}")
     {

@@ -39,7 +39,8 @@ impl Tree<'_> {
         match (self.value(id), other.value(other_id)) {
             (NodeValue::String(own), NodeValue::String(theirs)) => own == theirs,
             (NodeValue::Sequence, NodeValue::Sequence) => {
-                let (own, theirs) = (self.items(id), other.items(other_id));
+                let own = self.items(id);
+                let theirs = other.items(other_id);
                 own.len() == theirs.len() && own.iter().zip(theirs).all(|(a, b)| is_same(*a, *b))
             }
             (NodeValue::Mapping, NodeValue::Mapping) if self.keys(id).eq(other.keys(other_id)) => {

@@ -376,7 +376,8 @@ impl<'s> Tree<'s> {
 
     pub(super) fn push_scalar(&mut self, text: Cow<'_, str>, style: Style, span: Span) -> NodeId {
         let quote = style.quote();
-        let (start, end) = (span.start + quote, span.end.saturating_sub(quote));
+        let start = span.start + quote;
+        let end = span.end.saturating_sub(quote);
         // The pointer comparison is only a fast path for the equality test.
         let is_verbatim = self
             .text
@@ -500,7 +501,8 @@ impl<'s> Tree<'s> {
     /// The text of the source between the quotes of a scalar.
     #[inline]
     fn inside(&self, span: Span, style: Style) -> &'s str {
-        let (start, end) = (span.start as usize, span.end as usize);
+        let start = span.start as usize;
+        let end = span.end as usize;
         let quote = style.quote() as usize;
         self.text.get(start + quote..end - quote).unwrap_or_default()
     }

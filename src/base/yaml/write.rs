@@ -124,7 +124,8 @@ fn parse_values(text: &str) -> Vec<Option<Json>> {
 
 /// An offset on the line on which a value begins.
 fn find_value_offset(tree: &Tree<'_>, root: NodeId, path: &[AnnotationStep]) -> Option<usize> {
-    let (mut node, mut offset) = (root, 0);
+    let mut node = root;
+    let mut offset = 0;
     for step in path {
         (node, offset) = match step {
             AnnotationStep::Key(name) => {

@@ -45,7 +45,8 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
     if kinds.len() < 2 {
         return;
     }
-    let (mut with_profiles, mut with_dependents) = (store.clone(), store.clone());
+    let mut with_profiles = store.clone();
+    let mut with_dependents = store.clone();
     let mut waiting = Vec::new();
     for kind in ObjectKind::ALL {
         for (result, (response, object)) in retry_rejected(results, kind, &with_profiles) {

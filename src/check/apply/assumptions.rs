@@ -32,7 +32,8 @@ pub(super) fn assume_stored_shoots<'a>(
         let Some(mut stored) = store.get(request.id).filter(|_| is_assumed).cloned() else {
             continue;
         };
-        let (old, new) = (stored.base, request.manifest);
+        let old = stored.base;
+        let new = request.manifest;
         if is_exported(old.cursor()) {
             continue;
         }

@@ -36,7 +36,8 @@ impl<'a> Store<'a> {
         } else {
             MaterializedObjects::default()
         };
-        let (profiles, settings) = (profiles.landscape(), self.settings);
+        let profiles = profiles.landscape();
+        let settings = self.settings;
         let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
         let snapshot = Snapshot::new(&input, &profiles, self.sources, &settings.provider_rules);
         let matchers = snapshot.referred().matchers(settings.preview);

@@ -28,7 +28,8 @@ pub(super) fn report_version_changes<'a>(
 ) -> HashSet<Place> {
     let mut drifted = HashSet::new();
     for result in results.iter_mut().filter(|result| result.is_shoot()) {
-        let (id, manifest) = (result.request.id, result.request.manifest);
+        let id = result.request.id;
+        let manifest = result.request.manifest;
         let export = before.export(id);
         let Some((old, new)) = before.get(id).zip(after.get(id)) else {
             continue;

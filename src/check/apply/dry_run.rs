@@ -48,7 +48,8 @@ pub(super) fn split_change<'a>(
 ) -> Vec<Vec<&'a DecodedObject<'a>>> {
     let mut steps = Vec::new();
     while !pending.is_empty() {
-        let (mut ready, mut blocked) = (Vec::new(), Vec::new());
+        let mut ready = Vec::new();
+        let mut blocked = Vec::new();
         for (request, response) in pending.iter().zip(dry_run_all(&store, &pending, &pending)) {
             match response.status {
                 ApplyStatus::Stored => ready.push(*request),
@@ -91,7 +92,8 @@ pub(super) fn resend_unchanged<'a>(
         for findings in [&mut old, &mut new] {
             findings.retain(|finding| is_rejection(finding) && finding.origin == Origin::Provider);
         }
-        let (manifest, findings) = (result.request.manifest, &mut result.findings);
+        let manifest = result.request.manifest;
+        let findings = &mut result.findings;
         match (result.status, old.first(), new.first()) {
             (ApplyStatus::Stored, _, Some(rejection)) => {
                 rejected_on_reapply::report(manifest, rejection, findings);

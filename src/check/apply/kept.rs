@@ -37,8 +37,9 @@ impl KeptFields {
             Some(index) => selects_item(segment, index),
             None => step.name() == Some(segment),
         };
-        let mut pointers = self.0.iter();
-        pointers.any(|pointer| pointer.len() <= path.len() && pointer.iter().zip(path).all(matches))
+        self.0
+            .iter()
+            .any(|pointer| pointer.len() <= path.len() && pointer.iter().zip(path).all(matches))
     }
 
     /// Makes `overlay` give the kept fields of `manifest` their `stored` values, and returns the
@@ -49,7 +50,8 @@ impl KeptFields {
         stored: Cursor<'_>,
         manifest: Cursor<'_>,
     ) -> Vec<FieldPath> {
-        let (stored, written) = (to_json(stored), to_json(manifest));
+        let stored = to_json(stored);
+        let written = to_json(manifest);
         let mut values = Vec::new();
         for pointer in &self.0 {
             let root = KeptValue { path: FieldPath::default(), stored: &stored, written: &written };

@@ -27,14 +27,16 @@ impl Store<'_> {
         self.forecast_updates(&ids, &mut |id, updates| {
             let Some(stored) = self.get(id) else { return };
 
-            let (mut updated, mut overlay) = (stored.clone(), stored.overlay_copy());
+            let mut updated = stored.clone();
+            let mut overlay = stored.overlay_copy();
             for (field, target) in updates {
                 overlay.set(field.path(), (*target).into());
                 updated.foreign_fields.push(field.managed_path());
             }
             updated.overlay = Some(Arc::new(overlay.clone()));
             let content = updated.content();
-            let (manifest, deployment) = (content.cursor(), self.sources.deployment());
+            let manifest = content.cursor();
+            let deployment = self.sources.deployment();
             overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment));
             updated.overlay = Some(Arc::new(overlay));
             requests.push(MergedRequest::new(id, updated, Some(stored.content())));
@@ -53,8 +55,10 @@ impl Store<'_> {
         for batch in ids.chunks(BATCH_SIZE) {
             let (ids, shoots): (Vec<usize>, _) =
                 batch.iter().filter_map(|&id| Some((id, self.get(id)?.content()))).unzip();
-            let (shoots, profiles) = (MaterializedObjects(shoots), self.profiles());
-            let (shoots, profiles) = (shoots.landscape(), profiles.landscape());
+            let shoots = MaterializedObjects(shoots);
+            let profiles = self.profiles();
+            let shoots = shoots.landscape();
+            let profiles = profiles.landscape();
             let snapshot =
                 Snapshot::new(&shoots, &profiles, self.sources, &self.settings.provider_rules);
             let matchers = snapshot.referred().matchers(self.settings.preview);

@@ -107,7 +107,8 @@ impl<'a> StoredObject<'a> {
 
     /// Builds the complete content of the object.
     pub(crate) fn content(&self) -> ObjectContent<'a> {
-        let (base, document) = (self.base, self.base.document);
+        let base = self.base;
+        let document = self.base.document;
         let overlay = self
             .overlay
             .as_ref()

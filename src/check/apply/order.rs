@@ -91,7 +91,8 @@ fn reject_cycles<'a>(
     dependencies: &HashMap<&'a UnitId, Vec<&'a ApplyUnit>>,
     units: &'a RevisionUnits,
 ) -> bool {
-    let (mut seen, mut reported) = (HashSet::new(), HashSet::new());
+    let mut seen = HashSet::new();
+    let mut reported = HashSet::new();
     for object in pending {
         let Some(unit) = object.slot.unit else {
             continue;
@@ -122,7 +123,8 @@ impl<'a> Rollout<'a> {
         }
         let is_unfinished =
             |unit: &&&'a ApplyUnit| unit.is_suspended || first_waves.contains_key(&Some(&unit.id));
-        let (mut ready, mut waiting) = (Vec::new(), Vec::new());
+        let mut ready = Vec::new();
+        let mut waiting = Vec::new();
         for &object in &self.pending {
             let id = object.slot.id();
             let dependencies = id.map_or(&[][..], |id| self.dependencies[id].as_slice());
@@ -134,7 +136,8 @@ impl<'a> Rollout<'a> {
                 None => ready.push(object),
             }
         }
-        let (requests, pending) = (list_requests(&ready), list_requests(&self.pending));
+        let requests = list_requests(&ready);
+        let pending = list_requests(&self.pending);
         let responses = dry_run_all(&self.store, &requests, &pending);
         Round { sent: ready.into_iter().zip(responses).collect(), waiting }
     }
@@ -188,18 +191,15 @@ impl<'a> Rollout<'a> {
         let steps = split_change(self.store.clone(), list_requests(&self.pending), edited);
         let help = dry_run_order::describe_split(&steps);
         for (object, response) in round.failures() {
-            let (manifest, rejection) =
-                (object.request.manifest, find_rejection(&response.findings));
+            let manifest = object.request.manifest;
+            let rejection = find_rejection(&response.findings);
             let result = &mut results[object.position];
             if fails_dry_run(object) && (is_mixed(object) || !has_mixed) {
                 dry_run_order::report(manifest, rejection, &help, &mut result.findings);
             } else if deadlocked.contains(&object.position)
                 && let Some((reason, is_suspended)) = round.describe_wait(object)
             {
-                let help = match is_suspended {
-                    true => "resume it first",
-                    false => &help,
-                };
+                let help = if is_suspended { "resume it first" } else { &help };
                 apply_order::report_deadlock(
                     manifest,
                     rejection,
@@ -217,8 +217,7 @@ impl<'a> Rollout<'a> {
 
 impl<'a> Round<'a> {
     fn failures(&self) -> impl Iterator<Item = &(Pending<'a>, ApplyResponse)> {
-        let sent = self.sent.iter();
-        sent.filter(|(_, response)| response.status == ApplyStatus::Rejected)
+        self.sent.iter().filter(|(_, response)| response.status == ApplyStatus::Rejected)
     }
 
     /// Says why the rest of the change is not applied, and whether a suspended unit is the reason.
@@ -231,7 +230,8 @@ impl<'a> Round<'a> {
             let is_same_kind = object.request.kind() == rejected.request.kind();
             (is_same_kind, !is_blocked_by_it(object, wait))
         })?;
-        let (unit, name) = (object.slot.id()?, describe_object(object.request.manifest));
+        let unit = object.slot.id()?;
+        let name = describe_object(object.request.manifest);
         Some(match wait {
             Wait::EarlierWave => (format!("{unit} applies {name} later"), false),
             Wait::Unit(other) => {

@@ -84,8 +84,9 @@ impl<'a> Store<'a> {
         let mut has_stored = false;
         for (result, response) in pending.into_iter().zip(self.apply(&requests)) {
             has_stored |= response.status == ApplyStatus::Stored;
-            (result.status, result.pass, result.findings) =
-                (response.status, pass, response.findings);
+            result.status = response.status;
+            result.pass = pass;
+            result.findings = response.findings;
         }
         has_stored
     }

@@ -40,7 +40,8 @@ pub(super) fn merge_fields<'a>(
     let _ = manifest.subject();
     let mut merged = StoredObject::from_manifest(manifest);
     let previous = stored.map(StoredObject::content);
-    let (mut conflicts, mut findings) = (Vec::new(), Vec::new());
+    let mut conflicts = Vec::new();
+    let mut findings = Vec::new();
     if let (Some(stored), Some(previous)) = (stored, &previous)
         && mode != ApplyMode::Replace
         && stored.base.document.readable()
@@ -105,7 +106,8 @@ fn repopulate_fields(
         return findings;
     }
     for field in &POPULATED_FIELDS {
-        let (value, written) = (field.value_in(stored), field.value_in(manifest.cursor()));
+        let value = field.value_in(stored);
+        let written = field.value_in(manifest.cursor());
         let is_removed = field.value_in(last_applied).is_set()
             && !written.is_set()
             && !manifest.unread.hides(&field.path.into());

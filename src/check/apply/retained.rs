@@ -64,7 +64,8 @@ fn is_field_error(finding: &Finding) -> bool {
 
 fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) {
     let merge = |result: &&mut AppliedObject<'a>| {
-        let (request, stored) = (result.request, store.get(result.request.id));
+        let request = result.request;
+        let stored = store.get(result.request.id);
         let replacement = merge_request(request, stored, ApplyMode::Replace).0;
         (store.merge(request).0, replacement)
     };
@@ -73,7 +74,8 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
     let defaulted = store.with_defaults(&replacements, false);
     let mut suspects = Vec::new();
     for (object, result) in results.iter_mut().enumerate() {
-        let (manifest, export) = (result.request.manifest, store.export(result.request.id));
+        let manifest = result.request.manifest;
+        let export = store.export(result.request.id);
         let stale = find_stale_fields(&merged[object], defaulted[object].content().cursor());
         let remaining = index_findings(&remaining[object]);
         for (position, finding) in result.findings.iter_mut().enumerate() {
@@ -99,8 +101,7 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
         let mut rounds: Vec<Vec<&Suspect>> = Vec::new();
         let mut tried: HashMap<_, Vec<Vec<&FieldPath>>> = HashMap::new();
         for suspect in &suspects {
-            let fields = suspect.attempts[attempt].iter();
-            let paths: Vec<_> = fields.map(|field| &field.path).collect();
+            let paths: Vec<_> = suspect.attempts[attempt].iter().map(|field| &field.path).collect();
             let entry = (suspect.object, enclosing_entry(paths[0].steps()));
             let known = tried.entry(entry).or_default();
             let round = known.iter().position(|other| *other == paths);
@@ -190,7 +191,9 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
         [field] if field.default.is_null() => format!("Set `{}: null` to remove it", name(field)),
         _ => {
             let describe = |field: &StaleField| {
-                let (name, default, stored) = (name(field), &field.default, &field.stored);
+                let name = name(field);
+                let default = &field.default;
+                let stored = &field.stored;
                 format!("`{name}: {default}` to replace {stored}")
             };
             let edits: Vec<_> = fields.iter().map(describe).collect();
@@ -210,11 +213,14 @@ fn explain_entry(
     mode: ApplyMode,
 ) {
     let Some(export) = export else { return };
-    let (mut content, mut stored) = (merged.content.cursor(), export.cursor());
-    let (mut key, mut name) = ("", "");
+    let mut content = merged.content.cursor();
+    let mut stored = export.cursor();
+    let mut key = "";
+    let mut name = "";
     for step in entry {
         if let Some(field) = step.name() {
-            (content, stored) = (content.field(field), stored.field(field));
+            content = content.field(field);
+            stored = stored.field(field);
             key = merge_key(field).unwrap_or_default();
             continue;
         }
@@ -222,9 +228,14 @@ fn explain_entry(
         let Some(&found) = step.position().and_then(|index| entries.get(index)) else {
             return;
         };
-        (content, name) = (found, *found.field(key).string());
-        let mut candidates = stored.list(|entry| entry).value.into_iter();
-        let Some(found) = candidates.find(|entry| *entry.field(key).string() == name) else {
+        content = found;
+        name = *found.field(key).string();
+        let Some(found) = stored
+            .list(|entry| entry)
+            .value
+            .into_iter()
+            .find(|entry| *entry.field(key).string() == name)
+        else {
             return;
         };
         stored = found;
@@ -293,9 +304,10 @@ fn find_stale_fields(
     for path in overlay.flat_map(|overlay| overlay.paths()) {
         let is_annotation = path.after(["metadata", "annotations"]).is_some();
         let path = path.steps();
-        let path = match is_annotation {
-            true => Some(path),
-            false => path.get(..=count_present_steps(merged.object.base.cursor(), path)),
+        let path = if is_annotation {
+            Some(path)
+        } else {
+            path.get(..=count_present_steps(merged.object.base.cursor(), path))
         };
         let is_field = |path: &&[PathStep]| path.last().and_then(PathStep::name).is_some();
         let Some(path) = path.filter(|path| is_field(path) && seen.insert(*path)) else {

@@ -105,7 +105,8 @@ fn with_stored_versions<'a>(
     mut shoot: StoredObject<'a>,
     stored: &StoredObject<'a>,
 ) -> StoredObject<'a> {
-    let (mut overlay, content) = (shoot.overlay_copy(), stored.content());
+    let mut overlay = shoot.overlay_copy();
+    let content = stored.content();
     let running = ShootVersions::read(content.cursor());
     for field in &ShootVersions::read(shoot.base.cursor()).fields {
         if let Some(running) = running.get(field)

@@ -49,16 +49,18 @@ pub(crate) struct DeploymentPath<'a> {
 
 impl<'a> DeploymentPath<'a> {
     pub(crate) fn new(changed: &[&DecodedObject<'_>], sources: &'a Sources) -> Self {
-        let (mut last_waves, mut seen) = (HashMap::new(), HashSet::new());
+        let mut last_waves = HashMap::new();
+        let mut seen = HashSet::new();
         let mut require = |id, wave: i64| {
             let last = last_waves.entry(id).or_insert(wave);
             *last = wave.max(*last);
         };
         for item in changed {
             let slot = Slot::new(&item.object.owned_key(), sources);
-            match slot.has_dry_run {
-                true => require(slot.id(), slot.wave),
-                false => require(slot.id(), slot.wave.saturating_sub(1)),
+            if slot.has_dry_run {
+                require(slot.id(), slot.wave);
+            } else {
+                require(slot.id(), slot.wave.saturating_sub(1));
             }
             if let Some(unit) = slot.unit.filter(|unit| seen.insert(&unit.id)) {
                 for dependency in sources.units.new.list_dependencies(unit) {

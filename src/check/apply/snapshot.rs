@@ -60,7 +60,8 @@ impl<'a> StoredForms<'a> {
             });
             simulation.defaulted(&requests)
         });
-        let (old, pairs) = (Landscape::empty(), &self.pairs);
+        let old = Landscape::empty();
+        let pairs = &self.pairs;
         let outcome = lint_snapshot(snapshot, old, pairs, settings, progress, |findings| {
             if let Some(simulation) = simulation {
                 replace_rejections(simulation, findings);

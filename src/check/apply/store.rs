@@ -170,11 +170,14 @@ impl<'a> Store<'a> {
     /// A manifest with decoding errors is validated without the stored fields that it would retain.
     /// Drops the findings that are only due to their absence.
     fn drop_unmerged_errors(&self, requests: &[&MergedRequest<'a>], findings: &mut [Vec<Finding>]) {
-        let (mut merged, mut unmerged) = (Vec::new(), Vec::new());
+        let mut merged = Vec::new();
+        let mut unmerged = Vec::new();
         for (request, findings) in requests.iter().zip(findings) {
-            let (id, manifest) = (request.id, request.object.base);
+            let id = request.id;
+            let manifest = request.object.base;
             if !manifest.shape.is_empty() && request.previous.is_some() {
-                let (request, mode) = (ApplyRequest { id, manifest }, self.mode_of(manifest));
+                let request = ApplyRequest { id, manifest };
+                let mode = self.mode_of(manifest);
                 merged.push(merge_fields(request, self.get(id), mode).0);
                 unmerged.push(findings);
             }

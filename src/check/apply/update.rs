@@ -38,7 +38,8 @@ fn lint_through_store(
     request: LintRequest<'_>,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let (sources, settings) = (request.sources, request.settings);
+    let sources = request.sources;
+    let settings = request.settings;
     let deployment = sources.deployment();
     // The lint pipeline validates an update as a replacement by itself.
     let needs_store = settings.operation == Operation::Update

@@ -45,11 +45,12 @@ impl JobScope {
 impl FileDependencies {
     pub(crate) fn new(sources: &Sources, job: FixJob<'_>) -> Self {
         let files = [job.judged, job.context, job.old].map(|inputs| parse_files(sources, inputs));
-        let (preview, rules) = (job.settings.preview, &job.settings.provider_rules);
+        let preview = job.settings.preview;
+        let rules = &job.settings.provider_rules;
         let current = Manifests::with_preview(&files[0], &files[1], preview);
         let stored = Manifests::with_preview(&files[2], [], preview);
-        let (snapshot, stored_snapshot) =
-            (current.snapshot(sources, rules), stored.snapshot(sources, rules));
+        let snapshot = current.snapshot(sources, rules);
+        let stored_snapshot = stored.snapshot(sources, rules);
         let targets = snapshot.input;
         let mut dependencies = Self {
             is_indivisible: job.judged.len() == 1 && !job.old.is_empty(),

@@ -254,8 +254,7 @@ impl<'a> FixRound<'a> {
 
     /// The running versions that [`write_running_versions`] has left alone.
     fn list_drifts(&self) -> BTreeSet<FindingKey> {
-        let findings = self.before.findings.iter();
-        findings.filter(|finding| is_drift(finding)).map(finding_key).collect()
+        self.before.findings.iter().filter(|finding| is_drift(finding)).map(finding_key).collect()
     }
 
     fn select_candidates(&self, rejected: &BTreeSet<FindingKey>) -> Vec<FixCandidate<'a>> {

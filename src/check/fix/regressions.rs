@@ -21,8 +21,9 @@ impl<'a> RegressionIndex<'a> {
         findings.stable_sort_by_key(|finding| finding.place.span);
         let mut index = Self::default();
         for finding in findings {
-            let (file, span, steps) =
-                (finding.place.file, finding.place.span, finding.field.steps());
+            let file = finding.place.file;
+            let span = finding.place.span;
+            let steps = finding.field.steps();
             let spans = index.spans.entry(file).or_default();
             let end = spans.last().map_or(span.end, |last| last.end.max(span.end));
             spans.push(Span { end, ..span });

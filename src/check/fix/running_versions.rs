@@ -27,7 +27,8 @@ pub(crate) fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) ->
         values.any(|value| value.span.range().contains(&span.range().start))
     };
     let findings = result.outcome.findings.iter().filter(|finding| {
-        let (file, fix) = (finding.place.file, finding.fix.as_ref());
+        let file = finding.place.file;
+        let fix = finding.fix.as_ref();
         is_drift(finding)
             && fix.is_some_and(|fix| fix.safe || job.with_unsafe)
             && job.files.contains(&file)
@@ -51,8 +52,10 @@ pub(super) fn write_running_versions(
     let round = FixRound { sources, before: &drifts, job };
     let mut rejected = BTreeSet::new();
     let candidates = round.without_side_effects(round.select_candidates(&rejected), &mut rejected);
-    let by_file = group_by_file(candidates).into_iter();
-    for fixed in by_file.filter_map(|(file, fixes)| round.build_fixed_file(file, &fixes)) {
+    for fixed in group_by_file(candidates)
+        .into_iter()
+        .filter_map(|(file, fixes)| round.build_fixed_file(file, &fixes))
+    {
         result.sources.replace(fixed.file, fixed.text);
         result.fixed.insert(fixed.file, fixed.findings);
     }
@@ -62,9 +65,11 @@ pub(super) fn write_running_versions(
     result.lint_again(job);
     // An alias can pass the new version on to a pool that runs another one.
     let known: HashSet<_> = drifts.findings.iter().map(finding_key).collect();
-    let findings = result.outcome.findings.iter();
-    let caused =
-        findings.filter(|finding| is_drift(finding) && !known.contains(&finding_key(finding)));
+    let caused = result
+        .outcome
+        .findings
+        .iter()
+        .filter(|finding| is_drift(finding) && !known.contains(&finding_key(finding)));
     let harmed: BTreeSet<FileId> = caused.map(|finding| finding.place.file).collect();
     if !harmed.is_empty() {
         result.take_back(&harmed, sources, job);

@@ -48,15 +48,16 @@ impl<'a> UpdateConflicts<'a> {
                 old.is_some_and(|old| may_conflict(old, new) || may_override_lifecycles(item))
             })
         };
-        let (input, context): (&'a Landscape<'a>, &'a Landscape<'a>) =
-            (snapshot.input, snapshot.context);
+        let input: &'a Landscape<'a> = snapshot.input;
+        let context: &'a Landscape<'a> = snapshot.context;
         if !input.items.iter().chain(&context.items).any(may_have_conflicts) {
             return Self::default();
         }
         let before =
             Snapshot::new(stored, snapshot.context, snapshot.sources, &settings.provider_rules);
         let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
-        let (mut conflicts_by_profile, mut pinned_pools) = (BTreeMap::new(), BTreeMap::new());
+        let mut conflicts_by_profile = BTreeMap::new();
+        let mut pinned_pools = BTreeMap::new();
         let mut unavailable = BTreeMap::new();
         let mut possible_users = Vec::new();
         for uses in snapshot.uses_as_written().profiles.iter().filter(|uses| uses.asked) {

@@ -118,7 +118,9 @@ fn check_snapshot<'a>(
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> BatchResult {
-    let (landscape, context, sources) = (snapshot.input, snapshot.context, snapshot.sources);
+    let landscape = snapshot.input;
+    let context = snapshot.context;
+    let sources = snapshot.sources;
     let templates = find_broken_templates(landscape.files().iter().copied());
     let is_rendered =
         |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
@@ -367,7 +369,8 @@ fn run_object_rules<'a>(
     run: LintContext<'a>,
     findings: &mut Vec<Finding>,
 ) -> RejectedFields {
-    let (incomplete, part) = (item.document.incomplete, view.part);
+    let incomplete = item.document.incomplete;
+    let part = view.part;
     let used = ProfileUsageView {
         item,
         shoots: run.dependents.shoots_of(item),
@@ -415,8 +418,8 @@ fn lint_cloud_profile<'a>(
     let mutated = overwrites.then(|| profile.clone());
     let lacking_flavors =
         Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
-    let (mut rejected, mut unread) =
-        (Cow::Borrowed(unreadable.rejected), Cow::Borrowed(unreadable.own));
+    let mut rejected = Cow::Borrowed(unreadable.rejected);
+    let mut unread = Cow::Borrowed(unreadable.own);
     effective::default(&mut profile);
     if settings.operation == Operation::Create {
         let dropped = DroppedVersions::on_create(&profile, settings.now);
@@ -433,8 +436,10 @@ fn lint_cloud_profile<'a>(
         worker::add_to(&mut stored);
     }
     let matcher = Matcher::new(&stored);
-    let (part, matcher) = (ValidatedPart::CloudProfile, Some(&matcher));
-    let (vocabulary, rejected) = (&vocabulary, &*rejected);
+    let part = ValidatedPart::CloudProfile;
+    let matcher = Some(&matcher);
+    let vocabulary = &vocabulary;
+    let rejected = &*rejected;
     let view = ProfileView {
         item,
         profile: &profile,

@@ -251,7 +251,8 @@ fn validate_with_parent<'a>(
     let view = AdmissionView { known: Some(parents.profiles()), ..AdmissionView::new(own, parent) };
     let mut findings = run_admission_rules(&view);
     let Some(family) = &view.family else {
-        (result.admission, result.stage) = (findings, Some(ChildAdmissionStep::Parent));
+        result.admission = findings;
+        result.stage = Some(ChildAdmissionStep::Parent);
         return;
     };
     let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
@@ -311,12 +312,15 @@ fn validate_with_parent<'a>(
         rejected.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
     }
     findings.append(&mut added);
-    (result.admission, result.afterwards, result.stage) = (findings, later, stage);
+    result.admission = findings;
+    result.afterwards = later;
+    result.stage = stage;
 }
 
 /// Runs the rules that compare a child with its parent.
 fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
-    let (own, item) = (view.own, view.own.item);
+    let own = view.own;
+    let item = view.own.item;
     let parent_context = view
         .family
         .as_ref()

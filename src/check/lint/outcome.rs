@@ -66,7 +66,8 @@ impl LintOutcome {
     }
 
     fn remove_duplicates(&mut self) {
-        let (mut files, mut findings) = (HashSet::new(), HashSet::new());
+        let mut files = HashSet::new();
+        let mut findings = HashSet::new();
         self.files.retain(|file| files.insert(*file));
         self.findings.retain(|finding| {
             findings.insert((

@@ -36,7 +36,8 @@ impl<'a> ShootPatches<'a> {
 
 fn collect_added(base: Cursor<'_>, patch: Cursor<'_>, path: &Path<'_>, added: &mut Vec<FieldPath>) {
     for (name, value) in patch.map(|name, value| (*name, value)).value {
-        let (existing, path) = (base.field(name), path.field(name));
+        let existing = base.field(name);
+        let path = path.field(name);
         if existing.is_set() {
             collect_added(existing, value, &path, added);
         } else if value.is_set() {

@@ -28,7 +28,9 @@ pub(super) fn build_outcome(
     mut findings: Vec<Finding>,
     settings: &Settings,
 ) -> LintOutcome {
-    let (sources, landscape, context) = (snapshot.sources, snapshot.input, snapshot.context);
+    let sources = snapshot.sources;
+    let landscape = snapshot.input;
+    let context = snapshot.context;
     let files = landscape.files();
     let selection = &settings.choice;
     let is_selected = |finding: &Finding| selection.shows(finding.rule, finding.place.file);
@@ -45,9 +47,10 @@ pub(super) fn build_outcome(
     tracker.recount(&findings);
     add_anchors(&mut findings);
     let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
-    let mut suppressions = match settings.silences {
-        true => SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources),
-        false => SuppressionIndex::default(),
+    let mut suppressions = if settings.silences {
+        SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources)
+    } else {
+        SuppressionIndex::default()
     };
     let mut ignored = suppressions.apply(&mut findings, sources);
     tracker.record_filter(&findings, FilterReason::Suppressed);
@@ -103,7 +106,8 @@ pub(super) fn build_outcome(
         not_shown,
         ..Summary::default()
     };
-    let (mut seen_files, mut crowded) = (BTreeSet::new(), BTreeSet::new());
+    let mut seen_files = BTreeSet::new();
+    let mut crowded = BTreeSet::new();
     for item in &objects {
         if !seen_files.insert(item.file) {
             crowded.insert(item.file);
@@ -239,7 +243,8 @@ impl SuppressionAuditor<'_> {
     }
 
     fn is_partial(&self, file: FileId, document: Option<usize>) -> bool {
-        let (first, last) = (document.unwrap_or(0), document.unwrap_or(usize::MAX));
+        let first = document.unwrap_or(0);
+        let last = document.unwrap_or(usize::MAX);
         let mut documents = self.partial.range((file, first)..=(file, last));
         documents.next().is_some()
     }

@@ -66,15 +66,16 @@ pub(super) fn validate_profile_config<'a>(
         return Vec::new();
     };
     let artifacts = ProfileImageReferences::for_profile(extension, view.profile);
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     if !extension.is_foreign() {
-        let (provider, part) = (&extension.provider, extension.part.as_ref());
+        let provider = &extension.provider;
+        let part = extension.part.as_ref();
         let core = if provider.lookup.is_by_flavor() {
             Cow::Borrowed(view.profile)
         } else {
             with_architectures(view.profile, matcher.profile())
         };
-        faults = provider.faults(&core, view.vocabulary, part);
+        problems = provider.faults(&core, view.vocabulary, part);
         if let Some(old) = view.old.filter(|_| view.settings.operation == Operation::Update) {
             let stored = ProfileExtension::new(
                 old.item,
@@ -83,14 +84,14 @@ pub(super) fn validate_profile_config<'a>(
             );
             let stored = stored.as_ref().filter(|stored| stored.provider.name == provider.name);
             let old = stored.and_then(|stored| stored.part.as_ref());
-            faults.append(&mut provider.update_faults(old, part));
+            problems.append(&mut provider.update_faults(old, part));
         }
     }
     let view = ProviderConfigView {
         item,
         provided: extension,
         undecodable: extension.undecodable(Webhook::Validator),
-        faults: &faults,
+        faults: &problems,
         core: view.profile,
         written: view.written,
         mutated,
@@ -134,19 +135,20 @@ pub(super) fn validate_child_config(
     parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
-    let (mut whole, mut parent_core) =
-        (Cow::Borrowed(&family.new.merged.profile), Cow::Borrowed(&parent.profile));
+    let mut whole = Cow::Borrowed(&family.new.merged.profile);
+    let mut parent_core = Cow::Borrowed(&parent.profile);
     let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
     if own.settings.preview.worker_capabilities {
         worker::add_to(whole.to_mut());
         worker::add_to(parent_core.to_mut());
         vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
     }
-    let (whole, vocabulary) = (&*whole, &*vocabulary);
+    let whole = &*whole;
+    let vocabulary = &*vocabulary;
     let parent_provider = parent.provided.as_ref().unwrap_or(extension);
     let artifacts =
         ProfileImageReferences::merged(parent_provider, Some(extension), whole, vocabulary);
-    let faults = if extension.is_foreign() {
+    let problems = if extension.is_foreign() {
         Vec::new()
     } else {
         extension.provider.child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
@@ -156,7 +158,7 @@ pub(super) fn validate_child_config(
         item: own.item,
         provided: extension,
         undecodable: extension.undecodable(Webhook::Validator),
-        faults: &faults,
+        faults: &problems,
         core,
         written: &own.child.spec,
         mutated: Some(spec)

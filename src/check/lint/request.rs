@@ -67,8 +67,11 @@ impl<'a> LintRequest<'a> {
         progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
     ) -> LintOutcome {
-        let (sources, settings, known) = (self.sources, self.settings, self.pairing);
-        let (files, old_files) = (self.input, self.old);
+        let sources = self.sources;
+        let settings = self.settings;
+        let known = self.pairing;
+        let files = self.input;
+        let old_files = self.old;
         // A file that is given both ways counts as input.
         let paths: HashSet<&str> = files.iter().map(|file| file.source.path()).collect();
         let context_files: Vec<_> = self
@@ -112,7 +115,8 @@ impl<'a> LintRequest<'a> {
 
     fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Finding> {
         let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
-        let (objects, scope) = (input.items.iter(), NeighborScope::Files(&files));
+        let objects = input.items.iter();
+        let scope = NeighborScope::Files(&files);
         if let Some(neighbors) = self.neighbors {
             return check_neighbors(objects, neighbors, scope);
         }

@@ -275,8 +275,9 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     };
     let key = |finding: &Finding| (finding.field.clone(), finding.error_type);
     let reported: HashSet<_> = findings.iter().map(key).collect();
-    let errors = errors_to_findings(&view).into_iter();
-    findings.extend(errors.filter(|finding| !reported.contains(&key(finding))));
+    findings.extend(
+        errors_to_findings(&view).into_iter().filter(|finding| !reported.contains(&key(finding))),
+    );
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.

@@ -30,7 +30,9 @@ pub(super) fn add_forecast_warnings<'a>(
         .plan
         .outcomes()
         .any(|outcome| outcome.moves().is_some_and(|update| update.cause.forces()));
-    let (item, shoot, now) = (view.item, &view.judged.shoot, view.settings.now);
+    let item = view.item;
+    let shoot = &view.judged.shoot;
+    let now = view.settings.now;
     if !is_rejected && !is_forced {
         return;
     }

@@ -150,8 +150,9 @@ impl FindingTracker {
         };
         let left = self.count(findings);
         let (before, others) = &self.remaining;
-        let counts = self.verdicts.of_objects.iter_mut();
-        for ((verdict, before), left) in counts.zip(before).zip(&left.0) {
+        for ((verdict, before), left) in
+            self.verdicts.of_objects.iter_mut().zip(before).zip(&left.0)
+        {
             let removed = before.saturating_sub(*left);
             count(&mut verdict.hidden, removed);
             count(&mut self.verdicts.hidden, removed);

@@ -83,7 +83,8 @@ fn describe_in_shoot(
     reference: ShootReference,
     mismatch: &Mismatch<'_>,
 ) -> FindingBuilder {
-    let (binding, path) = (mismatch.binding, reference.path());
+    let binding = mismatch.binding;
+    let path = reference.path();
     let message = format!(
         "the Shoot has provider type {}, but {} {} has type {}",
         quoted(mismatch.shoot_type),

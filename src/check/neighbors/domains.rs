@@ -85,12 +85,15 @@ fn report_overlap<'a>(
     owner: InputObject<'a>,
     out: &mut Vec<Finding>,
 ) {
-    let (neighbors, shoot) = (check.neighbors, InputObject::from(item));
-    let (domain, taken) = (shoot.get(DOMAIN).string(), owner.get(DOMAIN).string());
+    let neighbors = check.neighbors;
+    let shoot = InputObject::from(item);
+    let domain = shoot.get(DOMAIN).string();
+    let taken = owner.get(DOMAIN).string();
     let is_equal = *domain == *taken;
-    let (error_type, relation) = match is_equal {
-        true => (ErrorType::Duplicate, "is already".to_owned()),
-        false => (ErrorType::Forbidden, format!("overlaps {},", quoted(*taken))),
+    let (error_type, relation) = if is_equal {
+        (ErrorType::Duplicate, "is already".to_owned())
+    } else {
+        (ErrorType::Forbidden, format!("overlaps {},", quoted(*taken)))
     };
     let problem = format!(
         "{} {relation} the domain of Shoot {}",
@@ -176,7 +179,8 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
         {
             continue;
         }
-        let (written, previous) = (shoot.get(DOMAIN), neighbors.previous(shoot));
+        let written = shoot.get(DOMAIN);
+        let previous = neighbors.previous(shoot);
         let is_certain = match previous.filter(|previous| previous.get(DOMAIN).is_set()) {
             // A changed domain is an error of its own.
             Some(previous) if written.is_set() && !written.same_as(previous.get(DOMAIN)) => {
@@ -188,8 +192,12 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
                 let suffix = literal(written).and_then(|text| strip_generated_prefix(text, shoot));
                 let Some(suffix) = suffix else { continue };
                 let known = default_domains.get_or_insert_with(|| {
-                    let stored = neighbors.stored.of_kind(SHOOT).iter();
-                    stored.filter_map(|other| find_default_domain(check, *other)).collect()
+                    neighbors
+                        .stored
+                        .of_kind(SHOOT)
+                        .iter()
+                        .filter_map(|other| find_default_domain(check, *other))
+                        .collect()
                 });
                 if !known.contains(suffix) {
                     continue;
@@ -212,9 +220,10 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
         let report = FindingBuilder::new(providers[index].field("primary").span(), path, message)
             .also_in(owner.place(domain.span), "has the form NAME.PROJECT.DOMAIN")
             .help("remove `primary`; Gardener manages the records of a default domain itself");
-        let report = match is_certain {
-            true => report.origin(Origin::Admission),
-            false => report.origin(Origin::Documented).severity(Severity::Warning),
+        let report = if is_certain {
+            report.origin(Origin::Admission)
+        } else {
+            report.origin(Origin::Documented).severity(Severity::Warning)
         };
         let rule = &conflicting_settings::RULE;
         rule.reporter_of(item, out).report(report);

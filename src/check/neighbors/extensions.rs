@@ -19,8 +19,13 @@ use crate::check::rules::shoot::unregistered_type::RULE;
 /// Lists the registered types, if the list can be taken as complete. Only an export can be: a
 /// repository may have a few of the ControllerRegistrations, and other tools install the rest.
 fn list_all_types<'a>(neighbors: &Neighbors<'a>) -> Option<Vec<ExtensionType<'a>>> {
-    let stored = neighbors.stored.of_kind(CONTROLLER_REGISTRATION).iter();
-    let mut types: Vec<_> = stored.copied().flat_map(list_registered_types).collect();
+    let mut types: Vec<_> = neighbors
+        .stored
+        .of_kind(CONTROLLER_REGISTRATION)
+        .iter()
+        .copied()
+        .flat_map(list_registered_types)
+        .collect();
     // Every garden has these, unless the export selects some registrations.
     let has_kind = |kind: &&str| types.iter().any(|known| known.kind == *kind);
     if ![INFRASTRUCTURE, NETWORK].iter().all(has_kind) {

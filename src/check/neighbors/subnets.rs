@@ -32,7 +32,7 @@ struct NetworkKey<'a> {
 
 /// A Shoot in an existing network.
 #[derive(Clone, Copy)]
-struct Tenant<'a> {
+struct NetworkUser<'a> {
     shoot: InputObject<'a>,
     layout: &'static NetworkLayout,
     network: NetworkKey<'a>,
@@ -41,7 +41,7 @@ struct Tenant<'a> {
 /// A range that a Shoot takes in its network.
 #[derive(Clone, Copy)]
 struct ClaimedRange<'t, 'a> {
-    tenant: &'t Tenant<'a>,
+    user: &'t NetworkUser<'a>,
     cidr: Cidr,
     /// `None` for the node range.
     subnet: Option<SubnetField<'a>>,
@@ -61,7 +61,7 @@ fn read_identifier(field: Cursor<'_>) -> Option<&str> {
     literal(field).filter(|text| text.bytes().all(is_plain))
 }
 
-impl<'a> Tenant<'a> {
+impl<'a> NetworkUser<'a> {
     fn read(shoot: InputObject<'a>) -> Option<Self> {
         let spec = shoot.cursor().field("spec");
         let provider = spec.field("provider");
@@ -95,7 +95,7 @@ impl<'a> Tenant<'a> {
         let nodes = (!subnets.is_empty()).then_some(None);
         let claim = |subnet: Option<SubnetField<'a>>| {
             let field = subnet.map_or_else(|| self.shoot.get(NODES), |subnet| subnet.value);
-            Some(ClaimedRange { tenant: self, cidr: Cidr::parse(field.string().value)?, subnet })
+            Some(ClaimedRange { user: self, cidr: Cidr::parse(field.string().value)?, subnet })
         };
         let fields = subnets.into_iter().map(Some).chain(nodes);
         fields.filter_map(claim).collect()
@@ -104,7 +104,7 @@ impl<'a> Tenant<'a> {
 
 impl<'a> ClaimedRange<'_, 'a> {
     fn field(self) -> Cursor<'a> {
-        let nodes = || self.tenant.shoot.get(NODES);
+        let nodes = || self.user.shoot.get(NODES);
         self.subnet.map_or_else(nodes, |subnet| subnet.value)
     }
 
@@ -125,15 +125,15 @@ impl<'a> ClaimedRange<'_, 'a> {
             range.cidr == self.cidr && range.subnet.is_some() == self.subnet.is_some()
         };
         // The binding of a Shoot can change, but its network cannot.
-        form.and_then(Tenant::read).is_some_and(|form| {
-            form.network.name == self.tenant.network.name && form.list_ranges().iter().any(is_same)
+        form.and_then(NetworkUser::read).is_some_and(|form| {
+            form.network.name == self.user.network.name && form.list_ranges().iter().any(is_same)
         })
     }
 
     fn seniority(self, neighbors: &Neighbors<'a>) -> Seniority {
-        if self.is_in(neighbors.in_store(self.tenant.shoot)) {
+        if self.is_in(neighbors.in_store(self.user.shoot)) {
             Seniority::Stored
-        } else if self.is_in(neighbors.in_base(self.tenant.shoot)) {
+        } else if self.is_in(neighbors.in_base(self.user.shoot)) {
             Seniority::InBase
         } else {
             Seniority::New
@@ -146,13 +146,13 @@ pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<
     if check.shoots.is_empty() || matches!(check.scope, NeighborScope::Change) {
         return;
     }
-    let tenants = check.neighbors.shoots().filter_map(Tenant::read);
-    let mut networks = group_by_key(tenants.map(|tenant| (tenant.network, tenant)));
+    let users = check.neighbors.shoots().filter_map(NetworkUser::read);
+    let mut networks = group_by_key(users.map(|user| (user.network, user)));
     let mut overlaps = HashMap::new();
-    for (_, tenants) in networks.iter_mut().filter(|(_, tenants)| tenants.len() > 1) {
-        tenants.stable_sort_by_key(|tenant| order_in_input(tenant.shoot));
-        for (newer, older) in find_overlaps(check, tenants) {
-            let id = newer.tenant.shoot.id();
+    for (_, users) in networks.iter_mut().filter(|(_, users)| users.len() > 1) {
+        users.stable_sort_by_key(|user| order_in_input(user.shoot));
+        for (newer, older) in find_overlaps(check, users) {
+            let id = newer.user.shoot.id();
             overlaps.entry(id).or_insert_with(|| describe_overlap(newer, older));
         }
     }
@@ -174,10 +174,10 @@ fn order_in_input(shoot: InputObject<'_>) -> impl Ord {
 /// Returns pairs of a newer and an older range, subnets first.
 fn find_overlaps<'t, 'a>(
     check: NeighborCheck<'_, 'a>,
-    tenants: &'t [Tenant<'a>],
+    users: &'t [NetworkUser<'a>],
 ) -> Vec<(ClaimedRange<'t, 'a>, ClaimedRange<'t, 'a>)> {
     let neighbors = check.neighbors;
-    let mut ranges: Vec<_> = tenants.iter().flat_map(Tenant::list_ranges).collect();
+    let mut ranges: Vec<_> = users.iter().flat_map(NetworkUser::list_ranges).collect();
     ranges.stable_sort_by_key(|range| (range.subnet.is_none(), range.cidr.outermost_first()));
     let mut overlaps = Vec::new();
     let mut rest = &ranges[..];
@@ -189,17 +189,17 @@ fn find_overlaps<'t, 'a>(
         let (nested, after) = others.split_at(others.iter().take_while(is_nested).count());
         rest = after;
         for inner in nested {
-            if !are_rivals(check, outer.tenant, inner.tenant) {
+            if !share_network(check, outer.user, inner.user) {
                 continue;
             }
             let rank = |range: &ClaimedRange<'t, 'a>| {
-                let shoot = range.tenant.shoot;
+                let shoot = range.user.shoot;
                 let is_editable = check.is_editable(shoot);
                 (range.seniority(neighbors), is_editable, order_in_input(shoot))
             };
             // An overlap that the base has too does not belong to the change.
             let existed = |range: &ClaimedRange<'t, 'a>| {
-                let shoot = range.tenant.shoot;
+                let shoot = range.user.shoot;
                 range.is_in(neighbors.in_base(shoot)) || range.is_in(neighbors.in_store(shoot))
             };
             if neighbors.base.is_some() && existed(outer) && existed(inner) {
@@ -216,8 +216,13 @@ fn find_overlaps<'t, 'a>(
 }
 
 /// Whether two Shoots certainly are different ones, in the same network.
-fn are_rivals(check: NeighborCheck<'_, '_>, one: &Tenant<'_>, other: &Tenant<'_>) -> bool {
-    let (left, right) = (one.shoot, other.shoot);
+fn share_network(
+    check: NeighborCheck<'_, '_>,
+    one: &NetworkUser<'_>,
+    other: &NetworkUser<'_>,
+) -> bool {
+    let left = one.shoot;
+    let right = other.shoot;
     let is_same_shoot = left.name == right.name
         && (left.namespace == right.namespace
             || left.namespace.is_empty()
@@ -240,14 +245,14 @@ fn describe_overlap(newer: ClaimedRange<'_, '_>, older: ClaimedRange<'_, '_>) ->
     let message = format!(
         "the {noun} {} of Shoot {} overlaps {} of Shoot {} in {} {}, so {consequence}",
         newer.cidr,
-        quoted(&newer.tenant.shoot.qualified()),
+        quoted(&newer.user.shoot.qualified()),
         older.cidr,
-        quoted(&older.tenant.shoot.qualified()),
-        newer.tenant.layout.noun,
-        quoted(newer.tenant.network.name),
+        quoted(&older.user.shoot.qualified()),
+        newer.user.layout.noun,
+        quoted(newer.user.network.name),
     );
     FindingBuilder::new(newer.field().span(), newer.path(), message)
         .value(newer.cidr)
-        .also_in(older.tenant.shoot.place(older.field().span()), "used here")
+        .also_in(older.user.shoot.place(older.field().span()), "used here")
         .help("Shoots in one network need disjoint subnets and disjoint `networking.nodes`")
 }

@@ -13,7 +13,8 @@ pub(in crate::check::rules) const fn checked_name(
 }
 
 const fn path_ends_with(module: &[u8], name: &[u8]) -> bool {
-    let (mut end, mut remaining) = (module.len(), name.len());
+    let mut end = module.len();
+    let mut remaining = name.len();
     while remaining > 0 {
         remaining -= 1;
         if name[remaining] == b'/' {

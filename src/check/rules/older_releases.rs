@@ -19,7 +19,8 @@ use crate::gardener::release_fields::find_fields;
 
 /// Checks a NamespacedCloudProfile without its parent.
 pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Finding>) {
-    let (behavior, limit) = (Behavior::LowerableNamespacedLimit, view.child.spec.max_nodes_total);
+    let behavior = Behavior::LowerableNamespacedLimit;
+    let limit = view.child.spec.max_nodes_total;
     let stored = view.old.and_then(|old| *old.child.spec.max_nodes_total);
     if let Some((from, to)) = stored.zip(*limit)
         && to < from
@@ -41,7 +42,9 @@ pub(crate) fn check_against_parent(
     family: &MergeResults<'_>,
     findings: &mut Vec<Finding>,
 ) -> bool {
-    let (release, parent, spec) = (view.item.release(), &family.parent.profile, &view.child.spec);
+    let release = view.item.release();
+    let parent = &family.parent.profile;
+    let spec = &view.child.spec;
     if let Some(verb) = Verb::for_limits(release, spec, view.old_profile.as_ref(), Some(parent)) {
         let message = format!(
             "a limit above the parent's requires the verb `{}` before Gardener {}",
@@ -92,8 +95,9 @@ fn check_machine_type_overrides(
 }
 
 fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str), TimestampField> {
-    let images = profile.machine_images.iter();
-    images
+    profile
+        .machine_images
+        .iter()
         .flat_map(|image| {
             image.versions.iter().map(|version| {
                 ((*image.name, *version.version()), *version.expirable.expiration_date)
@@ -108,11 +112,12 @@ fn check_override_dates(
     findings: &mut Vec<Finding>,
 ) {
     let Some(old) = &view.old_profile else { return };
-    let (inherited, stored) = (expiration_dates(parent), expiration_dates(old));
+    let inherited = expiration_dates(parent);
+    let stored = expiration_dates(old);
     for (image_index, image) in view.prepared.profile.machine_images.iter().enumerate() {
         for (index, version) in image.versions.iter().enumerate() {
-            let (key, date) =
-                ((*image.name, *version.version()), version.expirable.expiration_date);
+            let key = (*image.name, *version.version());
+            let date = version.expirable.expiration_date;
             if inherited.contains_key(&key) && stored.get(&key).is_some_and(|old| *old != *date) {
                 let path = FieldPath::from("spec.machineImages")
                     .index(image_index)
@@ -207,7 +212,8 @@ fn check_legacy_field(
     minor: u64,
     findings: &mut Vec<Finding>,
 ) {
-    let (shoot, tree) = (&view.judged.shoot, &view.item.document.tree);
+    let shoot = &view.judged.shoot;
+    let tree = &view.item.document.tree;
     for field in find_fields(view.item.cursor(), pattern) {
         let version = pool_index(&field.path)
             .and_then(|index| shoot.workers.get(index)?.kubernetes_version())

@@ -150,16 +150,16 @@ mod tests {
         assert!(
             !lacks_colon(" ignores it") && !lacks_colon(": ignore[a]") && !lacks_colon("ignore")
         );
-        let fault = |text: &str| parse_directive(text, 0).unwrap().fault.unwrap();
-        assert_eq!(fault("ignore"), DirectiveError::NoBracket);
-        assert_eq!(fault("ignore: a/b"), DirectiveError::NoBracket);
-        assert_eq!(fault("ignore[a"), DirectiveError::Open);
-        assert_eq!(fault("ignore[ , ] x"), DirectiveError::NoRules);
-        assert_eq!(fault("ignroe[a]"), DirectiveError::Word("ignroe".to_owned(), "ignore"));
+        let problem = |text: &str| parse_directive(text, 0).unwrap().fault.unwrap();
+        assert_eq!(problem("ignore"), DirectiveError::NoBracket);
+        assert_eq!(problem("ignore: a/b"), DirectiveError::NoBracket);
+        assert_eq!(problem("ignore[a"), DirectiveError::Open);
+        assert_eq!(problem("ignore[ , ] x"), DirectiveError::NoRules);
+        assert_eq!(problem("ignroe[a]"), DirectiveError::Word("ignroe".to_owned(), "ignore"));
         assert_eq!(
-            fault("ignore_file[a]"),
+            problem("ignore_file[a]"),
             DirectiveError::Word("ignore_file".to_owned(), "ignore-file")
         );
-        assert_eq!(fault("disable[a]"), DirectiveError::Word("disable".to_owned(), "ignore"));
+        assert_eq!(problem("disable[a]"), DirectiveError::Word("disable".to_owned(), "ignore"));
     }
 }

@@ -74,7 +74,8 @@ impl SuppressionIndex {
     }
 
     fn add(&mut self, suppression: Suppression) {
-        let (index, file) = (self.all.len(), suppression.place.file);
+        let index = self.all.len();
+        let file = suppression.place.file;
         match &suppression.reach {
             _ if suppression.fault.is_some() => {}
             SuppressionScope::Line(line) => {
@@ -166,13 +167,14 @@ fn parse_comment(
     Some(Suppression {
         place: Place { file: file.file, span: comment.span },
         document,
-        reach: match directive.whole_file {
-            true => SuppressionScope::File,
-            false => SuppressionScope::Line(if comment.alone {
+        reach: if directive.whole_file {
+            SuppressionScope::File
+        } else {
+            SuppressionScope::Line(if comment.alone {
                 next_code_lines.get(line).copied().unwrap_or(line)
             } else {
                 line
-            }),
+            })
         },
         selectors: directive.selectors,
         reason: directive.reason,

@@ -232,7 +232,8 @@ impl EditCommand {
             });
         }
         runner::run_all(request, io, |landscapes, io| {
-            let (mut plans, mut worst) = (Vec::new(), Exit::Success);
+            let mut plans = Vec::new();
+            let mut worst = Exit::Success;
             for loaded in landscapes {
                 let mut edits = PendingEdits::new(&loaded.sources);
                 let exit = plan(loaded, &mut edits, io).inspect_err(|_| {
@@ -450,7 +451,8 @@ pub(super) fn print_diff(
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
-    let (name, old) = (source.name(), source.text());
+    let name = source.name();
+    let old = source.text();
     // `patch` ends a file name at the first space unless a tab terminates it.
     let end = if name.contains(' ') { "\t" } else { "" };
     let name = format!("{}{end}", escape_line(name));

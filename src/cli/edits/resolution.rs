@@ -195,7 +195,8 @@ impl FileEdits {
         file: FileId,
         unedited: &[UneditedLandscape<'_>],
     ) -> Result<(), SourceEditError> {
-        let (sources, intended) = (renderer.sources, edits.sources.get(file));
+        let sources = renderer.sources;
+        let intended = edits.sources.get(file);
         let manifest = intended.name().to_owned();
         // The text around such a manifest may be secret.
         if matches!(intended.embedding, Some(Embedding::Text)) {
@@ -205,7 +206,8 @@ impl FileEdits {
             let landscape = renderer.render(loaded.landscape(), texts)?;
             Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
         };
-        let (before, inputs) = (self.texts.clone(), input_files(intended, sources));
+        let before = self.texts.clone();
+        let inputs = input_files(intended, sources);
         let transfer = Transfer { sources, inputs: &inputs, intended: intended.text() };
         let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
         let mut own_inputs = inputs.clone();
@@ -241,9 +243,12 @@ impl FileEdits {
         };
         // If an earlier edit already produced this one, the two share their source.
         let mut changed: Vec<FileId> = self.texts.keys().copied().collect();
-        changed.retain(|file| match before == self.texts {
-            true => inputs.contains(file),
-            false => before.get(file) != self.texts.get(file),
+        changed.retain(|file| {
+            if before == self.texts {
+                inputs.contains(file)
+            } else {
+                before.get(file) != self.texts.get(file)
+            }
         });
         for source in changed {
             self.describe(source, &edits.descriptions[&file]);
@@ -280,7 +285,8 @@ impl FileEdits {
         let paths: BTreeSet<&String> =
             before.manifests.keys().chain(after.manifests.keys()).collect();
         for path in paths {
-            let (old, new) = (before.text(path), after.text(path));
+            let old = before.text(path);
+            let new = after.text(path);
             let expected = intended.get(path.as_str()).copied();
             let Some(field) = first_difference(new, expected.unwrap_or(old)) else {
                 continue;
@@ -353,7 +359,8 @@ impl Renderer<'_, '_> {
 
 fn adds_sections((loaded, edits): &LandscapeEdits<'_>) -> bool {
     edits.files(true).any(|file| {
-        let (old, new) = (loaded.sources.get(file), edits.sources.get(file));
+        let old = loaded.sources.get(file);
+        let new = edits.sources.get(file);
         add_new_sections(old.text(), new.text()).is_some()
     })
 }
@@ -366,7 +373,8 @@ fn add_new_sections(current: &str, intended: &str) -> Option<String> {
         _ => None,
     };
     let is_empty = |value: &Value| value.is_null() || value.as_array().is_some_and(Vec::is_empty);
-    let (mut object, intended) = (parse(current)?, parse(intended)?);
+    let mut object = parse(current)?;
+    let intended = parse(intended)?;
     let spec = object.get_mut("spec")?.as_object_mut()?;
     let mut is_changed = false;
     for (name, value) in intended.get("spec")?.as_object()? {
@@ -387,7 +395,8 @@ fn find_unplanned_field(
     let mut planned = Vec::new();
     for (loaded, edits) in plans {
         for file in edits.descriptions.keys() {
-            let (old, new) = (loaded.sources.get(*file), edits.sources.get(*file));
+            let old = loaded.sources.get(*file);
+            let new = edits.sources.get(*file);
             planned.extend(changed_paths(old.text(), new.text()));
         }
     }

@@ -73,7 +73,8 @@ impl EditCommand {
         let mut edited = EditedFiles::new(&loaded.sources, texts);
         let mut inputs = loaded.current_files();
         inputs.extend(edited.copies.values());
-        let (config, flags) = (loaded.reader.config(), SettingsArgs::default());
+        let config = loaded.reader.config();
+        let flags = SettingsArgs::default();
         settings::mark_create_only(config, &inputs, &mut edited.sources);
         let settings = Settings {
             choice: settings::build_rule_selection(
@@ -114,8 +115,9 @@ impl EditCommand {
             document.wrapped(0, hint.as_str());
         }
         // The entries are not wrapped or escaped, so that they can be pasted.
-        let lines = review.accept_entries.iter();
-        let entries = escape_runner_commands(lines.flat_map(|line| [line, "\n"]).collect());
+        let entries = escape_runner_commands(
+            review.accept_entries.iter().flat_map(|line| [line, "\n"]).collect(),
+        );
         let text = match self.format {
             ReportFormat::Markdown if entries.is_empty() => document.markdown(),
             ReportFormat::Markdown => format!("{}\n```yaml\n{entries}```", document.markdown()),

@@ -225,7 +225,8 @@ pub(super) fn print_fix_diffs(
 ) -> io::Result<bool> {
     let mut has_changes = false;
     for file in result.fixed.keys() {
-        let (old, new) = (before.get(*file), result.sources.get(*file));
+        let old = before.get(*file);
+        let new = result.sources.get(*file);
         has_changes |= print_diff(old, new.text(), color, io)?;
     }
     Ok(has_changes)

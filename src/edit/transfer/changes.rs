@@ -145,7 +145,8 @@ impl<'t> Comparison<'t, '_> {
 
     /// Records the changes within a node. Returns `false` if it has to be replaced as a whole.
     fn compare(&mut self, step: Step<'t>, old: NodeId, new: NodeId) -> bool {
-        let (current, intended) = (self.current, self.intended.tree);
+        let current = self.current;
+        let intended = self.intended.tree;
         let change_count = self.changes.len();
         self.ancestors.push((step, old));
         let is_comparable = match (current.value(old), intended.value(new)) {
@@ -168,7 +169,8 @@ impl<'t> Comparison<'t, '_> {
     }
 
     fn compare_maps(&mut self, old: NodeId, new: NodeId) {
-        let (current, intended) = (self.current, self.intended.tree);
+        let current = self.current;
+        let intended = self.intended.tree;
         // A template renders a missing value as null, which the API server treats as unset.
         let mut removed: Vec<_> = current
             .entries(old)
@@ -199,9 +201,12 @@ impl<'t> Comparison<'t, '_> {
     }
 
     fn compare_lists(&mut self, old: NodeId, new: NodeId, is_unordered: bool) -> bool {
-        let (current, intended) = (self.current, self.intended.tree);
-        let (old_items, new_items) = (current.items(old), intended.items(new));
-        let (old_names, new_names) = (identify_items(current, old), identify_items(intended, new));
+        let current = self.current;
+        let intended = self.intended.tree;
+        let old_items = current.items(old);
+        let new_items = intended.items(new);
+        let old_names = identify_items(current, old);
+        let new_names = identify_items(intended, new);
         if (old_names.len(), new_names.len()) != (old_items.len(), new_items.len()) {
             let mut pairs = old_items.iter().zip(new_items).enumerate();
             return old_items.len() == new_items.len()

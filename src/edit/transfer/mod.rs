@@ -81,7 +81,8 @@ impl Transfer<'_> {
         let original = rendered.clone();
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
-        let (mut rounds, mut limit) = (0..MAX_ROUNDS, usize::MAX);
+        let mut rounds = 0..MAX_ROUNDS;
+        let mut limit = usize::MAX;
         while let Some(path) = first_difference(&rendered, self.intended) {
             let attempt = match rounds.next() {
                 Some(_) => self.attempt(texts, &rendered, &failures, limit),
@@ -100,7 +101,9 @@ impl Transfer<'_> {
             // An edit without an effect must not stay in the file, so the others are repeated.
             match result {
                 Some(result) if failed.is_empty() => {
-                    (*texts, rendered, limit) = (trial, result, usize::MAX);
+                    *texts = trial;
+                    rendered = result;
+                    limit = usize::MAX;
                 }
                 _ => failed.into_iter().for_each(|path| *failures.entry(path).or_default() += 1),
             }
@@ -134,13 +137,15 @@ impl Transfer<'_> {
         failures: &HashMap<String, usize>,
         limit: usize,
     ) -> Result<(FileTexts, HashSet<String>), UnresolvedChange> {
-        let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
+        let current = yaml::read(rendered);
+        let intended = yaml::read(self.intended);
         let changes = find_changes(&current, (self.intended, &intended));
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
         let mut index = OriginIndex::new(&documents);
         let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
-        let (mut paths, mut targets) = (HashSet::new(), HashSet::new());
+        let mut paths = HashSet::new();
+        let mut targets = HashSet::new();
         // Edits at the end of a collection and at the end of its last member would get mixed up.
         // Deletions come last, because their text may move to another item.
         let section = || changes.iter().filter(|change| change.section == changes[0].section);
@@ -177,7 +182,8 @@ impl Transfer<'_> {
 
     /// Finds where to make a change by hand. If `path` is part of a new item, that is its list.
     fn locate(&self, path: String, original: &str) -> UnresolvedChange {
-        let (current, intended) = (yaml::read(original), yaml::read(self.intended));
+        let current = yaml::read(original);
+        let intended = yaml::read(self.intended);
         let changes = find_changes(&current, (self.intended, &intended));
         let unedited = FileTexts::new();
         let masked = self.mask(&unedited);
@@ -231,8 +237,12 @@ pub(crate) fn input_files(rendered: &Source, sources: &Sources) -> Vec<FileId> {
     for (file, source) in sources.iter().filter(|(_, source)| source.rendered_from().is_none()) {
         on_disk.entry(source.path()).or_insert(file);
     }
-    let inputs = rendered.rendered_from().unwrap_or_default().iter();
-    let paths = inputs.map(|file| sources.get(*file).path()).chain([rendered.path()]);
+    let paths = rendered
+        .rendered_from()
+        .unwrap_or_default()
+        .iter()
+        .map(|file| sources.get(*file).path())
+        .chain([rendered.path()]);
     paths.filter_map(|path| on_disk.remove(path)).collect()
 }
 
@@ -246,7 +256,8 @@ pub(crate) fn changed_paths(current: &str, intended: &str) -> Vec<String> {
     if current == intended {
         return Vec::new();
     }
-    let (old, new) = (yaml::read(current), yaml::read(intended));
+    let old = yaml::read(current);
+    let new = yaml::read(intended);
     let changes = find_changes(&old, (intended, &new));
     changes.into_iter().map(|change| change.path).collect()
 }

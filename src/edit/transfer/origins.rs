@@ -101,7 +101,8 @@ pub(super) fn compute_similarity(
             })
             .collect(),
         NodeValue::Sequence => {
-            let (items, named) = (tree.items(node), index_members(other_tree, other));
+            let items = tree.items(node);
+            let named = index_members(other_tree, other);
             let mut counterparts: Vec<_> =
                 (0..items.len()).map(|index| other_tree.items(other).get(index).copied()).collect();
             for (name, index) in identify_items(tree, node) {
@@ -111,7 +112,8 @@ pub(super) fn compute_similarity(
         }
         _ => return f64::from(u8::from(tree.key(node) == other_tree.key(other))),
     };
-    let (mut sum, mut count) = (0.0, 0.0_f64);
+    let mut sum = 0.0;
+    let mut count = 0.0_f64;
     for (child, counterpart) in pairs {
         // A counterpart with different content is better than none.
         sum += counterpart.map_or(0.0, |counterpart| {
@@ -137,7 +139,8 @@ pub(super) struct OriginIndex<'t> {
 
 impl<'t> OriginIndex<'t> {
     pub(crate) fn new(documents: &'t [SourceDocument<'t>]) -> Self {
-        let (mut containers, mut items) = (Occurrences::new(), Occurrences::new());
+        let mut containers = Occurrences::new();
+        let mut items = Occurrences::new();
         for (number, document) in documents.iter().enumerate() {
             let tree = document.tree();
             let collections = tree.ids().filter(|node| is_collection(tree, *node));
@@ -255,8 +258,7 @@ pub(super) fn collect_labels<'t>(
 }
 
 pub(super) fn label_score(tree: &Tree<'_>, node: NodeId, labels: &[&str]) -> f64 {
-    let steps = tree.way_to(tree.span(node).start).into_iter();
-    let names = steps.filter_map(|step| match step {
+    let names = tree.way_to(tree.span(node).start).into_iter().filter_map(|step| match step {
         TreeStep::Key(key) => Some(key),
         TreeStep::Item(_, item) => identity_node(tree, item),
     });

@@ -57,7 +57,8 @@ fn set_entry(
     (intended, intended_map): (SourceLayout<'_>, NodeId),
     key: &str,
 ) -> Option<Edit> {
-    let (tree, new_tree) = (layout.tree, intended.tree);
+    let tree = layout.tree;
+    let new_tree = intended.tree;
     let value = new_tree.get(intended_map, key)?.value;
     if let (Some((_, old)), NodeValue::String(text)) =
         (layout.own_entry(map, key), new_tree.value(value))
@@ -182,7 +183,8 @@ impl FragmentBuilder<'_> {
 
     /// Whether the intended map has a source entry.
     fn is_part_of(&self, (key, value): (NodeId, NodeId), map: NodeId) -> bool {
-        let (source, intended) = (self.source.tree, self.intended.tree);
+        let source = self.source.tree;
+        let intended = self.intended.tree;
         intended
             .get(map, source.key(key))
             .is_some_and(|entry| intended.to_json(entry.value) == source.to_json(value))
@@ -196,8 +198,10 @@ fn insert_item(
     change: &Change<'_>,
     (list, index): (NodeId, usize),
 ) -> Option<Edit> {
-    let (tree, intended) = (layout.tree, change.intended.tree);
-    let (new_names, new_item) = (identify_items(intended, list), intended.items(list)[index]);
+    let tree = layout.tree;
+    let intended = change.intended.tree;
+    let new_names = identify_items(intended, list);
+    let new_item = intended.items(list)[index];
     let (name, _) = new_names[index].0;
     let source = index_members(tree, origin);
     let rendered = index_members(change.current, change.ancestors.last()?.1);
@@ -220,9 +224,10 @@ fn insert_item(
     if tree.value(origin) == NodeValue::Mapping {
         let pairs = layout.pairs(origin);
         let raw_key = tree.raw(pairs.get(template_index)?.0, layout.text);
-        let value = match layout.is_flow(template) && tree.anchor(template).is_none() {
-            true => Fragment::Node(template),
-            false => layout.expand(template, &tree.to_json(template)),
+        let value = if layout.is_flow(template) && tree.anchor(template).is_none() {
+            Fragment::Node(template)
+        } else {
+            layout.expand(template, &tree.to_json(template))
         };
         let entry = [FragmentEntry::Raw(quote_like(raw_key, layout.json, name), value)];
         return Some(match position.checked_sub(1) {

@@ -49,13 +49,14 @@ impl<'t> ReplacedValue<'t> {
         let Operation::Set { map, key } = change.operation else {
             return None;
         };
-        let (current, intended) = (change.current, change.intended.tree);
+        let current = change.current;
+        let intended = change.intended.tree;
         let entry = current.get(change.ancestors.last()?.1, key)?;
-        let steps = current.way_to(current.span(entry.key).start).into_iter();
-        let segments = steps.map(|step| match step {
-            TreeStep::Key(key) => ["/", current.key(key)].concat(),
-            TreeStep::Item(index, _) => format!("/{index}"),
-        });
+        let segments =
+            current.way_to(current.span(entry.key).start).into_iter().map(|step| match step {
+                TreeStep::Key(key) => ["/", current.key(key)].concat(),
+                TreeStep::Item(index, _) => format!("/{index}"),
+            });
         Some(Self {
             old: read_string(current, entry.value)?,
             new: read_string(intended, intended.get(map, key)?.value)?,
@@ -73,9 +74,11 @@ fn read_string<'t>(tree: &'t Tree<'_>, node: NodeId) -> Option<&'t str> {
 
 /// Returns the fields in which two manifests have different strings.
 pub(crate) fn replaced_paths(current: &str, intended: &str) -> Vec<String> {
-    let (old, new) = (yaml::read(current), yaml::read(intended));
-    let changes = find_changes(&old, (intended, &new)).into_iter();
-    let replacements = changes.filter(|change| ReplacedValue::from_change(change).is_some());
+    let old = yaml::read(current);
+    let new = yaml::read(intended);
+    let replacements = find_changes(&old, (intended, &new))
+        .into_iter()
+        .filter(|change| ReplacedValue::from_change(change).is_some());
     replacements.map(|change| change.path).collect()
 }
 
@@ -109,7 +112,8 @@ impl Transfer<'_> {
         rendered: &str,
         path: &str,
     ) -> Vec<ValueOrigin> {
-        let (current, intended) = (yaml::read(rendered), yaml::read(self.intended));
+        let current = yaml::read(rendered);
+        let intended = yaml::read(self.intended);
         let changes = find_changes(&current, (self.intended, &intended));
         let change = changes.iter().find(|change| change.path == path);
         let Some((change, value)) = change.zip(change.and_then(ReplacedValue::from_change)) else {
@@ -163,20 +167,21 @@ fn override_entry(
     node: NodeId,
     value: &str,
 ) -> Option<Edit> {
-    let (layout, tree) = (document.layout(), document.tree());
+    let layout = document.layout();
+    let tree = document.tree();
     let mut map = tree.root()?;
     if string_field(tree, map, "kind") != string_field(shared, shared.root()?, "kind") {
         return None;
     }
-    let steps = shared.way_to(shared.span(node).start).into_iter();
-    let keys = steps.map(|step| match step {
+    let keys = shared.way_to(shared.span(node).start).into_iter().map(|step| match step {
         TreeStep::Key(key) => Some(shared.key(key)),
         TreeStep::Item(..) => None,
     });
     let keys: Vec<&str> = keys.collect::<Option<_>>()?;
     let mut missing = keys.as_slice();
     while let Some((_, child)) = layout.own_entry(map, missing.first()?) {
-        (map, missing) = (child, &missing[1..]);
+        map = child;
+        missing = &missing[1..];
     }
     let nest =
         |value, key: &&str| Fragment::Map(vec![FragmentEntry::Named((*key).to_owned(), value)]);
@@ -187,13 +192,15 @@ fn override_entry(
 
 /// Adds an operation to a JSON patch.
 fn append_operation(document: &SourceDocument<'_>, value: &ReplacedValue<'_>) -> Option<Edit> {
-    let (layout, tree) = (document.layout(), document.tree());
+    let layout = document.layout();
+    let tree = document.tree();
     let root = tree.root().filter(|root| !layout.is_flow(*root))?;
     let last = *tree.items(root).last()?;
     tree.get(last, "op")?;
     let start = layout.start(last);
     let dash = layout.slice(layout.line_start(start), start);
-    let (pointer, text) = (&value.pointer, quote_like("", false, value.new));
+    let pointer = &value.pointer;
+    let text = quote_like("", false, value.new);
     let operation = if layout.is_flow(last) {
         format!("\n{dash}{{op: replace, path: {pointer}, value: {text}}}")
     } else {

@@ -128,7 +128,8 @@ impl EditFinder {
             }
         }
         for name in list_keys(map.base) {
-            let (value, path) = (map.field(name), path.field(name));
+            let value = map.field(name);
+            let path = path.field(name);
             if !value.base.is_set() || value.base.same_as(value.stored) || value.was_deployed() {
                 continue;
             }
@@ -158,7 +159,8 @@ impl EditFinder {
 
     /// Maintenance raises the versions of a Shoot, and nothing lowers them.
     fn compare_versions(&mut self, owner: ObjectForms<'_>, path: &Path<'_>) {
-        let (name, version) = (owner.field("name"), owner.field("version"));
+        let name = owner.field("name");
+        let version = owner.field("version");
         let parse = |value| {
             let text = *Cursor::string(value);
             Version::parse(text).filter(|_| text.split('.').count() >= 3)
@@ -183,7 +185,8 @@ impl EditFinder {
         path: &Path<'_>,
     ) {
         let absent = list.stored.field("");
-        let (stored, base) = (entries_by_key(list.stored, key), entries_by_key(list.base, key));
+        let stored = entries_by_key(list.stored, key);
+        let base = entries_by_key(list.base, key);
         let recorded = list.recorded.map(|list| entries_by_key(list, key));
         let changed = list.changed.map(|list| entries_by_key(list, key));
         let forms = |name: &str| ObjectForms {
@@ -193,7 +196,8 @@ impl EditFinder {
             changed: changed.as_ref().map(|entries| find_entry(entries, name).unwrap_or(absent)),
         };
         for (index, name, _) in keyed_entries(list.stored, key) {
-            let (entry, path) = (forms(*name), path.index(index));
+            let entry = forms(*name);
+            let path = path.index(index);
             let owners = owners.entry(key, *name);
             if entry.base.is_set() {
                 self.compare_fields(entry, &owners, &path, true);
@@ -234,7 +238,8 @@ impl EditFinder {
 
     fn replace(&mut self, value: ObjectForms<'_>, path: &Path<'_>) {
         self.edits.is_reverted |= value.is_restored();
-        let (stored, base) = (to_json(value.stored), to_json(value.base));
+        let stored = to_json(value.stored);
+        let base = to_json(value.base);
         self.edits.overlay.replace(path.into(), &stored, base);
     }
 }

@@ -34,8 +34,7 @@ fn is_applier(entry: Cursor<'_>) -> bool {
 
 /// Returns the field manager under which a deployer last applied the object.
 pub(crate) fn find_applier(stored: Cursor<'_>) -> Option<&str> {
-    let appliers = list_managers(stored).into_iter();
-    let appliers = appliers.filter(|entry| is_applier(*entry));
+    let appliers = list_managers(stored).into_iter().filter(|entry| is_applier(*entry));
     let latest = appliers.max_by_key(|entry| entry.field("time").string().value)?;
     latest.field("manager").optional_string().value
 }
@@ -87,7 +86,8 @@ impl<'t> FieldConflict<'t> {
 
     /// Follows a step of `fieldsV1`: `f:NAME` for a field, or `k:JSON` for a list entry.
     fn descend(&self, step: &str) -> Option<Self> {
-        let (path, manager) = (self.path.clone(), self.manager);
+        let path = self.path.clone();
+        let manager = self.manager;
         if let Some(name) = step.strip_prefix("f:") {
             return Some(Self {
                 path: path.field(name),
@@ -104,13 +104,15 @@ impl<'t> FieldConflict<'t> {
                 key.iter().all(|(name, value)| *value == *entry.field(name).string())
             })
         };
-        let ((index, wanted), (_, stored)) = (find(self.wanted)?, find(self.stored)?);
+        let (index, wanted) = find(self.wanted)?;
+        let (_, stored) = find(self.stored)?;
         Some(Self { path: path.index(index), manager, wanted, stored })
     }
 
     /// Owning a map says nothing about its fields, unless the API server treats it as one value.
     fn differs(&self) -> bool {
-        let (wanted, stored) = (self.wanted, self.stored);
+        let wanted = self.wanted;
+        let stored = self.stored;
         let is_same_amount = wanted.duration().is_some()
             && *wanted.duration() == *stored.duration()
             || wanted.quantity().is_some() && *wanted.quantity() == *stored.quantity();

@@ -44,8 +44,11 @@ pub(crate) fn add_profile_defaults(
             record(&entry, "architectures", empty, &|| strings_to_json(&stored.architectures));
             let empty = [sent, stored].map(|version| version.capability_flavors.is_empty());
             record(&entry, "capabilityFlavors", empty, &|| {
-                let flavors = stored.capability_flavors.iter();
-                flavors.map(|flavor| capabilities_to_json(&flavor.capabilities)).collect()
+                stored
+                    .capability_flavors
+                    .iter()
+                    .map(|flavor| capabilities_to_json(&flavor.capabilities))
+                    .collect()
             });
         }
     }

@@ -52,9 +52,10 @@ pub(crate) fn retained_fields<'t>(
         // Client-side apply goes by its annotation, and removes nothing when it adopts an object.
         let annotations = stored.field("metadata").field("annotations");
         let is_recorded = last_applied.is_none() || annotations.field(LAST_APPLIED).is_set();
-        let owners = match is_client && is_recorded {
-            true => FieldOwners::default(),
-            false => FieldOwners::for_spec(stored),
+        let owners = if is_client && is_recorded {
+            FieldOwners::default()
+        } else {
+            FieldOwners::for_spec(stored)
         };
         let last_applied = last_applied.map(|object| object.field("spec"));
         merge.merge_fields(
@@ -142,7 +143,8 @@ impl ThreeWayMerge {
         let wanted: HashMap<_, _> = fields(manifest).into_iter().collect();
         let previous: HashMap<_, _> = last_applied.map(fields).into_iter().flatten().collect();
         for (name, stored) in fields(stored) {
-            let (path, previous) = (path.field(name), previous.get(name).copied());
+            let path = path.field(name);
+            let previous = previous.get(name).copied();
             let owners = owners.field(name);
             match (wanted.get(name), merge_key(name)) {
                 (None, _) if owners.is_deployed_field() => {}

@@ -31,8 +31,7 @@ pub fn list_for_version<'t>(
     let from_flavors = if version.capability_flavors.is_empty() {
         distinct_names(vocabulary.architectures())
     } else {
-        let named = named_by_flavors(version).into_iter();
-        named.map(|name| name.value).collect()
+        named_by_flavors(version).into_iter().map(|name| name.value).collect()
     };
     if from_flavors.is_empty() {
         distinct_names(version.architectures.iter())

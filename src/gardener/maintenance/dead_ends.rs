@@ -174,8 +174,8 @@ impl<'t> Maintenance<'_, '_, 't> {
                     | ExpirationOutcome::Forced => None,
                 };
                 for (number, groups) in groups.iter_mut().enumerate() {
-                    let faults = group_by_outcome(&kubelets, &outcomes, number, fault);
-                    record_failures(groups, &machine_group, in_place, faults);
+                    let problems = group_by_outcome(&kubelets, &outcomes, number, fault);
+                    record_failures(groups, &machine_group, in_place, problems);
                 }
             }
         }
@@ -231,8 +231,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         in_place: bool,
         time: Time,
     ) -> Option<Outcome<'t>> {
-        let (listed, machine) =
-            (&self.matcher.versions()[version], &self.matcher.machines()[machine]);
+        let listed = &self.matcher.versions()[version];
+        let machine = &self.matcher.machines()[machine];
         let cri = listed.version.cri.first().map_or(DEFAULT_CRI, |cri| *cri.name);
         let image = PoolImage { name: *listed.image.name, version: listed.version.version().value };
         let pool = MaintainedPool {
@@ -258,9 +258,9 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
         for (index, machine) in self.matcher.machines().iter().enumerate() {
             if machine.is_usable() {
-                let versions = self.matcher.versions()[self.matcher.range_of(image)].iter();
-                let compatible =
-                    versions.map(|version| self.matcher.answer(machine, version).compatible);
+                let compatible = self.matcher.versions()[self.matcher.range_of(image)]
+                    .iter()
+                    .map(|version| self.matcher.answer(machine, version).compatible);
                 let key = (machine.architecture, compatible.collect());
                 kinds.entry(key).or_default().push(index);
             }
@@ -303,15 +303,15 @@ fn record_failures<'t>(
     groups: &mut MachineTypeGroups<'t>,
     machine_group: &[usize],
     in_place: bool,
-    faults: BTreeMap<UpdateFailure, Vec<&'t str>>,
+    problems: BTreeMap<UpdateFailure, Vec<&'t str>>,
 ) {
-    for (fault, kubernetes) in faults {
+    for (problem, kubernetes) in problems {
         let known = in_place
             && groups.iter().any(|((_, known, _), machines)| {
-                *known == fault && machines.contains(&machine_group[0])
+                *known == problem && machines.contains(&machine_group[0])
             });
         if !known {
-            let machines = groups.entry((in_place, fault, kubernetes)).or_default();
+            let machines = groups.entry((in_place, problem, kubernetes)).or_default();
             machines.extend(machine_group);
         }
     }

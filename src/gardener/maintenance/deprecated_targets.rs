@@ -116,7 +116,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         target: &DeprecatedTarget<'t>,
         now: Time,
     ) -> Option<&'t str> {
-        let (deprecated, only) = (self.matcher.range_of(image).start + target.to, &target.only);
+        let deprecated = self.matcher.range_of(image).start + target.to;
+        let only = &target.only;
         let mut machines = self.group_machine_types(image);
         machines.retain(|group| only.machines.is_empty() || only.machines.contains(&group[0]));
         let mut kubelets = self.group_kubelets(image);
@@ -242,7 +243,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut moves: BTreeMap<usize, Vec<(AffectedPoolFilter<'t>, Vec<usize>)>> = BTreeMap::new();
         for (from, (possible, moving)) in supported.into_iter().zip(counts) {
             for (to, count) in moving {
-                let (only, groups) = (count.into_filter(&possible), moves.entry(to).or_default());
+                let only = count.into_filter(&possible);
+                let groups = moves.entry(to).or_default();
                 match groups.iter_mut().find(|(known, _)| *known == only) {
                     Some((_, sources)) => sources.push(from - range.start),
                     None => groups.push((only, vec![from - range.start])),

@@ -35,7 +35,8 @@ impl<'t> Maintenance<'_, '_, 't> {
         kubernetes: &'t str,
         time: Time,
     ) -> Option<ExcludedTargets<'t>> {
-        let (in_use, machine) = (pool.image?, self.machine(pool.machine_type)?);
+        let in_use = pool.image?;
+        let machine = self.machine(pool.machine_type)?;
         let images = &self.matcher.profile().machine_images;
         let image = images.iter().position(|image| is_same_name(*image.name, in_use.name))?;
         let strategy = Strategy::of(*images[image].update_strategy);

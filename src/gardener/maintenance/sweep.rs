@@ -72,8 +72,12 @@ impl<'t> VersionTimeline<'t> {
             timeline.order.extend(number.map(|number| (number, entry)));
             timeline.places.push(None);
             timeline.start.push(version.classification_at(now));
-            let later = version.transitions().into_iter();
-            for at in later.map(|(date, _)| just_after(date)).filter(|at| *at > now) {
+            for at in version
+                .transitions()
+                .into_iter()
+                .map(|(date, _)| just_after(date))
+                .filter(|at| *at > now)
+            {
                 timeline.changes.push((at, entry, version.classification_at(at)));
             }
             if let Some((date, at)) = find_expiration(version, now, until) {
@@ -223,7 +227,8 @@ impl<'l, 't> CandidateIndex<'l, 't> {
 
     /// Returns the sorted index range of possible forced update targets.
     fn forced_range(&self, in_use: &CurrentVersion<'_>, next: ForcedUpdateScope) -> Range<usize> {
-        let (major, minor) = (in_use.number.major, in_use.number.minor);
+        let major = in_use.number.major;
+        let minor = in_use.number.minor;
         match next {
             ForcedUpdateScope::Minor => self.timeline.sorted_range(
                 |number| (number.major, number.minor) <= (major, minor),
@@ -302,8 +307,12 @@ impl<'l, 't> CandidateIndex<'l, 't> {
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Builds the timeline of the profile's Kubernetes versions.
     pub(super) fn kubernetes_timeline(&self, now: Time, until: Time) -> VersionTimeline<'t> {
-        let listed = self.matcher.profile().kubernetes_versions.iter();
-        let versions = listed.zip(self.kubernetes_numbers.iter().copied());
+        let versions = self
+            .matcher
+            .profile()
+            .kubernetes_versions
+            .iter()
+            .zip(self.kubernetes_numbers.iter().copied());
         VersionTimeline::new(versions, now, until)
     }
 

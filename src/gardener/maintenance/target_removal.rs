@@ -17,8 +17,9 @@ impl<'m, 'a, 't> TargetRemoval<'m, 'a, 't> {
         let forcing = || Maintenance { forces_updates: true, ..Maintenance::new(matcher) };
         // A version without a number is never a candidate.
         let mut after = forcing();
-        let kubernetes = matcher.profile().kubernetes_versions.iter();
-        for (listed, number) in kubernetes.zip(&mut after.kubernetes_numbers) {
+        for (listed, number) in
+            matcher.profile().kubernetes_versions.iter().zip(&mut after.kubernetes_numbers)
+        {
             if image.is_none() && *listed.version == version {
                 *number = None;
             }

@@ -147,8 +147,7 @@ fn select_entries<'t>(
     let compatible = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
     let image = match named_image {
         Some((name, _)) => {
-            let mut images = profile.machine_images.iter();
-            let index = images.position(|image| *image.name == *name);
+            let index = profile.machine_images.iter().position(|image| *image.name == *name);
             by_name(index.ok_or(NoBastion::UnknownImage(*name))?)
         }
         None => {

@@ -151,7 +151,8 @@ impl<'a, 't> Matcher<'a, 't> {
         let legacy = self.vocabulary().is_empty();
         let capabilities =
             if legacy { vec![ARCHITECTURE] } else { self.vocabulary().names().collect() };
-        let (machine_type, image_version) = (&self.machines()[machine], &self.versions()[version]);
+        let machine_type = &self.machines()[machine];
+        let image_version = &self.versions()[version];
         let reasons = self.reasons(machine_type, image_version);
         let flavor =
             |(values, clashes): (Vec<ComparedValues<'t>>, &Vec<super::CapabilityConflict<'t>>)| {

@@ -183,7 +183,8 @@ impl<'a, 't> Matcher<'a, 't> {
     pub fn new(profile: &'a CloudProfile<'t>) -> Self {
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&vocabulary);
-        let (mut machine_names, mut version_names) = (BTreeMap::new(), BTreeMap::new());
+        let mut machine_names = BTreeMap::new();
+        let mut version_names = BTreeMap::new();
         let mut machine_keys = HashMap::new();
         let mut machine_classes = Vec::new();
         let mut machines = Vec::with_capacity(profile.machine_types.len());
@@ -415,8 +416,9 @@ impl<'a, 't> Matcher<'a, 't> {
         let selection = select(&self.layout, row, &version.flavors);
         let list_conflicts =
             |flavor_row: &CapabilityRow<'t>, flavor: &Capabilities<'t>| -> Vec<_> {
-                let indices = self.layout.clashes(&[row, flavor_row]).into_iter();
-                indices
+                self.layout
+                    .clashes(&[row, flavor_row])
+                    .into_iter()
                     .map(|index| self.layout.name(index))
                     .map(|capability| CapabilityConflict {
                         capability,
@@ -435,8 +437,10 @@ impl<'a, 't> Matcher<'a, 't> {
                 let defaults = Capabilities::new();
                 vec![list_conflicts(&self.layout.row(&defaults), &defaults)]
             } else {
-                let flavors = version.version.capability_flavors.iter();
-                flavors
+                version
+                    .version
+                    .capability_flavors
+                    .iter()
                     .zip(&version.flavors)
                     .map(|(flavor, row)| list_conflicts(row, &flavor.capabilities))
                     .collect()

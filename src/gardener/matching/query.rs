@@ -159,16 +159,13 @@ impl<'t> Matcher<'_, 't> {
     /// Returns the names of all entries of one kind, in profile order.
     #[must_use]
     pub fn names(&self, kind: QueriedKind) -> Vec<&'t str> {
-        let (profile, versions) = (self.profile(), self.versions().iter());
+        let profile = self.profile();
+        let versions = self.versions().iter();
         match kind {
             QueriedKind::MachineType => {
-                let machine_types = profile.machine_types.iter();
-                machine_types.map(|entry| *entry.name).collect()
+                profile.machine_types.iter().map(|entry| *entry.name).collect()
             }
-            QueriedKind::Image => {
-                let images = profile.machine_images.iter();
-                images.map(|image| *image.name).collect()
-            }
+            QueriedKind::Image => profile.machine_images.iter().map(|image| *image.name).collect(),
             QueriedKind::Version => versions.map(|entry| *entry.version.version()).collect(),
         }
     }

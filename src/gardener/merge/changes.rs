@@ -160,7 +160,8 @@ fn compare_entries(
 fn compare_images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<EntryOverride> {
     let known = index_by_key(before, "name");
     let changes = after.iter().zip(sources).filter_map(|(image, entry)| {
-        let (name, how) = (read_key(image, "name"), to_override_kind(entry.source)?);
+        let name = read_key(image, "name");
+        let how = to_override_kind(entry.source)?;
         let before = known.get(name).filter(|_| how != OverrideKind::Added);
         let mut fields = Vec::new();
         if let Some(before) = before {
@@ -221,9 +222,11 @@ fn compare_bundles(
     let text = |spec: &Map<String, Json>| {
         spec.get("caBundle").and_then(Json::as_str).unwrap_or_default().to_owned()
     };
-    let (before, after) = (text(alone), text(merged));
+    let before = text(alone);
+    let after = text(merged);
     let certificates = |text: &str| text.matches("-----BEGIN CERTIFICATE-----").count();
-    let (parent, total) = (certificates(&before), certificates(&after));
+    let parent = certificates(&before);
+    let total = certificates(&after);
     let added = after.strip_prefix(before.as_str()).unwrap_or_default();
     (before != after).then(|| CaBundleAddition {
         added: total.saturating_sub(parent),

@@ -27,8 +27,8 @@ pub fn convert_to_parent_format<'t>(profile: &mut CloudProfile<'t>, vocabulary: 
 fn add_flavors(version: &mut MachineImageVersion<'_>) {
     if version.capability_flavors.is_empty() {
         let at = version.at();
-        let architectures = version.architectures.iter();
-        let flavors = architectures.map(|architecture| architecture_flavor(*architecture, at));
+        let flavors =
+            version.architectures.iter().map(|architecture| architecture_flavor(*architecture, at));
         version.capability_flavors.value = flavors.collect();
     }
 }
@@ -78,6 +78,5 @@ pub(crate) fn architecture_flavor(architecture: Spanned<&str>, at: Span) -> Flav
 pub(crate) fn versions_mut<'p, 't>(
     profile: &'p mut CloudProfile<'t>,
 ) -> impl Iterator<Item = &'p mut MachineImageVersion<'t>> {
-    let images = profile.machine_images.value.iter_mut();
-    images.flat_map(|image| &mut image.versions.value)
+    profile.machine_images.value.iter_mut().flat_map(|image| &mut image.versions.value)
 }

@@ -94,8 +94,9 @@ pub fn alone<'t>(parent: &CloudProfile<'t>) -> MergeResult<'t> {
 /// step.
 fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvenance) {
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    let machine_types = profile.machine_types.value.iter_mut();
-    for (machine_type, entry) in machine_types.zip(&mut sources.machine_types) {
+    for (machine_type, entry) in
+        profile.machine_types.value.iter_mut().zip(&mut sources.machine_types)
+    {
         // A capability whose only value is the empty string is treated as unset.
         let determined = architecture::resolve_for_machine_type(machine_type, &vocabulary)
             .filter(|name| !name.is_empty());
@@ -106,8 +107,7 @@ fn fill_architectures(profile: &mut CloudProfile<'_>, sources: &mut MergeProvena
             entry.filled = true;
         }
     }
-    let entries = sources.machine_images.iter_mut();
-    let entries = entries.flat_map(|image| &mut image.versions);
+    let entries = sources.machine_images.iter_mut().flat_map(|image| &mut image.versions);
     for (version, entry) in versions_mut(profile).zip(entries) {
         if version.architectures.is_empty() {
             let mut architectures = architecture::list_for_flavors(version, &vocabulary);

@@ -133,19 +133,18 @@ struct SpecRenderer<'a> {
 
 impl SpecRenderer<'_> {
     fn render_lists(&self, profile: &CloudProfile<'_>, spec: &mut Map<String, Json>) {
-        let versions = profile.kubernetes_versions.iter();
-        let versions = versions.map(|version| self.render_kubernetes(version));
+        let versions =
+            profile.kubernetes_versions.iter().map(|version| self.render_kubernetes(version));
         let mut kubernetes = Map::new();
         set_or_remove(&mut kubernetes, "versions", non_empty_array(versions));
         spec.insert("kubernetes".to_owned(), Json::Object(kubernetes));
         let images = profile.machine_images.iter().map(|image| self.render_image(image));
         spec.insert("machineImages".to_owned(), array_or_null(images));
-        let machine_types = profile.machine_types.iter();
         let machine_types =
-            machine_types.map(|machine_type| self.render_machine_type(machine_type));
+            profile.machine_types.iter().map(|machine_type| self.render_machine_type(machine_type));
         spec.insert("machineTypes".to_owned(), array_or_null(machine_types));
-        let volume_types = profile.volume_types.iter();
-        let volume_types = volume_types.map(|volume_type| self.render_volume_type(volume_type));
+        let volume_types =
+            profile.volume_types.iter().map(|volume_type| self.render_volume_type(volume_type));
         set_or_remove(spec, "volumeTypes", non_empty_array(volume_types));
     }
 
@@ -188,8 +187,7 @@ impl SpecRenderer<'_> {
     fn render_image(&self, image: &MachineImage<'_>) -> Json {
         let mut map = Map::new();
         map.insert("name".to_owned(), Json::from(*image.name));
-        let versions = image.versions.iter();
-        let versions = versions.map(|version| self.render_image_version(version));
+        let versions = image.versions.iter().map(|version| self.render_image_version(version));
         map.insert("versions".to_owned(), array_or_null(versions));
         let strategy = image.update_strategy.map(Json::from);
         set_or_remove(&mut map, "updateStrategy", strategy);
@@ -208,8 +206,10 @@ impl SpecRenderer<'_> {
         }
         let architectures = version.architectures.iter().map(|name| name.value.into());
         set_or_remove(&mut map, "architectures", non_empty_array(architectures));
-        let flavors = version.capability_flavors.iter();
-        let flavors = flavors.map(|flavor| canonical::capabilities_to_json(&flavor.capabilities));
+        let flavors = version
+            .capability_flavors
+            .iter()
+            .map(|flavor| canonical::capabilities_to_json(&flavor.capabilities));
         set_or_remove(&mut map, "capabilityFlavors", non_empty_array(flavors));
         Json::Object(map)
     }

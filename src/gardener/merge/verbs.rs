@@ -46,7 +46,8 @@ impl Verb {
 /// Returns the verbs required to create or update an object.
 #[must_use]
 pub fn verbs(new: RawObject<'_>, old: Option<RawObject<'_>>) -> Vec<Verb> {
-    let (new, old) = (decode_spec(new), old.map(decode_spec));
+    let new = decode_spec(new);
+    let old = old.map(decode_spec);
     let needs = |verb: &Verb| match &old {
         // An empty list is treated as unset.
         None => new

@@ -83,7 +83,8 @@ impl<'a> CauseCollector<'_, 'a> {
         written: Revisions<Cursor<'_>>,
         versions: Revisions<&str>,
     ) {
-        let (before, after) = (versions.old, versions.new);
+        let before = versions.old;
+        let after = versions.new;
         let PoolPair { old, new, .. } = self.pair;
         let lacks_profile = old.shoot.profile.is_none() || new.shoot.profile.is_none();
         let completes = |short: &str, full: &str| {
@@ -198,7 +199,8 @@ impl<'a> CauseCollector<'_, 'a> {
 
     pub(crate) fn compare_sizes(&mut self) {
         let PoolPair { old, new, .. } = self.pair;
-        let (before, after) = (&old.state.zones, &new.state.zones);
+        let before = &old.state.zones;
+        let after = &new.state.zones;
         let mut common = before.iter().zip(after);
         let zones = new.worker.field("zones");
         if before.len() > after.len() || common.any(|(before, after)| before.0 != after.0) {
@@ -208,7 +210,8 @@ impl<'a> CauseCollector<'_, 'a> {
             let kind = CauseKind::ZonesAdded(after.len() - before.len());
             self.add(NodeEffect::Resize, "zones", zones, kind);
         }
-        let (before, after) = (old.state.size, new.state.size);
+        let before = old.state.size;
+        let after = new.state.size;
         for (field, counts) in [
             ("minimum", Revisions::new(before.minimum, after.minimum)),
             ("maximum", Revisions::new(before.maximum, after.maximum)),
@@ -230,7 +233,8 @@ impl<'a> CauseCollector<'_, 'a> {
         if self.pair.provider != "azure" {
             return None;
         }
-        let (before, zones) = (old.shoot.spec(NETWORKS), new.shoot.spec(NETWORKS).field("zones"));
+        let before = old.shoot.spec(NETWORKS);
+        let zones = new.shoot.spec(NETWORKS).field("zones");
         let subnets = zones.list(|zone| ["name", "cidr"].map(|name| *zone.field(name).string()));
         if subnets.is_empty() || !before.field("zones").list(|_| ()).is_empty() {
             return None;
@@ -269,7 +273,8 @@ impl<'a> CauseCollector<'_, 'a> {
                 (NodeEffect::RestartKubelet, "caBundle", Revisions { old, new })
             }));
         for (effect, field, values) in changes {
-            let ((_, before), (file, after)) = (values.old, values.new);
+            let (_, before) = values.old;
+            let (file, after) = values.new;
             if *before.optional_string() == *after.optional_string() {
                 continue;
             }

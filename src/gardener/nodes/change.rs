@@ -179,7 +179,6 @@ impl PoolChange {
 
     /// The causes of the changed sizes.
     pub(crate) fn size_causes(&self) -> impl Iterator<Item = &NodeCause> {
-        let causes = self.causes.iter();
-        causes.filter(|cause| cause.effect == NodeEffect::Resize)
+        self.causes.iter().filter(|cause| cause.effect == NodeEffect::Resize)
     }
 }

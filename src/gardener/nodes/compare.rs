@@ -59,7 +59,8 @@ pub(crate) fn compare_pools<'a>(
         _ if scope == ComparisonScope::Profile => NodeTiming::NextApply,
         _ => NodeTiming::Immediate,
     };
-    let (old_pools, new_pools) = (list_pools(old), list_pools(new));
+    let old_pools = list_pools(old);
+    let new_pools = list_pools(new);
     let mut remaining: HashMap<&str, PoolView<'_, 'a>> =
         old_pools.iter().map(|pool| (pool.state.name, *pool)).collect();
     let mut changes = Vec::new();
@@ -89,13 +90,14 @@ pub(crate) fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
 }
 
 fn change_whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
-    let pools = list_pools(shoot).into_iter();
-    pools
+    list_pools(shoot)
+        .into_iter()
         .filter(|_| !shoot.is_hibernated())
         .map(|pool| {
             let mut change = change_whole_pool(pool, action, NodeTiming::Immediate);
             for cause in &mut change.causes {
-                (cause.kind, cause.field) = (CauseKind::WithShoot, "metadata.name".to_owned());
+                cause.kind = CauseKind::WithShoot;
+                cause.field = "metadata.name".to_owned();
                 cause.place = shoot.place(field_at(shoot.object, "metadata.name"));
             }
             change
@@ -231,8 +233,7 @@ fn update_pool<'a>(
     let mut causes = collector.causes;
     causes.stable_sort_by_key(|cause| cause.effect);
     let action = NodeAction::for_effect(causes.first()?.effect, new.state.is_in_place());
-    let affected = old.state.zones.iter();
-    let affected = affected.filter(|(zone, _)| Some(*zone) != kept_zone);
+    let affected = old.state.zones.iter().filter(|(zone, _)| Some(*zone) != kept_zone);
     // Only the zones that have old nodes are rolled.
     let surge_shortfall = (action == NodeAction::Roll).then(|| {
         let mut shortfall = new.state.surge_shortfall()?;

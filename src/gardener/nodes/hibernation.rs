@@ -127,8 +127,10 @@ pub(crate) fn compare_hibernation<'a>(
     new: &ShootState<'a>,
     now: Time,
 ) -> Vec<Hibernation> {
-    let (old_starts, starts) = (read_events(old, "start"), read_events(new, "start"));
-    let (old_ends, ends) = (read_events(old, "end"), read_events(new, "end"));
+    let old_starts = read_events(old, "start");
+    let starts = read_events(new, "start");
+    let old_ends = read_events(old, "end");
+    let ends = read_events(new, "end");
     let enabled = new.spec("hibernation.enabled");
     let build = |kind, from: Option<Time>, sized: &ShootState<'a>, field| Hibernation {
         kind,
@@ -145,7 +147,8 @@ pub(crate) fn compare_hibernation<'a>(
     if new.is_hibernated() && !old.is_hibernated() {
         changes.push(build(HibernationKind::Now, Some(now), old, enabled));
     }
-    let (added_starts, added_ends) = (subtract(&starts, &old_starts), subtract(&ends, &old_ends));
+    let added_starts = subtract(&starts, &old_starts);
+    let added_ends = subtract(&ends, &old_ends);
     let loses_start = !subtract(&old_starts, &starts).is_empty();
     let loses_end = !subtract(&old_ends, &ends).is_empty();
     let edit = added_starts.first().or(added_ends.first());

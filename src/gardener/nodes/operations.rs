@@ -48,7 +48,8 @@ pub(super) struct RequestedOperations<'a> {
 
 impl<'a> RequestedOperations<'a> {
     pub(crate) fn new(old: &ShootState<'a>, new: &ShootState<'a>) -> Self {
-        let (mut rollouts, mut reconciles) = (Vec::new(), false);
+        let mut rollouts = Vec::new();
+        let mut reconciles = false;
         for (key, timing) in ANNOTATIONS {
             let split = |shoot: &ShootState<'a>| {
                 let operations = shoot.annotation(key).string().value.split(';');

@@ -31,8 +31,7 @@ pub(crate) struct PoolState<'a> {
 impl<'a> PoolState<'a> {
     /// Reads the pools of a defaulted Shoot, in order.
     pub(crate) fn read_all(shoot: &Shoot<'a>) -> Vec<Self> {
-        let workers = shoot.workers.iter();
-        workers.map(|worker| Self::read(shoot, worker)).collect()
+        shoot.workers.iter().map(|worker| Self::read(shoot, worker)).collect()
     }
 
     fn read(shoot: &Shoot<'a>, worker: &Worker<'a>) -> Self {
@@ -105,7 +104,8 @@ impl<'a> ShootState<'a> {
             if let Some(old) = stored.get(pool.name)
                 && ["", old.image_name].contains(&pool.image_name)
             {
-                (pool.image_name, pool.image_version) = (old.image_name, old.image_version);
+                pool.image_name = old.image_name;
+                pool.image_version = old.image_version;
             }
         }
     }
@@ -133,8 +133,11 @@ impl<'a> ProfileNodeSettings<'a> {
     pub(super) fn fault_domains(&self, region: &str) -> (FileId, Cursor<'a>) {
         let (file, spec) = self.cloud_profile;
         let list = field_at(spec, FAULT_DOMAINS);
-        let mut entries = list.list(|entry| entry).value.into_iter();
-        let entry = entries.find(|entry| *entry.field("region").string() == region);
+        let entry = list
+            .list(|entry| entry)
+            .value
+            .into_iter()
+            .find(|entry| *entry.field("region").string() == region);
         (file, entry.unwrap_or(list).field("count"))
     }
 

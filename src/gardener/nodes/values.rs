@@ -152,8 +152,10 @@ pub(super) fn other_kubelet_settings(kubelet: Cursor<'_>, _: &PoolView<'_, '_>) 
         "serializeImagePulls" => *field.boolean() == Some(!pulls_in_parallel),
         _ => false,
     };
-    let settings = kubelet.map(|name, field| (*name, field)).value.into_iter();
-    let settings = settings
+    let settings = kubelet
+        .map(|name, field| (*name, field))
+        .value
+        .into_iter()
         .filter(|(name, field)| {
             !SEPARATE_KUBELET_SETTINGS.contains(name) && !is_default(name, *field)
         })
@@ -189,8 +191,7 @@ fn data_volumes(volumes: Cursor<'_>, fields: &[&str], sorts_by_name: bool) -> Js
         volumes.stable_sort_by_key(|volume| *volume.field("name").string());
     }
     let select = |volume: Cursor<'_>| -> Json {
-        let values = fields.iter();
-        values.map(|name| to_json(volume.field(name))).collect()
+        fields.iter().map(|name| to_json(volume.field(name))).collect()
     };
     (!volumes.is_empty()).then(|| volumes.into_iter().map(select).collect::<Json>()).into()
 }

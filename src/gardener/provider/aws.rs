@@ -60,8 +60,8 @@ const IGNORED: &str = "ignore";
 
 fn clear_ignored_architectures<'t>(config: &mut ProviderImages<'t>, _: Cursor<'t>) {
     for version in config.versions_mut() {
-        let flavors = version.flavors.value.iter_mut();
-        let in_flavors = flavors.flat_map(|flavor| &mut flavor.regions.value);
+        let in_flavors =
+            version.flavors.value.iter_mut().flat_map(|flavor| &mut flavor.regions.value);
         for region in version.regions.value.iter_mut().chain(in_flavors) {
             region.architecture.value = region.architecture.value.filter(|name| *name != IGNORED);
         }

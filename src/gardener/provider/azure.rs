@@ -143,7 +143,8 @@ fn validate_entry<'t>(
         entries::validate_architecture(version, path, errors);
         return validate_references(&version.references, version.at, path, errors);
     }
-    let (architecture, networking) = (version.architecture, version.accelerated_networking);
+    let architecture = version.architecture;
+    let networking = version.accelerated_networking;
     let reference = version.references.first();
     let legacy_fields = [
         reference.map(|reference| ("image", reference.value.span)),
@@ -272,7 +273,8 @@ fn validate_machine_types<'t>(
         .map(|profile| BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name)));
     let path = PROVIDER_CONFIG.field("machineTypes");
     for (index, entry) in child.mapping.config.machine_types.iter().enumerate() {
-        let (path, Spanned { value: name, span }) = (path.index(index), entry.name);
+        let path = path.index(index);
+        let Spanned { value: name, span } = entry.name;
         if in_parent.contains(name) {
             errors.add(&path, span, WebhookErrorKind::MachineTypeInParent(name));
         }

@@ -156,8 +156,7 @@ impl<'t> ProviderImages<'t> {
     }
 
     pub(super) fn versions_mut(&mut self) -> impl Iterator<Item = &mut ProviderVersion<'t>> {
-        let images = self.images.value.iter_mut();
-        images.flat_map(|image| &mut image.versions.value)
+        self.images.value.iter_mut().flat_map(|image| &mut image.versions.value)
     }
 }
 

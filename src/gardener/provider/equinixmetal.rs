@@ -38,8 +38,7 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     let images = Path::new("machineImages");
     mapping::require_images(mapping.config, &images, errors);
     mapping::validate_structure(mapping.config, &images, errors, |entry, path, errors| {
-        let mut references = entry.version.references.iter();
-        let id = references.find(|reference| reference.field == "id");
+        let id = entry.version.references.iter().find(|reference| reference.field == "id");
         let id = id.map_or(Spanned::new("", entry.version.at), |id| id.value);
         mapping::require_reference(id, "id", path, errors);
     });

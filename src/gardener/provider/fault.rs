@@ -449,7 +449,8 @@ impl<'t> WebhookErrors<'t> {
                 true
             }
             Entry::Occupied(entry) => {
-                let (value, first) = (*name, *entry.get());
+                let value = *name;
+                let first = *entry.get();
                 self.add(path, name.span, WebhookErrorKind::Repeated { value, first });
                 false
             }

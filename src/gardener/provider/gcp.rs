@@ -64,7 +64,8 @@ fn validate_entry<'t>(
     errors: &mut WebhookErrors<'t>,
 ) {
     let version = entry.version;
-    let (image_path, image) = (path.field("image"), version.first_reference());
+    let image_path = path.field("image");
+    let image = version.first_reference();
     if !mapping.has_vocabulary() {
         entry.forbid_flavors(path, errors);
         mapping::require_reference(image, "image", path, errors);

@@ -52,7 +52,8 @@ pub enum HeaderField {
 impl<'t> ConfigHeader<'t> {
     #[must_use]
     pub fn read(config: Cursor<'t>) -> Self {
-        let (api_version, kind) = (read_string(config, "apiVersion"), read_string(config, "kind"));
+        let api_version = read_string(config, "apiVersion");
+        let kind = read_string(config, "kind");
         let readable = config.value() == NodeValue::Mapping && api_version.is_ok() && kind.is_ok();
         let absent = |span: Span| Spanned::new(None, span);
         Self {

@@ -71,7 +71,8 @@ fn validate_storage_classes<'t>(classes: Cursor<'t>, errors: &mut WebhookErrors<
             errors.add_malformed(&path.field("name"), name, ValueFormat::DnsLabel);
         }
     };
-    let (path, default) = (PROVIDER_CONFIG.field("storageClasses"), classes.field("default"));
+    let path = PROVIDER_CONFIG.field("storageClasses");
+    let default = classes.field("default");
     if default.is_set() {
         validate_name(default, &path.field("defaultStorageClasses"));
     }

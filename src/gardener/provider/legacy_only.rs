@@ -56,7 +56,8 @@ impl<'t> KnownVersions<'t> {
         let mut seen: BTreeMap<&str, Span> = BTreeMap::new();
         for (index, version) in image.versions.iter().enumerate() {
             let path = versions_path.index(index);
-            let (name_path, name) = (path.field("version"), version.version);
+            let name_path = path.field("version");
+            let name = version.version;
             if name.is_empty() {
                 errors.add_missing(&name_path, name.span, MissingProviderField::Version);
                 seen.insert("", name.span);

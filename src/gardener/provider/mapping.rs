@@ -26,8 +26,7 @@ pub(crate) type VersionsByName<'a, 't> = BTreeMap<(&'t str, &'t str), &'a Machin
 /// Indexes the versions in `spec.machineImages`. The last duplicate wins.
 pub(crate) fn index_versions<'a, 't>(profile: &'a CloudProfile<'t>) -> VersionsByName<'a, 't> {
     let entries = profile.machine_images.iter().flat_map(|image| {
-        let versions = image.versions.iter();
-        versions.map(|version| ((*image.name, *version.version()), version))
+        image.versions.iter().map(|version| ((*image.name, *version.version()), version))
     });
     entries.collect()
 }
@@ -341,7 +340,8 @@ pub fn validate_regions<'t>(
         let path = path.index(index);
         errors.require_name(&path, region.name, "region");
         require_reference(region.reference, reference, &path, errors);
-        let (path, span) = (path.field("architecture"), region.architecture.span);
+        let path = path.field("architecture");
+        let span = region.architecture.span;
         if architecture == InRegion::Known {
             validate_architecture(Spanned::new(region.architecture(), span), &path, errors);
         } else if region.architecture.is_some() {
@@ -475,8 +475,10 @@ impl<'a, 't> CoreVersion<'a, 't> {
     ) {
         let path = path.field("capabilityFlavors");
         for (index, flavor) in mapping.core_flavors(self.version).into_iter().enumerate() {
-            let architectures = mapping.architectures(&flavor.capabilities).into_iter();
-            let checked = architectures.take(if first_only { 1 } else { usize::MAX });
+            let checked = mapping
+                .architectures(&flavor.capabilities)
+                .into_iter()
+                .take(if first_only { 1 } else { usize::MAX });
             for architecture in checked.filter(|architecture| !is_mapped(architecture)) {
                 let architecture = Spanned::new(architecture, flavor.span);
                 self.report_unmapped_architecture(architecture, &path.index(index), errors);

@@ -62,8 +62,8 @@ pub fn merge_images<'t>(
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;
     let in_parent: HashSet<&str> = parent.machine_types.iter().map(name).collect();
-    let added = child.machine_types.iter();
-    let added = added.filter(|machine_type| !in_parent.contains(*machine_type.name));
+    let added =
+        child.machine_types.iter().filter(|machine_type| !in_parent.contains(*machine_type.name));
     let mut machine_types = parent.machine_types.iter().chain(added).copied().collect();
     keep_last_duplicates(&mut machine_types, name);
     ProviderImages {
@@ -156,7 +156,8 @@ fn encode_object(
     node: Option<NodeId>,
     schema_type: &'static Type,
 ) -> Option<Map<String, Json>> {
-    let (tree, purpose) = (section.cursor.tree(), SerializationPurpose::Encode);
+    let tree = section.cursor.tree();
+    let purpose = SerializationPurpose::Encode;
     Some(canonical::object_to_json(tree, node?, schema_type, purpose))
 }
 

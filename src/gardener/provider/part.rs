@@ -10,7 +10,7 @@ use crate::base::model::schema::Type;
 use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, Tree};
-use crate::gardener::field_standing::DecodedSection;
+use crate::gardener::field_support::DecodedSection;
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::checks::Decoding;
 use crate::gardener::provider::config::ProviderImages;

@@ -6,7 +6,8 @@
 pub fn pattern_error(pattern: &str) -> Option<&'static str> {
     let mut open = 0_usize;
     // Whether the previous token can be repeated, and whether it is itself a repetition.
-    let (mut operand, mut repeated) = (false, false);
+    let mut operand = false;
+    let mut repeated = false;
     let mut chars = pattern.chars().peekable();
     while let Some(letter) = chars.next() {
         match letter {
@@ -35,11 +36,13 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                     }
                     first = false;
                 }
-                (operand, repeated) = (true, false);
+                operand = true;
+                repeated = false;
             }
             '(' => {
                 open += 1;
-                (operand, repeated) = (false, false);
+                operand = false;
+                repeated = false;
                 if chars.peek() == Some(&'?') {
                     chars.next();
                     match chars.peek() {
@@ -60,7 +63,8 @@ pub fn pattern_error(pattern: &str) -> Option<&'static str> {
                     Some(open) => open,
                     None => return Some("a parenthesis is closed that was not opened"),
                 };
-                (operand, repeated) = (true, false);
+                operand = true;
+                repeated = false;
             }
             '*' | '+' | '?' => {
                 if !operand {

@@ -73,7 +73,8 @@ impl RegionalProvider {
         path: &Path<'_>,
         errors: &mut WebhookErrors<'t>,
     ) {
-        let (version, version_id) = (entry.version, entry.of());
+        let version = entry.version;
+        let version_id = entry.of();
         if !mapping.has_vocabulary() || version.flavors.is_empty() {
             self.validate_regions(&version.regions, InRegion::Known, version_id, path, errors);
             entry.forbid_flavors(path, errors);
@@ -98,7 +99,8 @@ impl RegionalProvider {
         path: &Path<'_>,
         errors: &mut WebhookErrors<'t>,
     ) {
-        let (path, field) = (path.field("regions"), self.reference);
+        let path = path.field("regions");
+        let field = self.reference;
         if self.needs_regions && regions.is_empty() {
             let missing = MissingProviderField::Regions(version_id);
             errors.add_missing(&path, regions.span, missing);

@@ -98,8 +98,7 @@ fn find_entry<'a, 't>(
     _: &str,
 ) -> Option<Result<FlavorCandidate<'a, 't>, NoArtifact>> {
     for entry in entries {
-        let mut mappings = entry.regions.iter();
-        if let Some(mapping) = mappings.find(|mapping| *mapping.name == region) {
+        if let Some(mapping) = entry.regions.iter().find(|mapping| *mapping.name == region) {
             return Some(Ok(lookup::legacy_format(entry, Vec::new(), Some(mapping))));
         }
     }
@@ -150,13 +149,15 @@ fn validate_machine_types<'t>(
     config: Cursor<'t>,
     errors: &mut WebhookErrors<'t>,
 ) {
-    let listed = mapping.core.machine_types.iter();
-    let listed: HashSet<&str> = listed.map(|machine_type| *machine_type.name).collect();
-    let (path, mut seen) = (Path::new("machineTypeOptions"), BTreeMap::new());
+    let listed: HashSet<&str> =
+        mapping.core.machine_types.iter().map(|machine_type| *machine_type.name).collect();
+    let path = Path::new("machineTypeOptions");
+    let mut seen = BTreeMap::new();
     let options = config.field("machineTypeOptions").list(|entry| entry);
     for (index, entry) in options.iter().enumerate() {
         let path = path.index(index);
-        let (path, name) = (path.field("name"), entry.field("name").string());
+        let path = path.field("name");
+        let name = entry.field("name").string();
         if errors.require_unique(&path, name, *name, &mut seen) && !listed.contains(*name) {
             let kind = WebhookErrorKind::MachineTypeNotInProfile(*name);
             errors.add(&path, name.span, kind);

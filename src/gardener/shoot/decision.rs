@@ -78,7 +78,8 @@ pub(crate) struct AdmissionDecision<'a> {
 
 /// Runs every stage of the request, including those that the server would not reach.
 pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> AdmissionDecision<'a> {
-    let (new, extension) = (request.new, request.extension);
+    let new = request.new;
+    let extension = request.extension;
     let (stored, replaced) = match request.previous {
         PreviousShoot::Absent => (None, None),
         PreviousShoot::Identical => (Some(new), None),

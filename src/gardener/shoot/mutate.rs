@@ -197,19 +197,24 @@ fn choose_image<'a>(
             });
         }
         Ok(DefaultImageVersion::Kept) => {}
-        Err(fault) => {
+        Err(problem) => {
             let version = written
                 .map(|image| image.version)
                 .filter(|version| version.is_some_and(|version| !version.is_empty()));
             let name = written.map(|image| image.name).filter(|name| !name.is_empty());
             let (value, span) = match (version, name) {
-                (Some(version), _) if !matches!(fault, DefaultFault::NoSuchImage) => {
+                (Some(version), _) if !matches!(problem, DefaultFault::NoSuchImage) => {
                     (version.unwrap_or_default(), version.span)
                 }
                 (_, Some(name)) => (*name, name.span),
                 _ => ("", worker.at),
             };
-            errors.add(Invalid, path, Spanned::new(value, span), ShootErrorReason::NoImage(fault));
+            errors.add(
+                Invalid,
+                path,
+                Spanned::new(value, span),
+                ShootErrorReason::NoImage(problem),
+            );
         }
     }
 }

@@ -51,11 +51,11 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
 
     #[must_use]
     pub fn key(&self) -> PoolAdmissionKey<'a> {
-        let (shoot, worker) = (&self.stored.shoot, self.worker);
+        let shoot = &self.stored.shoot;
+        let worker = self.worker;
         let volume = worker.volume.as_ref();
         let runtimes = |cri: &WorkerCri<'a>| {
-            let runtimes = cri.container_runtimes.iter();
-            runtimes.map(|runtime| *runtime.runtime_type).collect()
+            cri.container_runtimes.iter().map(|runtime| *runtime.runtime_type).collect()
         };
         let reserved = self.kubelet.settings.filter(|_| worker.kubernetes.is_some());
         PoolAdmissionKey {

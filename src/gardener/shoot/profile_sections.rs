@@ -21,8 +21,9 @@ pub fn revert_unreliable_defaults<'a>(
     written: &Shoot<'a>,
     is_read: impl Fn(&[&'static str]) -> bool,
 ) {
-    let (kubernetes, architecture, image) =
-        (is_read(&[KUBERNETES]), is_read(&[MACHINES, CAPABILITIES]), is_read(IMAGE_SECTIONS));
+    let kubernetes = is_read(&[KUBERNETES]);
+    let architecture = is_read(&[MACHINES, CAPABILITIES]);
+    let image = is_read(IMAGE_SECTIONS);
     if !kubernetes {
         stored.kubernetes_version = written.kubernetes_version;
     }

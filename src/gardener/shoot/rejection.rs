@@ -95,8 +95,7 @@ impl<'a> AdmissionDecision<'a> {
     pub(crate) fn rejections(&self) -> Vec<Rejection<'a>> {
         let errors = self.admitted.faults().chain(&self.extension_errors);
         let mut rejections = convert_errors(errors, &self.admitted.shoot);
-        let violations = self.validation.violations.iter();
-        rejections.extend(violations.filter_map(convert_violation));
+        rejections.extend(self.validation.violations.iter().filter_map(convert_violation));
         rejections
     }
 }
@@ -157,8 +156,11 @@ fn convert_errors<'e, 'a: 'e>(
     for error in errors {
         let pool = error.worker;
         let worker = pool.and_then(|index| shoot.workers.get(index));
-        let causes = list_causes(error, worker, *shoot.region).into_iter();
-        rejections.extend(causes.map(|cause| Rejection { pool, cause }));
+        rejections.extend(
+            list_causes(error, worker, *shoot.region)
+                .into_iter()
+                .map(|cause| Rejection { pool, cause }),
+        );
     }
     rejections.dedup();
     rejections
@@ -166,7 +168,8 @@ fn convert_errors<'e, 'a: 'e>(
 
 fn convert_violation<'a>(violation: &Violation) -> Option<Rejection<'a>> {
     let is_warning = matches!(violation.phase, ValidationPhase::Warning | ValidationPhase::Upgrade);
-    let (path, message) = (&violation.manifest_path, violation.message.clone());
+    let path = &violation.manifest_path;
+    let message = violation.message.clone();
     let cause = match violation.kind {
         _ if is_warning => return None,
         ViolationKind::Deprecated => return None,
@@ -197,8 +200,7 @@ fn list_causes<'a>(
         .and_then(|worker| worker.image)
         .map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
     let in_zones = |name, zones: &[(&'a str, _)]| -> Vec<_> {
-        let zones = zones.iter();
-        zones.map(|(zone, _)| Cause::UnavailableInZone(name, zone)).collect()
+        zones.iter().map(|(zone, _)| Cause::UnavailableInZone(name, zone)).collect()
     };
     vec![match &error.reason {
         Reason::NoArtifact { refused: false, .. } => return Vec::new(),

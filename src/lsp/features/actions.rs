@@ -61,16 +61,18 @@ pub fn actions(
     analysis: &DocumentAnalysis<'_>,
     rewriters: &FileRewrites<'_>,
 ) -> Vec<CodeAction> {
-    let (file, positions) = (analysis.file, analysis.positions);
+    let file = analysis.file;
+    let positions = analysis.positions;
     let build_edit = |edits| build_workspace_edit(request.names, vec![(file.file, edits)]);
     let span = positions.span(request.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
         let own = finding.place.span;
         own.start <= span.end && span.start <= own.end && request.covers_diagnostic(diagnostic)
     };
-    let selected: Vec<&(&Finding, Diagnostic)> = match request.wants(&CodeActionKind::QUICKFIX) {
-        true => findings.iter().filter(is_here).take(MAX_FINDINGS).collect(),
-        false => Vec::new(),
+    let selected: Vec<&(&Finding, Diagnostic)> = if request.wants(&CodeActionKind::QUICKFIX) {
+        findings.iter().filter(is_here).take(MAX_FINDINGS).collect()
+    } else {
+        Vec::new()
     };
     let mut actions = Vec::new();
     for ((finding, diagnostic), comment) in selected.iter().zip(suppression_edits(&selected, file))
@@ -221,8 +223,8 @@ fn find_migration_title(analysis: &DocumentAnalysis<'_>, span: Span) -> Option<S
     let is_legacy = |item: &&&DecodedObject<'_>| match &item.body {
         ObjectSpec::CloudProfile(profile) => profile.machine_capabilities.is_empty(),
         ObjectSpec::NamespacedCloudProfile(child) => {
-            let images = child.spec.machine_images.iter();
-            let mut versions = images.flat_map(|image| image.versions.iter());
+            let mut versions =
+                child.spec.machine_images.iter().flat_map(|image| image.versions.iter());
             versions.all(|version| version.capability_flavors.is_empty())
         }
         ObjectSpec::Shoot(_) => false,
@@ -253,7 +255,8 @@ impl ActionRequest<'_> {
         let is_ours = |other: &&Diagnostic| other.source == finding.source;
         let mut shown = self.shown.iter().filter(is_ours).peekable();
         let is_same = |other: &Diagnostic| {
-            let (a, b) = (other.range, finding.range);
+            let a = other.range;
+            let b = finding.range;
             other.code == finding.code && a.start <= b.end && b.start <= a.end
         };
         shown.peek().is_none() || shown.any(is_same)
@@ -266,7 +269,8 @@ fn minimal_edit(positions: PositionConverter<'_>, new: &str) -> Vec<TextEdit> {
     let same = |(a, b): &(char, char)| a == b;
     let size = |(a, _): (char, char)| a.len_utf8();
     let start: usize = old.chars().zip(new.chars()).take_while(same).map(size).sum();
-    let (left, right) = (&old[start..], &new[start..]);
+    let left = &old[start..];
+    let right = &new[start..];
     let end: usize = left.chars().rev().zip(right.chars().rev()).take_while(same).map(size).sum();
     let span = Span::new(start, old.len() - end);
     let text = new[start..new.len() - end].to_owned();
@@ -291,9 +295,10 @@ fn suppression_edits(
 }
 
 fn build_suppression_comment(finding: &Finding, file: &ParsedFile<'_>) -> Option<Edit> {
-    let (source, offset) = (file.source, finding.place.span.start);
-    let mut documents = file.documents.iter();
-    if documents.any(|document| document.json && touches_cursor(document.span, offset)) {
+    let source = file.source;
+    let offset = finding.place.span.start;
+    if file.documents.iter().any(|document| document.json && touches_cursor(document.span, offset))
+    {
         return None;
     }
     let line = source.line_span(source.line_index(offset));

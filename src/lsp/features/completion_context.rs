@@ -178,8 +178,8 @@ fn list_strings<'t>(
     list: EnclosingNode,
     is_wanted: impl Fn(Span) -> bool,
 ) -> Vec<&'t str> {
-    let items = tree.items(list.node).iter();
-    items
+    tree.items(list.node)
+        .iter()
         .filter(|node| is_wanted(tree.span(**node)))
         .filter_map(|node| match tree.value(*node) {
             NodeValue::String(text) => Some(text),
@@ -190,7 +190,10 @@ fn list_strings<'t>(
 
 /// The offset and text of the item after the last top-level comma. `None` inside nested brackets.
 fn last_flow_item(text: &str) -> Option<(usize, &str)> {
-    let (mut start, mut depth, mut quote, mut last) = (0, 0_usize, None, ' ');
+    let mut start = 0;
+    let mut depth = 0_usize;
+    let mut quote = None;
+    let mut last = ' ';
     for (index, c) in text.char_indices() {
         match (quote, c) {
             (Some(open), c) if open == c => quote = None,
@@ -210,7 +213,8 @@ fn last_flow_item(text: &str) -> Option<(usize, &str)> {
 /// Splits a flow entry into key and value.
 fn split_entry(text: &str) -> Option<(&str, &str)> {
     let is_colon = |index: &usize| {
-        let (key, rest) = (text[..*index].trim_end(), &text[index + 1..]);
+        let key = text[..*index].trim_end();
+        let rest = &text[index + 1..];
         rest.starts_with([' ', '\n', '\r']) || key.ends_with(['"', '\''])
     };
     let index = text.match_indices(':').map(|(index, _)| index).find(is_colon)?;

@@ -23,7 +23,8 @@ pub fn completions(
     byte: u32,
     with_placeholders: bool,
 ) -> Vec<CompletionItem> {
-    let (file, positions) = (analysis.file, analysis.positions);
+    let file = analysis.file;
+    let positions = analysis.positions;
     let Some(line) = parse_line(file, byte) else {
         return Vec::new();
     };
@@ -45,14 +46,16 @@ pub fn completions(
     };
     let is_quoted = file.source.slice(Span::new(0, replaced.start as usize)).ends_with(['"', '\'']);
     // Do not add quotes inside quotes.
-    let written = |value: &str| match is_quoted {
-        true => value.to_owned(),
-        false => quote_like("", item.document.json, value),
+    let written = |value: &str| {
+        if is_quoted { value.to_owned() } else { quote_like("", item.document.json, value) }
     };
     let with_colon = |key: String| if line.is_key { key } else { key + ": " };
-    let opening = |field: &Field| match line.is_key || line.in_brackets {
-        true => with_colon(written(field.name)),
-        false => format_field_start(field, line.column),
+    let opening = |field: &Field| {
+        if line.is_key || line.in_brackets {
+            with_colon(written(field.name))
+        } else {
+            format_field_start(field, line.column)
+        }
     };
     match line.key.or(context.list) {
         Some(key) => {

@@ -61,9 +61,10 @@ pub fn hints(
 
 /// Adds a relative date to each expiration date and lifecycle stage.
 fn add_date_hints(profile: &CloudProfile<'_>, now: Time, hints: &mut Vec<PendingHint>) {
-    let images = profile.machine_images.iter();
-    let image_entries =
-        images.flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
+    let image_entries = profile
+        .machine_images
+        .iter()
+        .flat_map(|image| image.versions.iter().map(|entry| &entry.expirable));
     for version in profile.kubernetes_versions.iter().chain(image_entries) {
         let stages = version.stages().iter().map(|stage| &stage.start_time);
         for date in std::iter::once(&version.expiration_date).chain(stages) {
@@ -164,10 +165,13 @@ fn build_flavor_hint(
     let (label, tooltip) = match outcome {
         SelectionOutcome::Nothing => return None,
         SelectionOutcome::One(index) => {
-            let mut images = profile.profile.machine_images.iter();
-            let versions = images.find(|image| *image.name == pool.image.value)?;
-            let mut versions = versions.versions.iter();
-            let version = versions.find(|entry| *entry.version() == pool.version.value)?;
+            let versions = profile
+                .profile
+                .machine_images
+                .iter()
+                .find(|image| *image.name == pool.image.value)?;
+            let version =
+                versions.versions.iter().find(|entry| *entry.version() == pool.version.value)?;
             let flavor = version.capability_flavors.get(*index)?;
             let capabilities = messages::format_capabilities(&flavor.capabilities);
             (artifacts::format_flavor_indices(&[*index]), capabilities)

@@ -97,7 +97,8 @@ fn describe_pool<'v>(
         pools::with_resolved_shoot(analysis, item, profile, true, |shoot| {
             let mut text = format_code_block(&resolve_view::render_pool(shoot, index));
             if let Some(pool) = shoot.pools.get(index).filter(|_| reasons) {
-                let (machine, image) = (pool.machine_type, pool.image.value);
+                let machine = pool.machine_type;
+                let image = pool.image.value;
                 let versions = [pool.version.value];
                 let names = [&[machine][..], &[image], &versions];
                 let reasons = run_match(analysis, profile, names, region, render_match);
@@ -179,8 +180,11 @@ fn describe_symbol<'v>(
                 run_match(analysis, profile, names, None, both).unwrap_or_default()
             }
             ProfileSymbol::KubernetesVersion(version) => {
-                let mut versions = profile.profile.kubernetes_versions.iter();
-                let listed = versions.find(|entry| *entry.version == version);
+                let listed = profile
+                    .profile
+                    .kubernetes_versions
+                    .iter()
+                    .find(|entry| *entry.version == version);
                 let timeline =
                     listed.map(|listed| table::describe_lifecycle(listed, analysis.settings.now));
                 let written = occurrence.symbol.name();
@@ -274,7 +278,8 @@ fn run_match<T>(
         bastion: false,
         now: analysis.settings.now,
     };
-    let (written, catalog) = (analysis.written(profile), profile.catalog());
+    let written = analysis.written(profile);
+    let catalog = profile.catalog();
     let lookup = (&matcher, catalog.as_ref());
     let file = analysis.sources.get(profile.item.file).name();
     let profile = (profile, &written);
@@ -287,8 +292,8 @@ fn describe_capability(
     name: &str,
     value: Option<&str>,
 ) -> Option<String> {
-    let mut definitions = profile.machine_capabilities.iter();
-    let definition = definitions.find(|capability| *capability.name == name)?;
+    let definition =
+        profile.machine_capabilities.iter().find(|capability| *capability.name == name)?;
     let values = definition.values.iter().map(|value| messages::quoted(value.value));
     let values: Vec<String> = values.collect();
     let mut text = format!(

@@ -73,8 +73,7 @@ fn find_profile_uri<'v>(
     let ProfileSymbol::Profile(name) = occurrence.symbol else {
         return None;
     };
-    let mut definers = analysis.find_defining_profiles(item).into_iter();
-    let profile = definers.find(|profile| {
+    let profile = analysis.find_defining_profiles(item).into_iter().find(|profile| {
         !profile.is_same_object(item) && *profile.object.meta.name.value == *name
     })?;
     let line = profile.source.position(profile.object.meta.name.span.start).line;

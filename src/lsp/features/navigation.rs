@@ -16,9 +16,9 @@ impl<'v> DocumentAnalysis<'v> {
         byte: u32,
     ) -> Option<(SymbolOccurrence<'v>, &'v DecodedObject<'v>)> {
         self.items.iter().find_map(|item| {
-            let mut occurrences = find_occurrences(item).into_iter();
-            let occurrence =
-                occurrences.find(|occurrence| touches_cursor(occurrence.span, byte))?;
+            let occurrence = find_occurrences(item)
+                .into_iter()
+                .find(|occurrence| touches_cursor(occurrence.span, byte))?;
             Some((occurrence, *item))
         })
     }
@@ -94,8 +94,8 @@ pub fn references(
         return Vec::new();
     };
     let uses = analysis.uses();
-    let (symbol, definers) =
-        (occurrence.resolved_symbol(item, &uses), analysis.find_defining_profiles(item));
+    let symbol = occurrence.resolved_symbol(item, &uses);
+    let definers = analysis.find_defining_profiles(item);
     let mut locations = Vec::new();
     for item in analysis.find_dependents(&definers) {
         let is_target = |occurrence: &SymbolOccurrence<'_>| {
@@ -117,8 +117,7 @@ pub fn highlights(analysis: &DocumentAnalysis<'_>, byte: u32) -> Vec<Range> {
     };
     let uses = analysis.uses();
     let symbol = occurrence.resolved_symbol(item, &uses);
-    let occurrences = analysis.items.iter();
-    let occurrences = occurrences.flat_map(|item| {
+    let occurrences = analysis.items.iter().flat_map(|item| {
         find_occurrences(item).into_iter().map(move |occurrence| (*item, occurrence))
     });
     occurrences

@@ -142,7 +142,8 @@ pub fn folds(analysis: &DocumentAnalysis<'_>) -> Vec<FoldingRange> {
             };
             for (key, value) in pairs {
                 let span = tree.span(*value);
-                let (start, end) = (line(tree.span(*key).start), last_line(file, span));
+                let start = line(tree.span(*key).start);
+                let end = last_line(file, span);
                 if !span.is_empty() && end > start {
                     ranges.push(fold(start, end, FoldingRangeKind::Region));
                 }
@@ -164,7 +165,8 @@ fn last_line(file: &ParsedFile<'_>, span: Span) -> u32 {
 /// The enclosing nodes of each position, innermost first.
 #[must_use]
 pub fn selections(analysis: &DocumentAnalysis<'_>, cursors: &[Position]) -> Vec<SelectionRange> {
-    let (file, positions) = (analysis.file, analysis.positions);
+    let file = analysis.file;
+    let positions = analysis.positions;
     cursors
         .iter()
         .map(|cursor| {

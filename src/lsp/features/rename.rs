@@ -69,7 +69,8 @@ pub fn rename(
     uris: &dyn DocumentUris,
 ) -> Result<WorkspaceEdit, RenameError> {
     let (occurrence, item) = analysis.find_occurrence_at(byte).ok_or(RenameError::NoSymbol)?;
-    let (symbol, definers) = (occurrence.symbol, analysis.find_defining_profiles(item));
+    let symbol = occurrence.symbol;
+    let definers = analysis.find_defining_profiles(item);
     if matches!(symbol, ProfileSymbol::Profile(_)) {
         return Err(RenameError::ObjectName);
     }
@@ -206,7 +207,8 @@ fn new_errors(
     };
     // A rename does not reorder anything, so field paths are comparable.
     let key = |finding: &Finding| {
-        let (file, document) = (old_of(finding.place.file), finding.subject.document);
+        let file = old_of(finding.place.file);
+        let document = finding.subject.document;
         (file, document, finding.rule, finding.field.clone())
     };
     let (new, old): (Vec<_>, Vec<_>) = pairs.iter().copied().unzip();

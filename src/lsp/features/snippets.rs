@@ -175,8 +175,11 @@ impl SnippetBuilder<'_, '_> {
             }
             NodeKind::Sequence(items) if name == "regions" && self.in_config => {
                 let first = items.first()?;
-                let regions = self.profile.regions.iter();
-                let regions = regions.map(|region| self.copy_for_region(*region.name, *first));
+                let regions = self
+                    .profile
+                    .regions
+                    .iter()
+                    .map(|region| self.copy_for_region(*region.name, *first));
                 let regions: Option<Vec<SnippetNode>> = regions.collect();
                 let regions = regions.filter(|regions| !regions.is_empty());
                 Some(SnippetNode::List(regions?, self.is_flow(node)))
@@ -274,8 +277,7 @@ impl SnippetBuilder<'_, '_> {
             let values = vec![SnippetNode::Placeholder(values, "")];
             (name, SnippetNode::List(values, true))
         };
-        let definitions = self.profile.machine_capabilities.iter();
-        SnippetNode::Map(definitions.map(capability).collect(), flow)
+        SnippetNode::Map(self.profile.machine_capabilities.iter().map(capability).collect(), flow)
     }
 
     /// A default entry, for lists with nothing to copy.

@@ -39,8 +39,10 @@ pub(super) fn list_key_candidates<'v>(
         return Vec::new();
     }
     let list_keys = |profile: &EffectiveProfile<'v>| {
-        let capabilities = profile.profile.machine_capabilities.iter();
-        capabilities
+        profile
+            .profile
+            .machine_capabilities
+            .iter()
             .map(|capability| {
                 let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
                 ((*capability.name).to_owned(), Some(values.join(", ")))
@@ -89,8 +91,9 @@ pub(super) fn list_value_candidates<'v>(
         .with_profile(item, |profile| {
             let spec = &profile.profile;
             if is_capabilities(context) {
-                let capabilities = spec.machine_capabilities.iter();
-                return capabilities
+                return spec
+                    .machine_capabilities
+                    .iter()
                     .filter(|capability| *capability.name == key)
                     .flat_map(|capability| capability.values.iter())
                     .map(|value| (value.value.to_owned(), None))
@@ -159,7 +162,8 @@ fn list_profiles(
     };
     let mut candidates: Vec<CompletionCandidate> = Vec::new();
     for profile in analysis.objects().filter(is_compatible) {
-        let (name, file) = (*profile.object.meta.name, profile.source.name().to_owned());
+        let name = *profile.object.meta.name;
+        let file = profile.source.name().to_owned();
         match candidates.iter_mut().find(|(listed, _)| listed == name) {
             Some((_, Some(files))) => *files += &format!(", {file}"),
             _ => candidates.push((name.to_owned(), Some(file))),
@@ -211,8 +215,8 @@ fn list_image_versions<'v>(
     let Some(shoot) = item.shoot() else {
         return Vec::new();
     };
-    let (tree, mut levels) = (&item.document.tree, context.enclosing.iter());
-    let machine = levels.find(|level| level.is_field("machine"));
+    let tree = &item.document.tree;
+    let machine = context.enclosing.iter().find(|level| level.is_field("machine"));
     let Some(machine) = machine.map(|level| level.node) else {
         return Vec::new();
     };

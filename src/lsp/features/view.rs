@@ -62,8 +62,7 @@ pub fn analyze_document<T>(
 /// Whether the document contains a Shoot.
 #[must_use]
 pub fn has_shoots(analysis: &DocumentAnalysis<'_>) -> bool {
-    let mut items = analysis.items.iter();
-    items.any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
+    analysis.items.iter().any(|item| matches!(item.body, ObjectSpec::Shoot(_)))
 }
 
 impl<'v> DocumentAnalysis<'v> {

@@ -54,9 +54,10 @@ impl<'a> VersionCopier<'a> {
         // A version that replaces a released one is released too.
         let stays_in_preview = is_unreleased_line(spec, request.entry, now)
             || (copies_preview && deprecations.versions.is_empty());
-        let classification = request.classification.unwrap_or(match stays_in_preview {
-            true => Classification::Preview,
-            false => Classification::Supported,
+        let classification = request.classification.unwrap_or(if stays_in_preview {
+            Classification::Preview
+        } else {
+            Classification::Supported
         });
         let mut copier = Self {
             item,
@@ -134,7 +135,8 @@ impl<'a> VersionCopier<'a> {
 
     fn add_to_spec(&self, editor: &mut ObjectEditor<'_>) -> Option<()> {
         let template = locate_entry(self.spec, self.request.template())?;
-        let (list, path) = (self.item.find_node(&template.list)?, template.path());
+        let list = self.item.find_node(&template.list)?;
+        let path = template.path();
         let copy = self.copy_spec_entry(&path, self.item.find_node(&path)?)?;
         let index = insertion_index(&template.names, self.request.entry.name);
         editor.insert_copies(&template.list, list, index, vec![copy])
@@ -194,7 +196,8 @@ impl<'a> VersionCopier<'a> {
         let Some(extension) = self.extension.filter(|extension| extension.part.is_some()) else {
             return Some(());
         };
-        let (item, entry) = (self.item, self.request.entry);
+        let item = self.item;
+        let entry = self.request.entry;
         for list in find_version_lists(item, &extension.provider.fields, entry.image) {
             let mut copies = Vec::new();
             for (index, listed) in list.versions.iter().enumerate() {
@@ -251,7 +254,8 @@ fn insertion_index(names: &[&str], new: &str) -> usize {
             on_side.max_by(|(_, a), (_, b)| order(a, b))
         }
     };
-    let (lower, higher) = (nearest(Ordering::Less), nearest(Ordering::Greater));
+    let lower = nearest(Ordering::Less);
+    let higher = nearest(Ordering::Greater);
     let steps = |direction: Ordering| {
         let pairs = known.windows(2);
         pairs.filter(|pair| order(&pair[0].1, &pair[1].1) == direction).count()

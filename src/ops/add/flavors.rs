@@ -54,8 +54,8 @@ pub(super) fn group_by_selected_flavor(
         };
         ((flavors, labels, compatible), name)
     });
-    let groups = messages::group_by_key(selections).into_iter();
-    let mut groups: Vec<_> = groups
+    let mut groups: Vec<_> = messages::group_by_key(selections)
+        .into_iter()
         .map(|((flavors, labels, fits), machine_types)| FlavorGroup {
             flavors,
             of: labels,

@@ -203,7 +203,9 @@ pub(crate) fn add_version<T>(
     settings: &Settings,
     report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
 ) -> Result<T, AddError> {
-    let (sources, entry, now) = (inputs.sources, request.entry, settings.now);
+    let sources = inputs.sources;
+    let entry = request.entry;
+    let now = settings.now;
     let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
@@ -248,8 +250,14 @@ fn copy_version<'a, T>(
     snapshot: &Snapshot<'a>,
     report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
 ) -> Result<T, AddError> {
-    let (item, request, options, settings) = (new.item, new.request, new.options, new.settings);
-    let (sources, entry, like, now) = (inputs.sources, request.entry, request.like, settings.now);
+    let item = new.item;
+    let request = new.request;
+    let options = new.options;
+    let settings = new.settings;
+    let sources = inputs.sources;
+    let entry = request.entry;
+    let like = request.like;
+    let now = settings.now;
     let (spec, extension) = check_profile(item, snapshot, entry)?;
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
@@ -261,9 +269,10 @@ fn copy_version<'a, T>(
         let request = AddRequest { classification, ..request };
         // A patch of an unreleased minor does not replace the released versions.
         let supersedes = classification.is_some() || !is_unreleased_line(spec, entry, now);
-        let deprecations = match deprecate && supersedes {
-            true => plan_deprecations(spec, entry, options.expiration, now),
-            false => Deprecations::default(),
+        let deprecations = if deprecate && supersedes {
+            plan_deprecations(spec, entry, options.expiration, now)
+        } else {
+            Deprecations::default()
         };
         VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
             .with_flavors(&matched.new_flavors)

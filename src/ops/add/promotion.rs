@@ -39,13 +39,16 @@ impl Promotion<'_> {
         files: &[ParsedFile<'_>],
         report: impl FnOnce(&Addition<'_>, RelatedChanges, &Assessment<'_>) -> T,
     ) -> Result<T, EditError> {
-        let (item, entry, settings) = (self.item, self.request.entry, self.settings);
+        let item = self.item;
+        let entry = self.request.entry;
+        let settings = self.settings;
         let uneditable = || EditError::Uneditable { profile: messages::describe_object(item) };
         let spec = item.body.profile().ok_or_else(uneditable)?;
         let superseded = plan_deprecations(spec, entry, self.options.expiration, settings.now);
-        let deprecations = match self.options.deprecate_previous {
-            true => superseded.clone(),
-            false => Deprecations::default(),
+        let deprecations = if self.options.deprecate_previous {
+            superseded.clone()
+        } else {
+            Deprecations::default()
         };
         let text = self.edit_text(&deprecations).ok_or_else(uneditable)?;
         self.validate(&text)?;
@@ -65,9 +68,10 @@ impl Promotion<'_> {
             find_added(&manifests.input.items, item, entry).ok_or_else(uneditable)?;
         let span = promoted.version.span;
         let related = RelatedChanges {
-            action: match self.is_preview() {
-                true => VersionAction::Promote { expiration: expiration_date(self.version) },
-                false => VersionAction::Keep,
+            action: if self.is_preview() {
+                VersionAction::Promote { expiration: expiration_date(self.version) }
+            } else {
+                VersionAction::Keep
             },
             deprecated: deprecations.versions,
             expiration: self.options.expiration,
@@ -154,7 +158,9 @@ impl Promotion<'_> {
     }
 
     fn edit_text(&self, deprecations: &Deprecations) -> Option<String> {
-        let (item, entry, now) = (self.item, self.request.entry, self.settings.now);
+        let item = self.item;
+        let entry = self.request.entry;
+        let now = self.settings.now;
         let mut editor = ObjectEditor::new(item)?;
         deprecations.apply(&mut editor, item, entry, now)?;
         if self.is_preview() {

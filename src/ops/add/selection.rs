@@ -139,7 +139,8 @@ pub(super) fn check_profile<'a>(
 ) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditError> {
     require_editable(item, snapshot)?;
     let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
-    let (profile, title) = (messages::describe_object(item), entry_title(entry));
+    let profile = messages::describe_object(item);
+    let title = entry_title(entry);
     if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
         && let Err(uncertainty) = snapshot.parent_of(item)
     {

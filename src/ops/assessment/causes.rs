@@ -52,7 +52,8 @@ enum UnlistedEdit<'a> {
 
 impl<'a> CauseFinder<'a> {
     pub(crate) fn new(index: usize, object: ComparedObject<'a>) -> Self {
-        let (mut edits, mut capabilities) = (BTreeMap::new(), None);
+        let mut edits = BTreeMap::new();
+        let mut capabilities = None;
         for (position, change) in object.details.changes.iter().enumerate() {
             if matches!(change.kind(), ImpactKind::Format | ImpactKind::Vocabulary) {
                 capabilities.get_or_insert(position);
@@ -64,7 +65,8 @@ impl<'a> CauseFinder<'a> {
     }
 
     pub(crate) fn find(&mut self, effect: &RiskEffect<'a>) -> CauseId {
-        let (change, kind) = (effect.changes.first().copied(), effect.risk.kind);
+        let change = effect.changes.first().copied();
+        let kind = effect.risk.kind;
         let cause = change.and_then(|change| change.causes.first().copied());
         let entries = list_suspected_entries(effect);
         let pool = effect.risk.pools.first().filter(|_| self.object.is_shoot());
@@ -166,7 +168,8 @@ fn list_suspected_entries<'a>(effect: &RiskEffect<'a>) -> Vec<ImpactEntry<'a>> {
         .map(|name| ImpactEntry::new(ImpactEntryKind::MachineType, *name));
     // The next window names its previous target, which the change may have removed.
     let previous = change.and_then(|change| {
-        let (entry, target) = (change.entry.as_ref()?, change.before.as_ref()?.target()?);
+        let entry = change.entry.as_ref()?;
+        let target = change.before.as_ref()?.target()?;
         Some(ImpactEntry::nested(entry.list, entry.of, target.to_owned()))
     });
     let entries = effect.risk.entries.iter().cloned();

@@ -95,8 +95,11 @@ impl Assessment<'_> {
     /// edited manifest, the API server may never have accepted it.
     pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
         let deployment = sources.deployment();
-        let objects = self.comparison.diff.objects.iter();
-        let edited: HashSet<_> = objects
+        let edited: HashSet<_> = self
+            .comparison
+            .diff
+            .objects
+            .iter()
             .filter(|object| object.state == ChangeState::Changed)
             .filter(|object| {
                 let count = |export: &ExportSummary| match object.item.object.kind {

@@ -95,10 +95,8 @@ impl ChangeKey {
         if !is_general_default(object, change) {
             let names = [&change.machine_types, &change.volume_types, &change.regions];
             scope.extend(names.into_iter().flatten().map(|name| (*name).to_owned()));
-            let images = change.images.iter();
-            scope.extend(images.map(|(image, version)| format!("{image} {version}")));
-            let replacements = change.moves().iter();
-            let images = replacements.flat_map(|moved| [&moved.before, &moved.after]);
+            scope.extend(change.images.iter().map(|(image, version)| format!("{image} {version}")));
+            let images = change.moves().iter().flat_map(|moved| [&moved.before, &moved.after]);
             scope.extend(images.flatten().cloned());
         }
         let pool = change.pools.first().filter(|_| object.is_shoot());
@@ -129,10 +127,13 @@ impl EditKey {
     }
 
     pub(crate) fn for_field(field: &FieldEdit) -> Self {
-        let values = field.values.iter();
         Self::Field {
             path: field.path.clone(),
-            values: values.map(|value| value.as_ref().map(ToString::to_string)).collect(),
+            values: field
+                .values
+                .iter()
+                .map(|value| value.as_ref().map(ToString::to_string))
+                .collect(),
         }
     }
 

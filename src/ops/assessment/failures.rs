@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::causes::RiskEffect;
 use super::edit_keys::EntryName;
+use super::mistakes::summarize_finding;
 use super::releases::ReleaseTotals;
-use super::slips::summarize_finding;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
 use crate::analysis::impact::{AffectedPool, ImpactCause, ImpactEntry, ImpactEntryKind};
@@ -92,8 +92,13 @@ impl FailureScope {
 impl Failures {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
         let mut failures = Self::default();
-        let rejections = assessment.comparison.diff.refused.iter();
-        let rejections = rejections.map(|error| (error.rule, error.place)).collect();
+        let rejections = assessment
+            .comparison
+            .diff
+            .refused
+            .iter()
+            .map(|error| (error.rule, error.place))
+            .collect();
         for item in &assessment.items {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
@@ -160,7 +165,8 @@ fn find_consequence<'a>(
     let mut scope = FailureScope::default();
     let (kind, pools) = match &item.content {
         ItemContent::Finding(error) if item.category == Category::Error => {
-            let (kind, name) = (error.subject.kind.clone(), error.subject.qualified());
+            let kind = error.subject.kind.clone();
+            let name = error.subject.qualified();
             scope.objects.extend(kind.map(|kind| (kind, name)));
             // An error in the merged profile follows from another one.
             if error.subject.kind().ends_with(ObjectKind::CloudProfile.as_str())

@@ -15,8 +15,7 @@ pub(super) fn depends_on_unseen_shoots(
     policy: LandscapePolicy<'_>,
 ) -> bool {
     comparison.objects().any(|object| {
-        let changes = object.details.changes.iter();
-        let mut risks = changes.filter_map(find_potential_risk);
+        let mut risks = object.details.changes.iter().filter_map(find_potential_risk);
         object.item.subject_id() == note.subject_id()
             && describe_partial_fleet(object.item, sources).is_some()
             && risks.any(|risk| policy.decide(risk.risk(), &[]) == RiskDecision::Unaccepted)

@@ -9,6 +9,7 @@ mod edit_keys;
 mod failures;
 mod fleet;
 mod hazards;
+mod mistakes;
 mod nodes;
 mod policy;
 mod protection;
@@ -17,7 +18,6 @@ mod removals;
 mod risk_index;
 mod risks;
 mod shoot_edits;
-mod slips;
 mod summary;
 mod timeline;
 
@@ -43,12 +43,12 @@ pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
 pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use hazards::{AssessedHazard, HazardTotals};
+pub(crate) use mistakes::{LikelyMistake, SkippedStage};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
 pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
-pub(crate) use slips::{SkippedStage, Slip};
 pub(crate) use summary::{Summary, Verdict};
 pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
@@ -368,7 +368,8 @@ impl<'a> Assessment<'a> {
             updates,
         } = risks::RiskAssessor::new(self.comparison, sources, self.policy, self.exit).assess();
         self.risks = index;
-        let (timeline, landscape) = (&mut self.summary.timeline, self.policy.landscape);
+        let timeline = &mut self.summary.timeline;
+        let landscape = self.policy.landscape;
         timeline.add_updates(landscape, &updates);
         timeline.add_node_plan(landscape, &self.comparison.nodes);
         self.rejected_removals.extend(rejected_removals);

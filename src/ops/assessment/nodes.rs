@@ -70,8 +70,7 @@ impl<'a> Assessment<'a> {
                 && is_gated_removal(RiskKind::ShootRemoved, shoot, shoot.affected())
         });
         let pools = plan.shoots.iter().flat_map(|shoot| {
-            let removals = shoot.removed_pools.iter();
-            removals.map(move |removal| PlannedRemoval { shoot, removal })
+            shoot.removed_pools.iter().map(move |removal| PlannedRemoval { shoot, removal })
         });
         let pools = pools.filter(|pool| {
             is_gated_removal(RiskKind::PoolRemoved, pool.shoot, pool.affected_pool())

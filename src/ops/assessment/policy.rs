@@ -89,8 +89,7 @@ impl<'p> LandscapePolicy<'p> {
         let mut reasons = Vec::new();
         for pool in pools {
             let shoot = qualified_name(pool.namespace, pool.shoot);
-            let mut entries = self.policy.accept.iter();
-            match entries.find(|entry| self.accepts(entry, risk.kind, &shoot)) {
+            match self.policy.accept.iter().find(|entry| self.accepts(entry, risk.kind, &shoot)) {
                 None => return RiskDecision::Unaccepted,
                 Some(entry) if reasons.contains(&entry.reason.as_str()) => {}
                 Some(entry) => reasons.push(entry.reason.as_str()),
@@ -107,8 +106,7 @@ impl<'p> LandscapePolicy<'p> {
         if !self.policy.fail_on.contains(&kind.code()) {
             return RiskDecision::NotEnforced;
         }
-        let mut entries = self.policy.accept.iter();
-        match entries.find(|entry| self.accepts(entry, kind, "")) {
+        match self.policy.accept.iter().find(|entry| self.accepts(entry, kind, "")) {
             Some(entry) => RiskDecision::Accepted(vec![entry.reason.as_str()]),
             None => RiskDecision::Unaccepted,
         }

@@ -61,8 +61,7 @@ impl<'a> RiskIndex<'a> {
         object: ComparedObject<'_>,
         pool: &AffectedPool<'_>,
     ) -> impl Iterator<Item = &'a ShootRisk<'a>> {
-        let risks = self.entries(object, pool).iter();
-        risks.map(|(position, _)| self.risks[*position].1)
+        self.entries(object, pool).iter().map(|(position, _)| self.risks[*position].1)
     }
 
     /// Whether a change does something to a pool that no risk states.
@@ -93,8 +92,7 @@ impl<'a> RiskIndex<'a> {
     ) -> Vec<usize> {
         let potential = self.without_shoots.get(&owner).into_iter().flatten();
         let potential = potential.filter(|position| leads_to(change, self.risks[**position].1));
-        let pools = change.pools.iter();
-        let known = pools.flat_map(|pool| self.find_for_pool(object, change, pool));
+        let known = change.pools.iter().flat_map(|pool| self.find_for_pool(object, change, pool));
         let mut positions: Vec<usize> = potential.copied().chain(known).collect();
         positions.sort_unstable();
         positions.dedup();
@@ -107,8 +105,7 @@ impl<'a> RiskIndex<'a> {
         change: &Change<'_>,
         pool: &AffectedPool<'_>,
     ) -> impl Iterator<Item = usize> {
-        let risks = self.entries(object, pool).iter();
-        risks.filter_map(move |&(position, name)| {
+        self.entries(object, pool).iter().filter_map(move |&(position, name)| {
             let is_same_pool = name == pool.pool || name.is_empty() || pool.pool.is_empty();
             (is_same_pool && leads_to(change, self.risks[position].1)).then_some(position)
         })

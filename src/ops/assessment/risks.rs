@@ -151,14 +151,18 @@ impl<'a> RiskAssessor<'a> {
         assessed: &mut AssessedChanges<'a>,
     ) {
         let object = self.objects[position];
-        let (kept, is_rejected) = (self.kept_versions(object), self.is_rejected_shoot(object));
+        let kept = self.kept_versions(object);
+        let is_rejected = self.is_rejected_shoot(object);
         let is_kept = |(image, version): (&str, &str)| {
             kept.iter().any(|entry| entry.of == image && entry.name == version)
         };
-        let updates = object.details.updates.iter();
-        assessed
-            .updates
-            .extend(updates.filter(|located| !is_rejected && !is_kept(located.update.from)));
+        assessed.updates.extend(
+            object
+                .details
+                .updates
+                .iter()
+                .filter(|located| !is_rejected && !is_kept(located.update.from)),
+        );
         for change in &object.details.changes {
             let denied = self.exit.denies_change(change);
             assessed.denied.extend(denied);
@@ -227,8 +231,8 @@ impl<'a> RiskAssessor<'a> {
             let key = (causes.find(&pending.effect), risk.kind, decision);
             (key, pending.effect)
         });
-        let groups = group_by_key(keyed).into_iter();
-        groups
+        group_by_key(keyed)
+            .into_iter()
             .map(|((cause, kind, decision), effects)| AssessedRisk {
                 object,
                 kind,
@@ -266,7 +270,8 @@ pub(super) fn find_orphan_questions<'a>(
 /// Leaves a Shoot out of an upgrade with enough notice if that upgrade fails: because of the same
 /// edit, or because the version has no upgrade path.
 fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
-    let (mut by_cause, mut by_version) = (BTreeSet::new(), BTreeSet::new());
+    let mut by_cause = BTreeSet::new();
+    let mut by_version = BTreeSet::new();
     for risk in &*risks {
         if matches!(risk.kind, RiskKind::NoUpgradePath | RiskKind::MaintenanceFails) {
             by_cause.extend(list_shoots(&risk.pools).map(|shoot| (risk.cause, shoot)));
@@ -282,9 +287,11 @@ fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
         if risk.decision != RiskDecision::HasNotice {
             return true;
         }
-        let (cause, mut pools) = (risk.cause, Vec::new());
+        let cause = risk.cause;
+        let mut pools = Vec::new();
         risk.effects.retain(|effect| {
-            let (version, count) = (effect.risk.entries.first(), pools.len());
+            let version = effect.risk.entries.first();
+            let count = pools.len();
             pools.extend(effect.risk.pools.iter().copied().filter(|pool| {
                 !by_cause.contains(&(cause, Some(pool.at)))
                     && !by_version.contains(&(version, pool.at, pool.pool))

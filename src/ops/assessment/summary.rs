@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{
-    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, HazardTotals, RecordedGap,
-    RiskDecision, ShootEdits, Slip, Timeline,
+    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, HazardTotals, LikelyMistake,
+    RecordedGap, RiskDecision, ShootEdits, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -53,7 +53,7 @@ pub(crate) struct Summary {
     pub may_harm_others: bool,
     pub hazards: HazardTotals,
     pub side_effect: Option<SideEffect>,
-    pub slips: BTreeSet<Slip>,
+    pub mistakes: BTreeSet<LikelyMistake>,
     /// Whether the objects must be applied in a particular order.
     pub needs_order: bool,
     pub changed_objects: usize,
@@ -124,7 +124,8 @@ impl Summary {
 
     /// Returns the Shoots with a risk that is not accepted.
     pub(super) fn count_shoots(&mut self, risks: &[AssessedRisk<'_>]) -> HashSet<Place> {
-        let (mut at_risk, mut blocked) = (HashSet::new(), HashSet::new());
+        let mut at_risk = HashSet::new();
+        let mut blocked = HashSet::new();
         for risk in risks {
             let shoots = risk.pools.iter().map(|pool| pool.at);
             if risk.kind == RiskKind::UpdatesBlocked {
@@ -157,7 +158,7 @@ impl Summary {
         self.may_harm_others |= other.may_harm_others;
         self.hazards.merge(&other.hazards);
         self.side_effect = self.side_effect.into_iter().chain(other.side_effect).min();
-        self.slips.extend(other.slips.iter().cloned());
+        self.mistakes.extend(other.mistakes.iter().cloned());
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
         self.shoots.merge(&other.shoots);
@@ -201,7 +202,7 @@ impl Summary {
             || self.timeline.is_disturbing()
             || !self.hazards.0.is_empty()
             || self.side_effect.is_some()
-            || !self.slips.is_empty()
+            || !self.mistakes.is_empty()
     }
 
     pub(crate) fn exit_code(&self) -> u8 {

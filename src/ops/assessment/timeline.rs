@@ -241,8 +241,9 @@ impl Timeline {
 
     /// Ordered by time, and then by the number of Shoots.
     pub(crate) fn events(&self) -> Vec<TimelineEvent<'_>> {
-        let events = self.events.iter();
-        let mut events: Vec<_> = events
+        let mut events: Vec<_> = self
+            .events
+            .iter()
             .map(|((time, kind), scope)| TimelineEvent { time: *time, kind, scope })
             .collect();
         events.stable_sort_by_key(|event| (event.time, Reverse(event.scope.shoots.len())));

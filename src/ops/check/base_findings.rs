@@ -28,9 +28,11 @@ pub(super) fn mark_existing(
     }
     let path = |finding: &Finding| sources.get(finding.place.file).path();
     let landscape = Landscape::with_preview(changed, Preview::default());
-    let objects = landscape.items.iter();
-    let objects: HashSet<_> =
-        objects.map(|item| (item.source.path(), name_object(item.subject()))).collect();
+    let objects: HashSet<_> = landscape
+        .items
+        .iter()
+        .map(|item| (item.source.path(), name_object(item.subject())))
+        .collect();
     // Landscapes share names, so only an object that has left its file can be in another one.
     let has_left = |finding: &Finding| {
         !unchanged.contains(&finding.place.file)

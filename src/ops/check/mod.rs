@@ -3,12 +3,12 @@
 mod base_findings;
 mod dry_run;
 mod logins;
+pub(crate) mod mistakes;
 mod neighbors;
 mod new_findings;
 mod operations;
 pub(crate) mod policy;
 mod predictions;
-pub(crate) mod slips;
 mod unread_neighbors;
 
 use std::collections::{BTreeSet, HashSet};
@@ -63,8 +63,7 @@ pub(crate) struct ChangeFindings {
 impl ChangeFindings {
     /// The files with a changed object of another kind that a Shoot depends on.
     pub(crate) fn list_neighbor_files(&self) -> impl Iterator<Item = FileId> {
-        let edits = self.neighbor_edits.iter();
-        edits.map(|edit| edit.finding.place.file)
+        self.neighbor_edits.iter().map(|edit| edit.finding.place.file)
     }
 
     /// Assesses the change together with these findings.
@@ -113,8 +112,8 @@ pub(crate) fn check_change<'a>(
     storage: &'a mut CheckStorage<'a>,
 ) -> (Comparison<'a>, ChangeFindings) {
     let CheckRequest { sources, settings, .. } = request;
-    let (new, mut context) =
-        (parse_files(sources, request.new), parse_files(sources, request.context));
+    let new = parse_files(sources, request.new);
+    let mut context = parse_files(sources, request.context);
     let shared = find_shared_files(request.old, &new);
     let old: Vec<InputFile> =
         request.old.iter().filter(|input| !shared.contains(&input.file)).copied().collect();
@@ -142,9 +141,10 @@ pub(crate) fn check_change<'a>(
         let current: Vec<_> = new.iter().chain(&context).collect();
         let neighbors = Neighbors::new(sources, &current, Some(&base));
         let outcome = lint(new.iter().collect(), Vec::new(), &neighbors, settings);
-        let unread = request.unread_files.iter();
-        let unread =
-            unread.filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)));
+        let unread = request
+            .unread_files
+            .iter()
+            .filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)));
         let edits = neighbors::list_changed_neighbors(&neighbors, request);
         (outcome, edits, unread.collect())
     };
@@ -221,8 +221,8 @@ fn take_release_findings(request: CheckRequest<'_>, findings: &mut Vec<Finding>)
     let settings = Settings { gates: request.base_gates, ..request.settings.clone() };
     let before = lint_with_context(&sources, request.new, request.context, &[], &settings);
     let mut caused = take_upgrade_findings(&before.findings, findings, deployment.release);
-    let (files, after) =
-        ([request.new, request.context].concat(), (request.sources, request.settings));
+    let files = [request.new, request.context].concat();
+    let after = (request.sources, request.settings);
     let stored = find_stored_release_findings((&sources, &settings), after, &files);
     add_stored_findings(&mut caused, stored);
     caused

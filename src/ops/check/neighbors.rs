@@ -102,8 +102,7 @@ pub(super) fn list_changed_neighbors(
     }
     let mut dependencies = find_references(neighbors, base, request.unread_files);
     dependencies.extend(find_memberships(neighbors, base));
-    let by_object = dependencies.into_iter();
-    let by_object = by_object.map(|dependency| (dependency.object.id(), dependency));
+    let by_object = dependencies.into_iter().map(|dependency| (dependency.object.id(), dependency));
     let map = SourceMap::new(neighbors.sources);
     let describe = |(_, users): (_, Vec<Dependency<'_>>)| {
         let mut change = describe_edit(neighbors, &users)?;
@@ -132,7 +131,8 @@ fn find_references<'a>(
     base: &ObjectIndex<'a>,
     unread_files: &[UnreadFile],
 ) -> Vec<Dependency<'a>> {
-    let (manifests, mut found) = (&neighbors.manifests, Vec::new());
+    let manifests = &neighbors.manifests;
+    let mut found = Vec::new();
     let is_one_landscape = neighbors.sources.deployment().is_one_landscape;
     for reference in ShootReference::ALL {
         let kind = reference.kind();
@@ -229,8 +229,7 @@ fn find_extension_users<'a>(
     if registrations.is_empty() {
         return Vec::new();
     }
-    let unmanaged = neighbors.stored.of_kind(CONTROLLER_REGISTRATION).iter();
-    let unmanaged = unmanaged.filter(|stored| {
+    let unmanaged = neighbors.stored.of_kind(CONTROLLER_REGISTRATION).iter().filter(|stored| {
         let mut managed = base.all().iter().filter(|old| is_registration(**old));
         !managed.any(|old| old.name == stored.name)
     });
@@ -274,7 +273,8 @@ fn describe_edit(
     dependencies: &[Dependency<'_>],
 ) -> Option<NeighborChange> {
     let worst = dependencies.iter().max_by_key(|user| user.edit)?;
-    let (object, role) = (worst.object, worst.role);
+    let object = worst.object;
+    let role = worst.role;
     let users = dependencies.iter().filter(|user| user.edit == worst.edit);
     let mut names: Vec<String> = users.map(|user| user.shoot.qualified()).collect();
     names.dedup();

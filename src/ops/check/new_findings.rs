@@ -130,11 +130,16 @@ impl LintComparison {
                 covered.insert((object.item.file, object.item.object.qualified()));
             }
             if object.is_removed_in_use() {
-                let shoots = object.lost.shoots.iter();
-                covered.extend(shoots.map(|shoot| (shoot.file, shoot.object.qualified())));
+                covered.extend(
+                    object.lost.shoots.iter().map(|shoot| (shoot.file, shoot.object.qualified())),
+                );
             }
-            let risks = object.details.risks.iter();
-            let pools = risks.filter(|risk| risk.date.is_none()).flat_map(|risk| &risk.pools);
+            let pools = object
+                .details
+                .risks
+                .iter()
+                .filter(|risk| risk.date.is_none())
+                .flat_map(|risk| &risk.pools);
             covered.extend(
                 pools.map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))),
             );
@@ -184,8 +189,7 @@ impl LintComparison {
 fn count_unread_templates(files: &[ParsedFile<'_>], skipped: &[SkippedDocument]) -> usize {
     let skipped: HashSet<_> = skipped.iter().map(|one| (one.file, one.document)).collect();
     let count = |file: &ParsedFile<'_>| {
-        let documents = file.documents.iter();
-        let unread = documents.filter(|document| file.is_broken_template(document));
+        let unread = file.documents.iter().filter(|document| file.is_broken_template(document));
         unread.filter(|document| !skipped.contains(&(file.file, document.index))).count()
     };
     files.iter().map(count).sum()

@@ -100,12 +100,10 @@ impl LintComparison {
             .map(|error| Finding {
                 severity: Severity::Warning,
                 error_type: None,
-                message: match is_shoot(&error) {
-                    true => CREATE_ONLY.to_owned(),
-                    false => format!(
-                        "{}. This takes effect when the object is next applied",
-                        error.message
-                    ),
+                message: if is_shoot(&error) {
+                    CREATE_ONLY.to_owned()
+                } else {
+                    format!("{}. This takes effect when the object is next applied", error.message)
                 },
                 ..error
             })

@@ -16,8 +16,7 @@ impl UnreadFile {
     /// Returns `None` for any other file.
     pub(crate) fn new(name: &str, text: String) -> Option<Self> {
         let file = Self { name: name.to_owned(), text };
-        let mut references = ShootReference::ALL.into_iter();
-        references.any(|reference| file.has_kind(reference)).then_some(file)
+        ShootReference::ALL.into_iter().any(|reference| file.has_kind(reference)).then_some(file)
     }
 
     fn has_kind(&self, reference: ShootReference) -> bool {
@@ -41,8 +40,8 @@ impl UnreadFile {
 
     /// Returns a finding if a Shoot refers to an object that only this file may define.
     pub(super) fn find_user(&self, neighbors: &Neighbors<'_>) -> Option<Finding> {
-        let references = ShootReference::ALL.into_iter();
-        let mut references = references.filter(|reference| self.has_kind(*reference));
+        let mut references =
+            ShootReference::ALL.into_iter().filter(|reference| self.has_kind(*reference));
         let (shoot, reference) = references.find_map(|reference| {
             let shoot = neighbors.shoots().find(|shoot| {
                 neighbors.manifests.candidates(*shoot, reference).is_empty()

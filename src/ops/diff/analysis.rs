@@ -74,8 +74,12 @@ pub(super) fn analyze_pairs<'a>(
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut AnalysisStorage<'a>,
 ) -> (Comparison<'a>, Vec<Finding>) {
-    let (sources, pairs, selection) = (paired.sources, &paired.pairs[..], paired.selection);
-    let (old, new, shared) = (paired.old.objects, paired.new.objects, paired.new.context);
+    let sources = paired.sources;
+    let pairs = &paired.pairs[..];
+    let selection = paired.selection;
+    let old = paired.old.objects;
+    let new = paired.new.objects;
+    let shared = paired.new.context;
     let simulated = simulate_change(&paired, settings, extent, dry_run, &mut storage.simulation);
     let exports = simulated.exports;
     let mut rejected = simulated.rejections;
@@ -185,7 +189,9 @@ fn simulate_change<'a>(
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut SimulationStorage<'a>,
 ) -> SimulatedChange<'a> {
-    let (sources, pairs, shared) = (paired.sources, &paired.pairs[..], paired.new.context);
+    let sources = paired.sources;
+    let pairs = &paired.pairs[..];
+    let shared = paired.new.context;
     let changes = findings::list_changes(pairs, &paired.ambiguous, shared);
     let outdated = &*storage.outdated.insert(match extent {
         ComparisonExtent::Deployment => OutdatedExports::default(),

@@ -45,10 +45,12 @@ pub(super) fn pair_revisions<'a>(
     extent: ComparisonExtent,
     storage: &'a mut PairingStorage<'a>,
 ) -> PairedRevisions<'a> {
-    let (sources, are_files) = (revisions.sources, revisions.are_files);
+    let sources = revisions.sources;
+    let are_files = revisions.are_files;
     let unreadable = UnreadableDocuments::remove_from(&mut revisions);
     let parsed = storage.files.insert(revisions);
-    let (context, selection) = (&parsed.context[..], FileSelection(parsed.asked.as_ref()));
+    let context = &parsed.context[..];
+    let selection = FileSelection(parsed.asked.as_ref());
     let files = Revisions::new(&mut parsed.old[..], &mut parsed.new[..]);
     let (files, mut written) = decode_objects(files, context, sources);
     let create_only = written.new.recreate_shoots(&mut written.old, sources);

@@ -61,6 +61,9 @@ pub(in crate::ops) fn find_version<'p, 't>(
 
 /// The date at which a version expires.
 pub(in crate::ops) fn expiration_date(version: &ExpirableVersion<'_>) -> Option<Time> {
-    let mut transitions = version.transitions().into_iter();
-    transitions.find(|(_, to)| *to == Classification::Expired).map(|(date, _)| date)
+    version
+        .transitions()
+        .into_iter()
+        .find(|(_, to)| *to == Classification::Expired)
+        .map(|(date, _)| date)
 }

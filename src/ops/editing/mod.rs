@@ -41,7 +41,8 @@ impl EditedFiles {
         original: &Sources,
         texts: impl IntoIterator<Item = (FileId, &'t str)>,
     ) -> Self {
-        let (mut sources, mut copies) = (original.clone(), BTreeMap::new());
+        let mut sources = original.clone();
+        let mut copies = BTreeMap::new();
         for (id, text) in texts {
             let file = sources.add(original.get(id).with_text(text));
             sources.record_change(Some(id), Some(file));

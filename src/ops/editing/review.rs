@@ -54,7 +54,8 @@ impl EditedFiles {
         request: ReviewRequest<'a>,
         storage: &'a mut ReviewStorage<'a>,
     ) -> (Assessment<'a>, Option<EditObstacle>) {
-        let (sources, settings) = (&self.sources, request.settings);
+        let sources = &self.sources;
+        let settings = request.settings;
         let inputs = [request.manifests, request.context].concat();
         let mut others: HashSet<u32> = request.context.iter().map(|input| input.file.0).collect();
         others.extend(&sources.deployment().stored_files);
@@ -63,7 +64,8 @@ impl EditedFiles {
         });
         let edit = |input: &InputFile| *self.copies.get(&input.file).unwrap_or(input);
         let new = old.iter().map(edit).collect();
-        (storage.manifests, storage.context) = (Revisions { old, new }, context);
+        storage.manifests = Revisions { old, new };
+        storage.context = context;
         let check = CheckRequest {
             sources,
             old: &storage.manifests.old,
@@ -103,8 +105,9 @@ pub(crate) fn find_rejections<'a>(
     assessment: &Assessment<'a>,
 ) -> impl Iterator<Item = &'a Finding> + use<'a> {
     let diff = &assessment.comparison.diff;
-    let objects = diff.objects.iter();
-    let edited: Vec<_> = objects
+    let edited: Vec<_> = diff
+        .objects
+        .iter()
         .filter(|object| object.state == ChangeState::Changed)
         .map(|object| object.item.subject())
         .collect();

@@ -189,8 +189,7 @@ pub(crate) fn list_edit_targets(
     let files = parse_files(sources, inputs);
     let manifests = Manifests::new(&files, &[]);
     let mut targets = Vec::new();
-    let items = manifests.input.items.iter();
-    for item in items.filter(|item| is_selected(item)) {
+    for item in manifests.input.items.iter().filter(|item| is_selected(item)) {
         let ObjectSpec::CloudProfile(spec) = &item.body else {
             continue;
         };

@@ -139,7 +139,8 @@ impl<'v> VersionCalendar<'v> {
     pub(crate) fn keyed_timelines(&self) -> Vec<(TimelineKey<'v>, &VersionTimeline<'v>)> {
         let mut counts = BTreeMap::new();
         let timelines = self.timelines.iter().map(|timeline| {
-            let (image, version) = (timeline.image, timeline.version);
+            let image = timeline.image;
+            let version = timeline.version;
             ((image, version, count_occurrence(&mut counts, (image, version))), timeline)
         });
         timelines.collect()
@@ -165,10 +166,10 @@ impl<'v> VersionCalendar<'v> {
     /// Keeps only the selected versions.
     pub(crate) fn retain_versions(&mut self, kept: impl Fn(&VersionTimeline<'v>) -> bool) {
         self.timelines.retain(kept);
-        let timelines = self.timelines.iter();
         let known: HashSet<_> =
-            timelines.map(|timeline| (timeline.image, timeline.version)).collect();
-        let (transitions, missing_paths) = (&mut self.profile.transitions, &mut self.profile.stuck);
+            self.timelines.iter().map(|timeline| (timeline.image, timeline.version)).collect();
+        let transitions = &mut self.profile.transitions;
+        let missing_paths = &mut self.profile.stuck;
         transitions.retain(|entry| known.contains(&(entry.image, entry.version)));
         missing_paths.retain(|entry| known.contains(&(entry.image, entry.version)));
     }
@@ -181,9 +182,10 @@ fn convert_upgrade_path<'v>(
     let is_for_all = path.machines.len() == count_usable_machine_types(matcher);
     ForcedUpdateTarget {
         version: path.to,
-        machine_types: match is_for_all {
-            true => Vec::new(),
-            false => list_machine_types(matcher, &path.machines),
+        machine_types: if is_for_all {
+            Vec::new()
+        } else {
+            list_machine_types(matcher, &path.machines)
         },
         kubernetes: path.kubernetes.clone(),
     }

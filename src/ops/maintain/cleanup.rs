@@ -125,10 +125,12 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
     if window.versions.iter().all(|version| planned_target(version).is_none()) {
         return Vec::new();
     }
-    let (manifest, mut drops_profile_name) = (item.cursor(), false);
+    let manifest = item.cursor();
+    let mut drops_profile_name = false;
     let mut updated = Shoot::read(manifest);
-    let versions = window.versions.iter();
-    for version in versions.filter(|version| version.what == VersionComponent::Kubernetes) {
+    for version in
+        window.versions.iter().filter(|version| version.what == VersionComponent::Kubernetes)
+    {
         let target = planned_target(version).unwrap_or(version.before.version);
         let Some(pool) = version.pool else {
             updated.kubernetes_version.value = target;
@@ -158,8 +160,11 @@ fn allows_profile_name(version: &str) -> bool {
 /// Adds the changed settings to the reason of their window's first update.
 pub(super) fn explain_cleanups(forecast: &mut ShootForecast<'_>, item: &DecodedObject<'_>) {
     for cleanup in list_cleanups(forecast, item) {
-        let mut versions = forecast.windows[cleanup.window].versions.iter_mut();
-        if let Some(version) = versions.find(|version| planned_target(version).is_some()) {
+        if let Some(version) = forecast.windows[cleanup.window]
+            .versions
+            .iter_mut()
+            .find(|version| planned_target(version).is_some())
+        {
             version.reason += &format!("; {cleanup}");
         }
     }

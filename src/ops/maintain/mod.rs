@@ -398,9 +398,10 @@ impl ShootForecast<'_> {
     /// The most severe result in any window.
     pub(crate) fn worst_outcome(&self) -> UpdateOutcome {
         let versions = self.windows.iter().flat_map(|window| &window.versions);
-        match self.fails() {
-            true => UpdateOutcome::Fails,
-            false => versions.map(|version| version.outcome).max().unwrap_or(UpdateOutcome::Stays),
+        if self.fails() {
+            UpdateOutcome::Fails
+        } else {
+            versions.map(|version| version.outcome).max().unwrap_or(UpdateOutcome::Stays)
         }
     }
 }

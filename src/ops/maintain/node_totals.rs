@@ -80,9 +80,11 @@ impl<'v> MaintenanceForecast<'v> {
     pub(crate) fn nodes_by_date(&'v self) -> Vec<NodesOnDate> {
         let mut dates: BTreeMap<_, NodesOnDate> = BTreeMap::new();
         let mut counted = HashSet::new();
-        let updates = self.pool_updates().into_iter();
-        for update in updates.filter(|update| update.action != NodeAction::None) {
-            let (shoot, date) = (update.shoot, update.window.date);
+        for update in
+            self.pool_updates().into_iter().filter(|update| update.action != NodeAction::None)
+        {
+            let shoot = update.shoot;
+            let date = update.window.date;
             let totals = dates.entry(date).or_default();
             totals.date = date;
             match update.action {

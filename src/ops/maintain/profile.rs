@@ -48,8 +48,10 @@ pub(crate) fn find_missing_upgrade_paths<'v>(
     maintenance: &Maintenance<'_, '_, 'v>,
     now: Time,
 ) -> impl Iterator<Item = MissingUpgradePath<'v>> {
-    let dead_ends = maintenance.dead_ends(now, Time::MAX).into_iter();
-    dead_ends.map(move |dead_end| report_missing_path(maintenance, dead_end, now))
+    maintenance
+        .dead_ends(now, Time::MAX)
+        .into_iter()
+        .map(move |dead_end| report_missing_path(maintenance, dead_end, now))
 }
 
 fn report_missing_path<'v>(
@@ -93,6 +95,9 @@ pub(super) fn list_machine_types<'v>(matcher: &Matcher<'_, 'v>, indices: &[usize
 }
 
 pub(super) fn count_usable_machine_types(matcher: &Matcher<'_, '_>) -> usize {
-    let machines = matcher.machines().iter();
-    machines.filter(|machine| machine.machine_type.usable.value != Some(false)).count()
+    matcher
+        .machines()
+        .iter()
+        .filter(|machine| machine.machine_type.usable.value != Some(false))
+        .count()
 }

@@ -45,7 +45,8 @@ pub(super) fn report_shoot<'v>(
     options: ForecastOptions,
     sources: &'v Sources,
 ) -> ShootForecast<'v> {
-    let (maintenance, cluster) = (&profile.maintenance, Cluster::new(shoot));
+    let maintenance = &profile.maintenance;
+    let cluster = Cluster::new(shoot);
     let reporter = WindowReporter { maintenance, profile, shoot, explain: options.explain };
     let report_window = |window: &ForecastWindow<'v>| {
         let mut simulated = window.simulated.clone();
@@ -314,7 +315,8 @@ impl<'v> WindowReporter<'_, 'v> {
     }
 
     fn find_excluded_targets(&self, row: &VersionRow<'_, 'v>) -> Option<ExcludedTargets<'v>> {
-        let (maintenance, window) = (self.maintenance, row.window);
+        let maintenance = self.maintenance;
+        let window = row.window;
         match row.component {
             ShootComponent::Kubernetes => {
                 maintenance.find_excluded_kubernetes(row.version, window.at)
@@ -383,9 +385,12 @@ impl<'v> WindowReporter<'_, 'v> {
 
 /// The versions of the Shoot in a window: the control plane, then pool by pool.
 fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, 'v>> {
-    let (cluster, plan) = (&window.cluster, &window.plan);
+    let cluster = &window.cluster;
+    let plan = &window.plan;
     let kubernetes = |pool, version, step: &'w KubernetesStep<'v>| {
-        let (what, index, outcome) = (ShootComponent::Kubernetes, step.current, Ok(&step.outcome));
+        let what = ShootComponent::Kubernetes;
+        let index = step.current;
+        let outcome = Ok(&step.outcome);
         VersionRow { window, pool, component: what, version, index, outcome }
     };
     let mut rows = vec![kubernetes(None, cluster.kubernetes, &plan.kubernetes)];
@@ -398,7 +403,7 @@ fn version_rows<'w, 'v>(window: &'w SimulatedWindow<'v>) -> Vec<VersionRow<'w, '
                 component: ShootComponent::Image(image.name, step.ok().map(|step| step.strategy)),
                 version: image.version,
                 index: step.ok().and_then(|step| step.current),
-                outcome: step.map(|step| &step.outcome).map_err(|fault| *fault),
+                outcome: step.map(|step| &step.outcome).map_err(|problem| *problem),
             });
         }
         if let (Some(version), Some(step)) =
@@ -453,12 +458,12 @@ fn pool_context<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
     }
 }
 
-fn describe_blocked_images(window: &SimulatedWindow<'_>, fault: ImagesFault) -> String {
-    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = fault;
+fn describe_blocked_images(window: &SimulatedWindow<'_>, problem: ImagesFault) -> String {
+    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = problem;
     let Some(pool) = window.cluster.pools.get(index) else {
         return String::new();
     };
-    let (kind, name) = match fault {
+    let (kind, name) = match problem {
         ImagesFault::UnknownMachineType(_) => ("machine type", pool.machine_type),
         ImagesFault::UnknownImage(_) => ("image", pool.image.map_or("", |image| image.name)),
     };

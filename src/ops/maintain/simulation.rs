@@ -88,11 +88,14 @@ pub fn forecast_shoots<T>(
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, context, sources, rules);
-    let (referred, ties) = (snapshot.referred(), snapshot.ties());
+    let referred = snapshot.referred();
+    let ties = snapshot.ties();
     let matchers = referred.matchers(Preview::default());
     // Each profile is prepared once, however many Shoots it has.
     let prepared = PreparedProfile::all(&matchers, options.start);
-    let (mut shoot_entries, mut shoots, mut unanswered) = (Vec::new(), Vec::new(), Vec::new());
+    let mut shoot_entries = Vec::new();
+    let mut shoots = Vec::new();
+    let mut unanswered = Vec::new();
     let mut simulator = FleetSimulator::new(options, sources);
     for (item, written) in landscape.shoots() {
         match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
@@ -123,8 +126,10 @@ pub fn forecast_profiles<T>(
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, context, sources, rules);
-    let (parents, ties) = (snapshot.parents(), snapshot.ties());
-    let (mut effective, mut unanswered) = (Vec::new(), Vec::new());
+    let parents = snapshot.parents();
+    let ties = snapshot.ties();
+    let mut effective = Vec::new();
+    let mut unanswered = Vec::new();
     for resolved in
         landscape.items.iter().filter_map(|item| EffectiveProfile::new(item, parents, sources))
     {

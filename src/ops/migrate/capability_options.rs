@@ -41,10 +41,9 @@ impl CapabilitySpec {
 
     /// Converts an existing definition.
     pub(super) fn from_definition(definition: &CapabilityDefinition<'_>) -> Self {
-        let values = definition.values.iter();
         Self {
             name: (*definition.name).to_owned(),
-            values: values.map(|value| value.value.to_owned()).collect(),
+            values: definition.values.iter().map(|value| value.value.to_owned()).collect(),
         }
     }
 }
@@ -112,13 +111,13 @@ impl fmt::Display for OptionError {
                 "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
                  `{name}`"
             ),
-            Self::InvalidName(name, fault) => {
+            Self::InvalidName(name, problem) => {
                 let name = quoted(name);
-                write!(f, "{name} is not a valid capability name: {fault}")
+                write!(f, "{name} is not a valid capability name: {problem}")
             }
-            Self::InvalidValue(value, fault) => {
+            Self::InvalidValue(value, problem) => {
                 let value = quoted(value);
-                write!(f, "{value} is not a valid capability value: {fault}")
+                write!(f, "{value} is not a valid capability value: {problem}")
             }
             Self::InvalidPattern(message) => f.write_str(message),
             Self::EmptyValue => f.write_str("a value is empty; expected VALUE,VALUE"),
@@ -137,8 +136,8 @@ fn parse_capability(text: &str) -> Result<CapabilitySpec, OptionError> {
     if let Some(unprefixed) = name.strip_prefix(RESERVED_PREFIX) {
         return Err(OptionError::ReservedPrefix(unprefixed.to_owned()));
     }
-    if let Some(fault) = unprefixed_fault(name) {
-        return Err(OptionError::InvalidName(name.to_owned(), fault));
+    if let Some(problem) = unprefixed_fault(name) {
+        return Err(OptionError::InvalidName(name.to_owned(), problem));
     }
     Ok(CapabilitySpec { name: name.to_owned(), values: parse_values(values)? })
 }
@@ -167,8 +166,8 @@ fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
         if value.is_empty() {
             return Err(OptionError::EmptyValue);
         }
-        if let Some(fault) = unprefixed_fault(value) {
-            return Err(OptionError::InvalidValue(value.to_owned(), fault));
+        if let Some(problem) = unprefixed_fault(value) {
+            return Err(OptionError::InvalidValue(value.to_owned(), problem));
         }
         if !seen.insert(value) {
             return Err(OptionError::DuplicateValue(value.to_owned()));
@@ -201,7 +200,8 @@ impl CapabilityOptions {
             let mut earlier = self.capabilities[..index].iter().map(|other| &other.name);
             if let Some(other) = earlier.find(|other| other.eq_ignore_ascii_case(&capability.name))
             {
-                let (name, other) = (quoted(&capability.name), quoted(other));
+                let name = quoted(&capability.name);
+                let other = quoted(other);
                 return Err(MigrationFailure::from(if other == name {
                     format!(
                         "--capability defines {name} twice; list all of its values in one option"
@@ -232,7 +232,8 @@ impl CapabilityOptions {
             defined.retain(|value| seen.insert(*value));
             let mut values = assignment.values.iter();
             if let Some(value) = values.find(|value| !seen.contains(value.as_str())) {
-                let (value, defined) = (quoted(value), quoted_list(defined));
+                let value = quoted(value);
+                let defined = quoted_list(defined);
                 return Err(format!(
                     "{value} is not a value of capability {name} (available: {defined})"
                 )
@@ -241,7 +242,8 @@ impl CapabilityOptions {
             let pattern = &assignment.machine_types;
             if !machine_types.iter().any(|name| pattern.matches(name)) {
                 let closest = closest_match(pattern.text(), machine_types.iter().copied());
-                let (pattern, hint) = (quoted(pattern.text()), did_you_mean(closest));
+                let pattern = quoted(pattern.text());
+                let hint = did_you_mean(closest);
                 return Err(format!(
                     "no machine type matches the --set pattern {pattern}; {hint}correct or \
                      remove it"

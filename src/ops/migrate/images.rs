@@ -80,8 +80,7 @@ pub(super) fn migrate_image<'t, 'w>(
         if flavors.is_empty() || !legacy_format {
             continue;
         }
-        let left_out = left_out.into_iter();
-        migrated.left_out.extend(left_out.map(|architecture| (name, architecture)));
+        migrated.left_out.extend(left_out.into_iter().map(|architecture| (name, architecture)));
         // Merge into the entry that already has flavors, or else into the first.
         let with_flavors = group.iter().find(|index| !versions[**index].flavors.is_empty());
         let target = *with_flavors.unwrap_or(&group[0]);
@@ -138,8 +137,8 @@ pub(super) fn declare_architecture(architecture: &str) -> DeclaredCapabilities {
 
 /// Builds one map entry per capability.
 pub(super) fn capability_entries(declared: &DeclaredCapabilities) -> Vec<FragmentEntry> {
-    let entries = declared.iter();
-    entries
+    declared
+        .iter()
         .map(|(name, values)| FragmentEntry::Named(name.clone(), Fragment::Flow(json!(values))))
         .collect()
 }
@@ -154,7 +153,8 @@ struct FlavorBuilder<'a, 'w, 't> {
 
 impl FlavorBuilder<'_, '_, '_> {
     fn add_entry(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
-        let (layout, requirements) = (self.layout, self.requirements);
+        let layout = self.layout;
+        let requirements = self.requirements;
         let tree = layout.tree;
         if !version.flavors.is_empty() {
             let list = tree.get(node, "capabilityFlavors");
@@ -199,7 +199,8 @@ impl FlavorBuilder<'_, '_, '_> {
 
     /// Groups regional references into one flavor per architecture.
     fn add_regional_flavors(&mut self, version: &ProviderVersion<'_>, node: NodeId) {
-        let (tree, layout) = (self.layout.tree, self.layout);
+        let tree = self.layout.tree;
+        let layout = self.layout;
         let regions = tree.entries(node).find(|entry| tree.key(entry.key) == "regions");
         let items = regions.map_or(&[][..], |regions| tree.items(regions.value));
         let mappings: Vec<(&str, NodeId)> = version
@@ -222,14 +223,16 @@ impl FlavorBuilder<'_, '_, '_> {
         let has_architecture = |node: &NodeId| tree.get(*node, ARCHITECTURE).is_some();
         let without_architecture = |node: NodeId| {
             let entries = keep_entries(tree, node, |name| name != ARCHITECTURE);
-            let value = match has_architecture(&node) {
-                true => Fragment::Map(entries).flow_if(layout.is_flow(node)),
-                false => Fragment::Node(node),
+            let value = if has_architecture(&node) {
+                Fragment::Map(entries).flow_if(layout.is_flow(node))
+            } else {
+                Fragment::Node(node)
             };
             FragmentItem { comment_source: Some(node), value }
         };
-        let available = requirements.architectures.iter();
-        for (index, architecture) in available.filter(|name| mapped.contains(name)).enumerate() {
+        for (index, architecture) in
+            requirements.architectures.iter().filter(|name| mapped.contains(name)).enumerate()
+        {
             let mut entries =
                 keep_entries(tree, node, |name| is_reference_field(name) && name != "regions");
             let own = mappings.iter().filter(|(name, _)| name == architecture);

@@ -119,8 +119,7 @@ fn merge_in_section(
             .enumerate()
             .filter_map(|(j, item)| {
                 let version = scalar(*item, "version")?;
-                let mut members = merge.members.iter();
-                let (_, value) = members.find(|(name, _)| *name == version)?;
+                let (_, value) = merge.members.iter().find(|(name, _)| *name == version)?;
                 Some((j, value))
             })
             .collect();
@@ -134,7 +133,8 @@ fn merge_in_section(
         };
         let node = items[base];
         let path = section.path().index(i).field("versions").index(base);
-        let (mut flavors, mut flavor_values) = (Vec::new(), Vec::new());
+        let mut flavors = Vec::new();
+        let mut flavor_values = Vec::new();
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
         let mut ordered = variants.clone();
@@ -164,9 +164,10 @@ fn merge_in_section(
         }
         let mut set = |name, value: Fragment| {
             let current = tree.get(node, name).map(|entry| tree.to_json(entry.value));
-            match current == Some(editor.layout.evaluate_fragment(&value)) {
-                true => Some(()),
-                false => editor.set(&path, node, name, value, ("", false)),
+            if current == Some(editor.layout.evaluate_fragment(&value)) {
+                Some(())
+            } else {
+                editor.set(&path, node, name, value, ("", false))
             }
         };
         set("capabilityFlavors", Fragment::List(flavors))?;
@@ -219,7 +220,8 @@ fn with_value(
     value: &str,
     section: ImageSection,
 ) -> Option<Fragment> {
-    let (layout, tree) = (editor.layout, editor.layout.tree);
+    let layout = editor.layout;
+    let tree = editor.layout.tree;
     let Some(capability) = capability else {
         return Some(Fragment::Node(flavor));
     };

@@ -119,7 +119,8 @@ fn migrate_profile(
     };
     // The CloudProfile defines the provider type and the capabilities.
     let root = parent.map_or(profile_spec, |parent| &parent.profile);
-    let (kind, definitions) = (*root.provider_type, &root.machine_capabilities);
+    let kind = *root.provider_type;
+    let definitions = &root.machine_capabilities;
     if item.document.incomplete || !item.is_decoded() {
         return Err(messages::describe_undecodable(&title).into());
     }

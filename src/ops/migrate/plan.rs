@@ -211,8 +211,10 @@ impl MigrationRun<'_> {
                 merges.iter().any(|merge| merge.contains(&difference.image, &difference.version))
             };
             let changes = self.verify(&verification).is_some_and(|proof| {
-                let mut items = proof.differences.iter();
-                items.any(|difference| !difference.is_harmless() && !is_merged(difference))
+                proof
+                    .differences
+                    .iter()
+                    .any(|difference| !difference.is_harmless() && !is_merged(difference))
             });
             if changes {
                 let reason = format!(
@@ -231,9 +233,8 @@ impl MigrationRun<'_> {
     fn revert_failed_files(&mut self) {
         let mut known = BTreeSet::new();
         loop {
-            let rejected = self.plan.refused.iter();
             let rejected: BTreeSet<usize> =
-                rejected.map(|(unit, _)| self.units.input(*unit)).collect();
+                self.plan.refused.iter().map(|(unit, _)| self.units.input(*unit)).collect();
             if rejected == known {
                 return;
             }
@@ -268,10 +269,13 @@ impl MigrationRun<'_> {
         whole: MigrationInputs<'_>,
     ) -> Result<ParentIndex, MigrationFailure> {
         let MigrationInputs { sources, inputs, context } = whole;
-        let (primary, around) = (parse_files(sources, inputs), parse_files(sources, context));
+        let primary = parse_files(sources, inputs);
+        let around = parse_files(sources, context);
         let manifests = Manifests::new(&primary, &around);
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
-        let (primary, around, parents) = (snapshot.input, snapshot.context, snapshot.parents());
+        let primary = snapshot.input;
+        let around = snapshot.context;
+        let parents = snapshot.parents();
         let mut positions: HashMap<(FileId, Option<usize>), usize> = HashMap::new();
         let mut known = ParentIndex::new();
         for item in primary.all().into_iter().chain(&around.items) {
@@ -320,7 +324,8 @@ impl MigrationRun<'_> {
             }
         }
         let landscapes = [primary, around];
-        let (request, settings) = (self.request, self.settings);
+        let request = self.request;
+        let settings = self.settings;
         self.selected =
             select_capabilities(request, landscapes, self.units, &mut self.requirements, settings)?;
         record_users(&mut self.selected, landscapes, self.units, sources, settings);
@@ -357,8 +362,8 @@ impl MigrationRun<'_> {
     fn other_documents(&self, own: usize) -> Vec<FileRevision<'_>> {
         let others = (0..self.documents.inputs.len()).filter(|unit| *unit != own);
         let others = others.map(|unit| self.documents.source(unit));
-        let context = self.documents.context.iter();
-        let context = context.map(|input| self.documents.sources.get(input.file));
+        let context =
+            self.documents.context.iter().map(|input| self.documents.sources.get(input.file));
         others.chain(context).map(FileRevision::original).collect()
     }
 
@@ -379,7 +384,8 @@ impl MigrationRun<'_> {
             let files = [&own[..], &around].map(|inputs| parse_files(&sources, inputs));
             let manifests = Manifests::new(&files[0], &files[1]);
             let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
-            let (primary, parents) = (snapshot.input, snapshot.parents());
+            let primary = snapshot.input;
+            let parents = snapshot.parents();
             let mut is_new = false;
             let items = primary.all();
             while let Some(item) = items.get(position).copied().filter(|_| !is_new) {
@@ -515,13 +521,16 @@ impl MigrationRun<'_> {
         }
         let mut migrated = migrate(&steps)?;
         self.require_valid_profile(input, item, origin)?;
-        let (mut stage, mut stored) = (None, own.text.to_owned());
+        let mut stage = None;
+        let mut stored = own.text.to_owned();
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 verify(stored, after).is_some_and(|proof| proof.holds_as_update())
             };
             let (planned, changes, previous) = plan_stages(last, current, migrate, is_accepted)?;
-            (stage, migrated, stored) = (Some(planned), changes, previous);
+            stage = Some(planned);
+            migrated = changes;
+            stored = previous;
         }
         let (_, namespace, name) = item.key();
         let mut migration = ProfileMigration {

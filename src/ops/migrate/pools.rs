@@ -77,7 +77,8 @@ impl PoolChange {
     /// Whether the change repairs a broken pool. Switching to a different image never counts.
     #[must_use]
     pub fn fixes(&self) -> bool {
-        let (before, after) = (&self.before, &self.after);
+        let before = &self.before;
+        let after = &self.after;
         if matches!(before.artifact, Some(Err(_))) {
             return !after.is_refused && matches!(after.artifact, Some(Ok(_)));
         }
@@ -162,7 +163,8 @@ fn resolve_shoots<'f>(
     let manifests =
         Manifests::with_preview(files, [], Preview::default()).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-    let (landscape, referred) = (snapshot.input, snapshot.referred());
+    let landscape = snapshot.input;
+    let referred = snapshot.referred();
     let matchers = referred.matchers(Preview::default());
     let prepared = PreparedProfile::all(&matchers, settings.now);
 
@@ -194,8 +196,8 @@ fn resolve_shoot<'v>(
     let admitted = profile.admit(shoot, false, in_deletion);
     let rejected: HashSet<usize> = admitted
         .faults()
-        .filter(|fault| fault.error.is_some())
-        .filter_map(|fault| fault.worker)
+        .filter(|problem| problem.error.is_some())
+        .filter_map(|problem| problem.worker)
         .collect();
     let stored = &admitted.shoot;
     let pools = stored.workers.iter().enumerate();
@@ -220,8 +222,11 @@ fn resolve_pool<'v>(
     let lookup = find_pool_artifact(profile, shoot, worker, (image, version));
     let effective = profile.usable;
     let accelerates = |artifact: &_| {
-        let types = effective.profile.machine_types.iter();
-        let mut types = types.filter(|machine| *machine.name == *worker.machine_type);
+        let mut types = effective
+            .profile
+            .machine_types
+            .iter()
+            .filter(|machine| *machine.name == *worker.machine_type);
         let references = effective.artifacts.as_ref().zip(types.next());
         references.is_some_and(|(references, machine)| {
             references.accelerates(&effective.profile, machine, artifact)

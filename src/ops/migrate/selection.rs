@@ -73,7 +73,8 @@ pub(super) fn select_capabilities(
     settings: &Settings,
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
     let mut by_profile = BTreeMap::new();
-    let (mut available, mut defined) = (BTreeSet::new(), BTreeSet::new());
+    let mut available = BTreeSet::new();
+    let mut defined = BTreeSet::new();
     for item in primary.all() {
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;
@@ -119,12 +120,13 @@ pub(super) fn select_capabilities(
         let unknown =
             names.iter().find(|name| !available.contains(*name) && !defined.contains(*name));
         if let Some(name) = unknown {
-            let hint = match available.is_empty() {
-                true => "there are none".to_owned(),
-                false => format!(
+            let hint = if available.is_empty() {
+                "there are none".to_owned()
+            } else {
+                format!(
                     "available: {}",
                     messages::quoted_list(available.iter().map(String::as_str))
-                ),
+                )
             };
             return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
@@ -145,8 +147,7 @@ fn validate_options(
     }
     for item in primary.items.iter().chain(&context.items) {
         if let ObjectSpec::CloudProfile(profile) = &item.body {
-            let definitions = profile.machine_capabilities.iter();
-            known.extend(definitions.map(CapabilitySpec::from_definition));
+            known.extend(profile.machine_capabilities.iter().map(CapabilitySpec::from_definition));
         }
     }
     let mut machine_types = BTreeSet::new();

@@ -20,7 +20,8 @@ pub(super) fn plan_stages(
 ) -> Result<(MigrationStage, MigrationChanges, String), MigrationFailure> {
     let text = |migrated: &MigrationChanges| migrated.text.as_deref().unwrap_or(current).to_owned();
     let mut steps = MigrationSteps::new();
-    let (mut migrated, mut stored) = (migrate(&steps)?, current.to_owned());
+    let mut migrated = migrate(&steps)?;
+    let mut stored = current.to_owned();
     for step in MigrationStep::ALL.into_iter().take_while(|step| *step <= last) {
         stored = text(&migrated);
         steps.insert(step);
@@ -39,7 +40,8 @@ pub(super) fn plan_stages(
         };
         // If no combination passes, the final verification reports why.
         if let Some(candidate) = applied {
-            (steps, migrated) = (tried, candidate);
+            steps = tried;
+            migrated = candidate;
         }
     }
     let stage = MigrationStage {

@@ -202,8 +202,8 @@ impl<'a> ProfileMigrator<'a> {
         }
         let has_legacy = || {
             let mut types = self.profile_spec.machine_types.iter();
-            let images = self.profile_spec.machine_images.iter();
-            let mut versions = images.flat_map(|image| image.versions.iter());
+            let mut versions =
+                self.profile_spec.machine_images.iter().flat_map(|image| image.versions.iter());
             types.any(|machine| machine.architecture.value.is_some())
                 || versions.any(|version| !version.architectures.is_empty())
         };
@@ -272,7 +272,8 @@ impl<'a> ProfileMigrator<'a> {
         editor: &mut ObjectEditor<'_>,
         migrated: &mut MigrationChanges,
     ) -> Option<FlavorsByVersion> {
-        let (mut flavors, tree) = (BTreeMap::new(), editor.layout.tree);
+        let mut flavors = BTreeMap::new();
+        let tree = editor.layout.tree;
         let images_path = FieldPath::from("spec.providerConfig.machineImages");
         let part = self.extension.and_then(|extension| extension.part.as_ref());
         let (Some(part), Some(list)) = (part, self.item.find_node(&images_path)) else {
@@ -407,9 +408,10 @@ impl<'a> ProfileMigrator<'a> {
                             flavors.push(flavor);
                         }
                     }
-                    let flavors = flavors.iter();
                     let value = block_list(
-                        flavors.map(|flavor| build_capability_map(editor.layout, *node, flavor)),
+                        flavors
+                            .iter()
+                            .map(|flavor| build_capability_map(editor.layout, *node, flavor)),
                     );
                     let beside = ("architectures", self.includes_step(MigrationStep::Finish));
                     editor.set(&path, *node, "capabilityFlavors", value, beside)?;

@@ -228,7 +228,8 @@ pub(super) fn verify_migration(
         let item = snapshots[side].input.all().get(verification.position).copied()?;
         Some((item, snapshots[side].profile_for(item).ok()?))
     });
-    let ((old_item, old_profile), (new_item, new_profile)) = (old_side?, new_side?);
+    let (old_item, old_profile) = old_side?;
+    let (new_item, new_profile) = new_side?;
     let document = new_item.document.index;
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));

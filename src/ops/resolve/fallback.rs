@@ -53,7 +53,8 @@ impl FlavorFallback {
     ) -> Vec<Option<Self>> {
         let fallback = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
             let selected = pool.flavor.filter(|_| pool.artifact.is_some())?;
-            let (image, version) = (pool.image.value, pool.version.value);
+            let image = pool.image.value;
+            let version = pool.version.value;
             let artifact = find_pool_artifact(profile, shoot, worker, (image, version))?.ok()?;
             let index = profile.offer.version(image, version)?;
             Self::find(profile.offer.matcher, index, selected, &artifact)

@@ -160,7 +160,7 @@ impl AdmissionResult {
     fn for_pool(index: usize, admitted: &AdmittedShoot<'_>, rejections: &[ShootRejection]) -> Self {
         if rejections.iter().any(|rejection| rejection.pool == Some(index)) {
             Self::No
-        } else if admitted.faults().any(|fault| fault.worker == Some(index)) {
+        } else if admitted.faults().any(|problem| problem.worker == Some(index)) {
             Self::Unknown(UnknownAdmission::Unsaid)
         } else {
             admitted
@@ -226,7 +226,8 @@ impl<'v> ResolvedPool<'v> {
         rejections: &[ShootRejection],
         rules: &AppliedDefaults,
     ) -> Vec<Self> {
-        let (catalog, knows_region) = (&profile.offer, admitted.knows_region());
+        let catalog = &profile.offer;
+        let knows_region = admitted.knows_region();
         let pool = |(position, worker): (usize, &Worker<'v>)| {
             let (image, version) = worker
                 .image
@@ -235,7 +236,8 @@ impl<'v> ResolvedPool<'v> {
             let index = catalog.version(image, version);
             let machine = catalog.machine(*worker.machine_type);
             let flavor = machine.zip(index).and_then(|(machine, version)| {
-                let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
+                let machine = catalog.machine_at(machine);
+                let version = catalog.version_at(version);
                 let requirements = WorkerRequirements::of(worker, *stored.provider.provider_type);
                 select_pool_flavor(catalog.matcher, machine, version, requirements)
             });

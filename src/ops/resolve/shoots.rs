@@ -84,8 +84,10 @@ pub fn resolve_snapshot<T>(
     settings: &Settings,
     consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
 ) -> T {
-    let (landscape, sources) = (snapshot.input, snapshot.sources);
-    let (referred, ties) = (snapshot.referred(), snapshot.ties());
+    let landscape = snapshot.input;
+    let sources = snapshot.sources;
+    let referred = snapshot.referred();
+    let ties = snapshot.ties();
     // Each profile is prepared once, however many Shoots it has.
     let matchers = referred.matchers(settings.preview);
     let prepared = PreparedProfile::all(&matchers, settings.now);
@@ -103,7 +105,8 @@ pub fn resolve_snapshot<T>(
         .flat_map(Landscape::unclear)
         .flat_map(|copies| copies.places)
         .collect();
-    let (mut shoots, mut unanswered) = (Vec::new(), Vec::new());
+    let mut shoots = Vec::new();
+    let mut unanswered = Vec::new();
     for (item, shoot) in landscape.shoots() {
         let lookup = PreparedProfile::of(item, (referred, ties), &prepared);
         match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
@@ -189,8 +192,9 @@ fn resolve_shoot<'v>(
     let mut retained = Vec::new();
     if let Some(update) = update {
         stored = update.clone();
-        let fields = list_defaulted_fields(shoot, &stored, &profile.offer).into_iter();
-        (filled, retained) = fields.partition(|field| filled.contains(field));
+        (filled, retained) = list_defaulted_fields(shoot, &stored, &profile.offer)
+            .into_iter()
+            .partition(|field| filled.contains(field));
     }
     let rules = AppliedDefaults::new(&filled);
     let mut pools = ResolvedPool::resolve_all(&stored, profile, &validated, &rejections, &rules);
@@ -202,7 +206,9 @@ fn resolve_shoot<'v>(
                 pool.admitted = unread;
             }
             if !is_readable(IMAGE_SECTIONS) {
-                (pool.classification, pool.flavor, pool.artifact) = (None, None, None);
+                pool.classification = None;
+                pool.flavor = None;
+                pool.artifact = None;
             }
         }
         if rejections.is_empty() {

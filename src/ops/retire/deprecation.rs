@@ -40,7 +40,8 @@ pub(super) fn deprecate_entry(
     let mut editor = ObjectEditor::new(item)?;
     if entry.what == EntryKind::MachineType {
         let path = locate_entry(spec, entry)?.path();
-        let (map, value) = (item.find_node(&path)?, Fragment::Flow(json!(false)));
+        let map = item.find_node(&path)?;
+        let value = Fragment::Flow(json!(false));
         editor.set(&path, map, "usable", value, ("name", false))?;
     } else {
         deprecate_version(&mut editor, item, entry, Some(date), now)?;
@@ -58,7 +59,8 @@ pub(crate) fn deprecate_version(
 ) -> Option<()> {
     let spec = item.body.profile()?;
     let path = locate_entry(spec, entry)?.path();
-    let (map, version) = (item.find_node(&path)?, find_version(spec, entry)?);
+    let map = item.find_node(&path)?;
+    let version = find_version(spec, entry)?;
     let mut set = |name, value, after| editor.set(&path, map, name, value, (after, false));
     if uses_lifecycle(spec, entry, version) {
         let stages = retirement_stages(version, date.or(expiration_date(version)), now);

@@ -31,7 +31,8 @@ pub fn with_expiration_date(
     settings: &Settings,
 ) -> Option<String> {
     let spec = cloud_profile_spec(item).filter(|_| item.is_decoded())?;
-    let (version, now) = (find_version(spec, entry)?, settings.now);
+    let version = find_version(spec, entry)?;
+    let now = settings.now;
     if expiration_date(version).is_some()
         || version.classification_at(now) == Classification::Expired
     {

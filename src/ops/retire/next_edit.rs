@@ -37,7 +37,8 @@ impl NextEdit {
         allow_removal: bool,
         settings: &Settings,
     ) -> Self {
-        let (entry, now) = (request.entry, settings.now);
+        let entry = request.entry;
+        let now = settings.now;
         let version = find_version(spec, entry);
         let expires = version.and_then(expiration_date);
         let has_ended = match version {
@@ -158,7 +159,8 @@ impl NextEdit {
         let rejections = edited.describe_errors(&edited.new_errors(files, settings));
         match &mut self.removal {
             Some(removal) => {
-                (removal.refused, removal.remaining) = (rejections, self.remaining_errors);
+                removal.refused = rejections;
+                removal.remaining = self.remaining_errors;
             }
             None => self.rejections = rejections,
         }
@@ -173,6 +175,8 @@ pub(super) fn list_texts<'t>(
     removal: Option<&'t EntryRemoval>,
 ) -> impl Iterator<Item = (FileId, &'t str)> {
     let removed = removal.and_then(|removal| removal.texts.as_ref()).into_iter().flatten();
-    let deprecated = deprecated.map(|text| (profile, text)).into_iter();
-    deprecated.chain(removed.map(|(file, text)| (*file, text.as_str())))
+    deprecated
+        .map(|text| (profile, text))
+        .into_iter()
+        .chain(removed.map(|(file, text)| (*file, text.as_str())))
 }

@@ -42,7 +42,9 @@ pub(crate) fn plan_retirement<T>(
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>, &RetirementDetails, Option<&Assessment<'_>>) -> T,
 ) -> Result<T, EditError> {
-    let (sources, entry, now) = (inputs.sources, request.entry, settings.now);
+    let sources = inputs.sources;
+    let entry = request.entry;
+    let now = settings.now;
     let files = parse_files(sources, inputs.inputs);
     let manifests = Manifests::new(&files, &[]).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
@@ -87,7 +89,8 @@ pub(crate) fn plan_retirement<T>(
         details.lost_upgrade_paths =
             find_lost_upgrade_paths(profile, entry, &old_referred, &old_profiles, now);
     }
-    let (old_items, new_items) = (&snapshot.input.items, &new_snapshot.input.items);
+    let old_items = &snapshot.input.items;
+    let new_items = &new_snapshot.input.items;
     let old_forms = old_items.iter().chain(snapshot.other_forms());
     let new_forms = new_items.iter().chain(new_snapshot.other_forms());
     let counterparts: HashMap<_, _> =
@@ -104,7 +107,8 @@ pub(crate) fn plan_retirement<T>(
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
     let others = list_other_versions(spec, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
-    let (file, span) = (item.file, deprecation::name_span(spec, entry));
+    let file = item.file;
+    let span = deprecation::name_span(spec, entry);
     let retirement = Retirement {
         sources: &edited.sources,
         profile: item,
@@ -164,7 +168,8 @@ fn split_affected_shoots<'a>(
         &'a DecodedObject<'a>,
     ) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
 ) -> (Vec<RetirementShoot<'a>>, Vec<&'a DecodedObject<'a>>) {
-    let (mut shoots, mut unknown) = (Vec::new(), Vec::new());
+    let mut shoots = Vec::new();
+    let mut unknown = Vec::new();
     for user in &usage.shoots {
         let item = user.item;
         match item.shoot().zip(profiles(item)) {

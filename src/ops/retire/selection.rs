@@ -49,7 +49,8 @@ pub(super) fn select_profile<'u, 'a>(
             })
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
-    let (kind, title) = ("CloudProfile", entry_title(entry));
+    let kind = "CloudProfile";
+    let title = entry_title(entry);
     let listing: Vec<&ProfileUses<'_>> =
         candidates().filter(|profile| profile.listed(entry).is_some()).collect();
     match listing[..] {

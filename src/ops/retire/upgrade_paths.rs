@@ -22,7 +22,8 @@ pub(super) fn find_lost_upgrade_paths<'a>(
         EntryKind::ImageVersion => Some(entry.image),
         _ => return Vec::new(),
     };
-    let (mut removals, mut names) = (HashMap::new(), BTreeSet::new());
+    let mut removals = HashMap::new();
+    let mut names = BTreeSet::new();
     for user in &profile.shoots {
         let found = profiles.of(user.item);
         let found = found.and_then(|(index, _)| prepared.get_key_value(&index));

@@ -44,8 +44,11 @@ pub(super) fn build_volume_type_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    let volumes = matcher.profile().volume_types.iter();
-    let types = volumes.map(|volume| (volume.name.value, is_usable(volume.usable.value)));
+    let types = matcher
+        .profile()
+        .volume_types
+        .iter()
+        .map(|volume| (volume.name.value, is_usable(volume.usable.value)));
     let selected: Vec<(&str, bool)> =
         types.filter(|(_, usable)| *usable || !filters.usable).collect();
     if selected.is_empty() {
@@ -69,7 +72,8 @@ fn build_availability_table<'t>(
         return Err(EmptyTable::new("region"));
     }
     // Types with the same availability share a key, and so a row.
-    let (mut patterns, mut counts) = (Interner::new(), BTreeMap::new());
+    let mut patterns = Interner::new();
+    let mut counts = BTreeMap::new();
     let rows = types.into_iter().map(|(name, usable)| {
         let pattern = zones.iter().map(|location| !location.unavailable.contains(name));
         let key = patterns.intern(pattern.collect::<Vec<bool>>());
@@ -80,9 +84,8 @@ fn build_availability_table<'t>(
     let columns = build_columns(&zones, &by_key, options.expand);
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = zones.len();
-    let cells = by_key.iter().flatten().map(|is_available| match is_available {
-        true => CellValue::Available,
-        false => CellValue::Unavailable,
+    let cells = by_key.iter().flatten().map(|is_available| {
+        if *is_available { CellValue::Available } else { CellValue::Unavailable }
     });
     table.cells = cells.collect();
     Ok(table)

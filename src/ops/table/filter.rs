@@ -145,8 +145,9 @@ impl TableFilters {
         let mut flags = Vec::new();
         if !listed.is_empty() {
             flags.extend(format_flags("--image", &self.images));
-            let versions = self.versions.iter();
-            flags.extend(versions.map(|pattern| format!("--version '{}'", pattern.text())));
+            flags.extend(
+                self.versions.iter().map(|pattern| format!("--version '{}'", pattern.text())),
+            );
             flags.extend(self.architecture_flag());
             if !self.classifications.is_empty() {
                 let words: Vec<&str> =

@@ -12,7 +12,8 @@ pub(super) fn merge_equal<K: Ord, T>(
     if expand {
         return items.map(|(_, item)| item).collect();
     }
-    let (mut merged, mut keys) = (Vec::new(), Interner::new());
+    let mut merged = Vec::new();
+    let mut keys = Interner::new();
     for (key, item) in items {
         match merged.get_mut(keys.intern(key)) {
             Some(first) => merge(first, item),

@@ -46,8 +46,7 @@ impl<'t> MachineTypeDetails<'t> {
         let machine = indexed.machine_type;
         let name = *machine.name;
         let lacks_type = |zone: &&Zone<'t>| {
-            let mut unavailable = zone.unavailable_machine_types.iter();
-            unavailable.any(|other| other.value == name)
+            zone.unavailable_machine_types.iter().any(|other| other.value == name)
         };
         let unavailable = regions.iter().filter_map(|region| {
             let zones = region.zones.iter().filter(lacks_type);

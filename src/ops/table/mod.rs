@@ -266,7 +266,8 @@ pub(crate) fn build_regional_table<'t>(
         let regions = &mut core.to_mut().regions.value;
         regions.retain(|region| patterns.iter().any(|pattern| pattern.matches(*region.name)));
         if regions.is_empty() {
-            let (what, flags) = ("region", filter::format_flags("--region", patterns));
+            let what = "region";
+            let flags = filter::format_flags("--region", patterns);
             return Err(TableError::Empty(EmptyTable { what, flags }));
         }
     }

@@ -81,7 +81,8 @@ pub fn build_region_table<'t>(
     let architecture = filters.architecture.as_deref();
     let versions = positions.into_iter().map(|position| {
         let version = &matcher.versions()[position];
-        let (image, name) = (*version.image.name, *version.version.version());
+        let image = *version.image.name;
+        let name = *version.version.version();
         let rows: Vec<TableRow<'t>> = catalog
             .listing(image, name, &version.architectures, &regions)
             .into_iter()

@@ -38,16 +38,15 @@ pub(super) fn write(
     };
     let folded = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
-    let (findings, consequences) = match options.folded {
-        true => (findings, BTreeMap::new()),
-        false => split_by_cause(findings),
-    };
+    let (findings, consequences) =
+        if options.folded { (findings, BTreeMap::new()) } else { split_by_cause(findings) };
     let shows_all = options.max_findings == usize::MAX;
     let similar = group_similar(&findings, |index| shows_all || folded(index).is_some());
     // When truncating, keep the most severe findings in their original order.
     let severities = similar.iter().map(|group| group.first.severity);
     let shown = select_most_severe(severities, options.max_findings);
-    let (mut text, mut hidden) = (String::new(), 0);
+    let mut text = String::new();
+    let mut hidden = 0;
     for (group, is_shown) in similar.iter().zip(shown) {
         let members = std::iter::once(&group.first).chain(&group.others);
         let caused = members.filter_map(|cause| consequences.get(&cause_key(cause)));
@@ -60,7 +59,8 @@ pub(super) fn write(
             compact::write_group(group, sources, options, out)?;
         } else {
             text.clear();
-            let (first, owner) = (group.first, object_prefix(group.first, outcome));
+            let first = group.first;
+            let owner = object_prefix(group.first, outcome);
             draw_finding(first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
             options.print(&build_notes(group, caused, sources), out)?;
@@ -232,9 +232,10 @@ fn draw_finding(
     let (labels, far) = partition_labels(finding, sources);
     let heading = format!("{}[{}]", finding.severity, link_rule(finding.rule, options));
     let message = finding.display_message();
-    let path = match finding.is_in_export(sources) {
-        true => finding.named_prefix(sources),
-        false => format!("{owner}{}", finding.field),
+    let path = if finding.is_in_export(sources) {
+        finding.named_prefix(sources)
+    } else {
+        format!("{owner}{}", finding.field)
     };
     let excerpt = Excerpt {
         message: &message,

@@ -33,7 +33,8 @@ pub(super) fn write(
         "<testsuites name=\"cpcap\" tests=\"{tests}\" failures=\"{failures}\" errors=\"0\">"
     )?;
     for (name, findings) in &by_file {
-        let (tests, failures) = (findings.len().max(1), findings.iter().filter(fails).count());
+        let tests = findings.len().max(1);
+        let failures = findings.iter().filter(fails).count();
         let name = escape_attribute(name);
         writeln!(
             out,

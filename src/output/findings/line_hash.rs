@@ -21,8 +21,8 @@ impl LineHashes {
             (0..units.len()).filter(|&index| index == 0 || units[index - 1] == u16::from(b'\n'));
         let mut occurrences: HashMap<u64, usize> = HashMap::new();
         let hashes = starts.map(|start| {
-            let window = units[start..start + WINDOW].iter();
-            let hash = window
+            let hash = units[start..start + WINDOW]
+                .iter()
                 .fold(0_u64, |hash, unit| hash.wrapping_mul(BASE).wrapping_add(u64::from(*unit)));
             let count = occurrences.entry(hash).or_default();
             *count += 1;

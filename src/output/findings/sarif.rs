@@ -397,7 +397,8 @@ fn sarif_fix<'a>(
 }
 
 fn convert_span(source: &Source, span: Span) -> SarifRegion {
-    let (start, end) = (source.position(span.start), source.position(span.end));
+    let start = source.position(span.start);
+    let end = source.position(span.end);
     SarifRegion {
         start_line: start.line,
         start_column: start.column,

@@ -72,7 +72,8 @@ impl SimilarFindings<'_> {
         let has_few_helps =
             helps.iter().filter(|(help, _)| *help != first_help).count() <= MAX_HELP_TEXTS;
         // With many different help texts, show only those that several findings share.
-        let (mut shown, mut remaining) = (Vec::new(), Vec::new());
+        let mut shown = Vec::new();
+        let mut remaining = Vec::new();
         for (help, findings) in helps {
             if help == first_help {
                 shown.insert(0, (help, findings));

@@ -498,7 +498,8 @@ fn draw_arrows(rows: &[TimelineRow<'_, '_>], scale: &TimeScale) -> Markup {
             if let Some(to) = places.get(&(row.part, timeline.image, target.version)) {
                 let tooltip =
                     format!("{} → {}", escape_name(timeline.version), escape_name(target.version));
-                let (from, to) = (middle(index), middle(*to));
+                let from = middle(index);
+                let to = middle(*to);
                 let ends = ends.entry(x.clone()).or_default();
                 let before = ends.len() - ends.partition_point(|end| *end < from.min(to));
                 ends.insert(ends.partition_point(|end| *end < from.max(to)), from.max(to));

@@ -112,7 +112,8 @@ fn calendar_sections(
     for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
         calendar.retain_versions(|timeline| timeline.difference.is_some());
     }
-    let (mut budget, mut drawn) = (MAX_DRAWN_VERSIONS, 0);
+    let mut budget = MAX_DRAWN_VERSIONS;
+    let mut drawn = 0;
     let mut sections = Vec::new();
     for (index, revisions) in calendars.iter().enumerate() {
         let is_drawn = size(revisions) <= budget;

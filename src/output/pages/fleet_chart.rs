@@ -38,7 +38,8 @@ pub(super) fn draw_chart(shoots: &[Vec<ShootUpdate<'_>>], start: Time) -> Markup
     let Some(highest) = periods.iter().map(total).max().filter(|highest| *highest > 0) else {
         return html! {};
     };
-    let (width, height) = (periods.len() * SLOT, TOP + PLOT + LABELS);
+    let width = periods.len() * SLOT;
+    let height = TOP + PLOT + LABELS;
     let descriptions: Vec<String> =
         periods.iter().filter(|period| total(period) > 0).map(Period::describe).collect();
     html! {

@@ -296,7 +296,8 @@ fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<Str
         if *is_exact && numbers.get(name.as_str()) == Some(&1) {
             return format!("{name}.html");
         }
-        let (item, file) = (entry.item, sources.get(entry.item.file).name());
+        let item = entry.item;
+        let file = sources.get(entry.item.file).name();
         let identity = format!(
             "{file}\0{}\0{}\0{}\0{}",
             item.document.index,

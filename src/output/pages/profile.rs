@@ -140,7 +140,8 @@ fn explain_cells<'t>(
     table: &ProfileTable<'_>,
 ) -> CellExplanations {
     let matcher = profile.matcher(Preview::default());
-    let (catalog, regions) = (profile.catalog(), profile.regions());
+    let catalog = profile.catalog();
+    let regions = profile.regions();
     let unknown = artifacts::describe_unavailable_lookup(profile)
         .map(|reason| escape_line(&reason).into_owned());
     let entries = ResolvedQuery {
@@ -157,7 +158,8 @@ fn explain_cells<'t>(
         bastion: false,
         now: table.now,
     };
-    let (lookups, file) = ((&matcher, catalog.as_ref()), table.subject.file);
+    let lookups = (&matcher, catalog.as_ref());
+    let file = table.subject.file;
     let view = MatchView::new((profile, written), lookups, entries, match_query, file);
     CellExplanations::new(table, &view, unknown)
 }
@@ -176,15 +178,17 @@ pub(crate) fn render_profiles_page(
         several => pluralize(several.len(), "profile"),
     };
     let places: Vec<&str> = pages.iter().map(|page| page.place.as_str()).collect();
-    let mut lead = match several {
-        true => format!("Classifications as of {}", options.now),
-        false => format!("{}, classifications as of {}", places.join(", "), options.now),
+    let mut lead = if several {
+        format!("Classifications as of {}", options.now)
+    } else {
+        format!("{}, classifications as of {}", places.join(", "), options.now)
     };
     if !frame.lead.is_empty() {
         lead = format!("{}; {lead}", frame.lead);
     }
     let mut sections = frame.sections;
-    let (mut tables, mut all_reasons) = (Vec::new(), BTreeMap::new());
+    let mut tables = Vec::new();
+    let mut all_reasons = BTreeMap::new();
     let mut listed = Vec::new();
     for (number, page) in pages.into_iter().enumerate() {
         let mut links = Vec::new();

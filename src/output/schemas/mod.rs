@@ -141,7 +141,8 @@ pub fn provider_config_type(tree: &Tree<'_>, node: NodeId) -> Option<&'static Ty
         NodeValue::String(text) => Some(text),
         _ => None,
     };
-    let (api_version, kind) = (text("apiVersion")?, text("kind")?);
+    let api_version = text("apiVersion")?;
+    let kind = text("kind")?;
     config_kinds()
         .find(|config| config.api_version == api_version && config.kind == kind)
         .and_then(ConfigKind::api_type)

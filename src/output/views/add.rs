@@ -251,9 +251,10 @@ impl<'a> AddReport<'a> {
                 scope if scope.is_empty() => scope,
                 scope => format!(" for {scope}"),
             };
-            let position = match with_positions {
-                true => format!("{file}:{}:{}: ", artifact.line, artifact.column),
-                false => String::new(),
+            let position = if with_positions {
+                format!("{file}:{}:{}: ", artifact.line, artifact.column)
+            } else {
+                String::new()
             };
             format!("{position}fill in `{}`{scope}", artifact.field)
         };

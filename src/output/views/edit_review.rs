@@ -50,9 +50,10 @@ impl EditReview {
             touches_objects: true,
             ignores_templates: false,
         };
-        let passed = match is_partial {
-            true => "For this edit of the named files, `cpcap check` would pass",
-            false => "For this edit, `cpcap check` would pass",
+        let passed = if is_partial {
+            "For this edit of the named files, `cpcap check` would pass"
+        } else {
+            "For this edit, `cpcap check` would pass"
         };
         Self {
             fails,
@@ -79,10 +80,9 @@ impl EditReview {
 
     /// Whether the check fails, reports a risk, or has a timeline.
     pub(crate) fn is_notable(&self) -> bool {
-        let mut entries = self.report.entries.iter();
         self.fails
             || !self.report.timeline.rows.is_empty()
-            || entries.any(|entry| is_problem(entry.section))
+            || self.report.entries.iter().any(|entry| is_problem(entry.section))
     }
 
     /// Renders the timeline, errors, risks and unknowns, and with `lists_changes` the other effects too.

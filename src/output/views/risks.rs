@@ -4,7 +4,9 @@ use crate::base::config::risk::RiskKind;
 
 /// Returns the Markdown page of one risk.
 pub(crate) fn risk_page(kind: RiskKind) -> String {
-    let (name, summary, advice) = (kind.code(), kind.summary(), kind.advice());
+    let name = kind.code();
+    let summary = kind.summary();
+    let advice = kind.advice();
     format!(
         "# {name}
 

@@ -58,7 +58,8 @@ pub(crate) fn select_landscapes(
     let mut sources = Sources::default();
     let mut landscapes =
         Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
-    let (mut selected, mut other_paths) = (HashSet::new(), Vec::new());
+    let mut selected = HashSet::new();
+    let mut other_paths = Vec::new();
     for (index, path) in absolute.iter().enumerate() {
         let files: Vec<FileId> =
             landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect();

@@ -74,7 +74,8 @@ impl<'a> Workspace<'a> {
         sources: &'a mut Sources,
         io: &Io<'_>,
     ) -> Self {
-        let (args, config) = (reader.options(), reader.config());
+        let args = reader.options();
+        let config = reader.config();
         let config_file = match config {
             Some(config) => head.locate(config.name(), &io.cwd),
             None => (!args.file.no_config).then(|| NAME.to_owned()),
@@ -200,8 +201,11 @@ impl<'a> Workspace<'a> {
         landscapes.append(&mut deleted);
         let mut seen = HashSet::new();
         for landscape in &*landscapes {
-            let added = find_added_suppressions(landscape, self.loader.sources).into_iter();
-            policy_changes.extend(added.filter(|change| seen.insert(change.clone())));
+            policy_changes.extend(
+                find_added_suppressions(landscape, self.loader.sources)
+                    .into_iter()
+                    .filter(|change| seen.insert(change.clone())),
+            );
         }
         let scope = CheckScope {
             directory: if self.landscapes.is_empty() { "" } else { &self.config_directory },
@@ -227,9 +231,11 @@ impl<'a> Workspace<'a> {
     ) -> Option<LandscapeManifests> {
         let (config, _) = self.base_config.as_ref()?;
         let shares_export = |other: &LandscapeConfig| {
-            let mut paths = other.stored.iter();
             !config.stored.is_empty()
-                || paths.any(|path| landscape.stored.iter().any(|own| own.value == path.value))
+                || other
+                    .stored
+                    .iter()
+                    .any(|path| landscape.stored.iter().any(|own| own.value == path.value))
         };
         let remaining: Vec<_> = loaded
             .iter()
@@ -284,9 +290,10 @@ impl<'a> Workspace<'a> {
         self.landscapes.iter().find(|landscape| landscape.name == name).ok_or_else(|| {
             let names: Vec<&str> =
                 self.landscapes.iter().map(|landscape| landscape.name.as_str()).collect();
-            CliError::usage(match names.is_empty() {
-                true => format!("--landscape requires a `landscapes` section in {NAME}"),
-                false => format!("unknown landscape `{name}` (available: {})", names.join(", ")),
+            CliError::usage(if names.is_empty() {
+                format!("--landscape requires a `landscapes` section in {NAME}")
+            } else {
+                format!("unknown landscape `{name}` (available: {})", names.join(", "))
             })
         })
     }
@@ -363,8 +370,8 @@ impl<'a> Workspace<'a> {
         {
             return Some(previous.clone());
         }
-        let (objects, failures) =
-            (self.loader.identities(&new.manifests), self.loader.cache.failures.len());
+        let objects = self.loader.identities(&new.manifests);
+        let failures = self.loader.cache.failures.len();
         let mut overlaps = Vec::new();
         for removed in self.removed_landscapes() {
             let old = self.load_previous(base, &removed);
@@ -373,8 +380,8 @@ impl<'a> Workspace<'a> {
         }
         self.loader.cache.failures.truncate(failures);
         let (_, name) = overlaps.into_iter().max()?;
-        let mut definitions = self.base_config.as_mut()?.0.landscapes.iter_mut();
-        let previous = definitions.find(|old| old.name == name)?;
+        let previous =
+            self.base_config.as_mut()?.0.landscapes.iter_mut().find(|old| old.name == name)?;
         previous.name.clone_from(&landscape.name);
         self.renames.push(Revisions::new(name, landscape.name.clone()));
         Some(previous.clone())
@@ -390,11 +397,13 @@ impl<'a> Workspace<'a> {
                     .iter()
                     .any(|parent| is_within(path, parent) && !is_hidden(&path[parent.len()..]))
         };
-        let (loader, mut manifests) = (&mut self.loader, LandscapeManifests::default());
+        let loader = &mut self.loader;
+        let mut manifests = LandscapeManifests::default();
         let mut sides = Revisions::new(&mut manifests.old, &mut manifests.new);
         for revision in loader.revisions() {
             let inputs = &mut *sides[revision.side()];
-            let (tree, inventory) = (revision.tree, loader.inventory(revision, ""));
+            let tree = revision.tree;
+            let inventory = loader.inventory(revision, "");
             let mut paths = tree.manifests_in("");
             paths.extend(selected.iter().map(String::as_str).filter(|path| tree.contains(path)));
             paths.sort_unstable();
@@ -410,7 +419,8 @@ impl<'a> Workspace<'a> {
                     inputs.extend(loader.read_or_skip(revision, path));
                 } else if names_gardener_kind(&tree.read_lossy(path)) {
                     let is_blocking = selected.is_empty() && loader.is_changed(path);
-                    let (problem, help) = ("was skipped: it is hidden", "use --no-ignore");
+                    let problem = "was skipped: it is hidden";
+                    let help = "use --no-ignore";
                     loader.add_gap_with_code(path, SKIPPED, problem, help, is_blocking);
                 }
             }
@@ -452,8 +462,8 @@ impl<'a> Workspace<'a> {
     /// Returns the values files that the landscapes of the base pass to Helm.
     fn list_base_values_files(&self) -> HashSet<String> {
         let directory = self.base_config_directory();
-        let landscapes = self.base_landscapes().iter();
-        landscapes
+        self.base_landscapes()
+            .iter()
             .flat_map(|landscape| &landscape.sources)
             .flat_map(|source| match source {
                 ManifestSource::Helm(release) => release.values.as_slice(),
@@ -481,7 +491,8 @@ impl<'a> Workspace<'a> {
         paths: impl Iterator<Item = &'p PathBuf>,
         cwd: &Path,
     ) {
-        let (head, base) = (self.loader.head, self.loader.base);
+        let head = self.loader.head;
+        let base = self.loader.base;
         let paths = paths.filter_map(|path| head.locate(path, cwd));
         self.loader
             .ignored
@@ -494,7 +505,9 @@ impl<'a> Workspace<'a> {
         paths: &mut Vec<PathBuf>,
         cwd: &Path,
     ) -> CliResult<LandscapeManifests> {
-        let (head, loader, mut tree_paths) = (self.loader.head, &mut self.loader, Vec::new());
+        let head = self.loader.head;
+        let loader = &mut self.loader;
+        let mut tree_paths = Vec::new();
         paths.retain(|path| {
             let path = head.locate(path, cwd);
             let path = path.filter(|path| !head.manifests_in(path).is_empty());

@@ -24,8 +24,8 @@ pub(crate) fn parse_rendered_paths(
     let pairs = pairs.map(|pair| parse_pair(&pair[0], &pair[1], cwd));
     let mut outputs = pairs.collect::<CliResult<Vec<_>>>()?;
     let selected = reader.options().landscapes.landscape.as_ref();
-    let configured = reader.landscapes().iter();
-    let configured: Vec<String> = configured.map(|item| item.name.clone()).collect();
+    let configured: Vec<String> =
+        reader.landscapes().iter().map(|item| item.name.clone()).collect();
     let only = configured.first().filter(|_| configured.len() == 1);
     let is_name_needed =
         !configured.is_empty() || outputs.iter().any(|paths| paths.landscape.is_some());
@@ -84,7 +84,8 @@ fn parse_pair(old: &Path, new: &Path, cwd: &Path) -> CliResult<RenderedPaths> {
         let path = cwd.join(path);
         path.canonicalize().unwrap_or_else(|_| normalize_path(&path))
     };
-    let (old_root, new_root) = (resolve(old), resolve(new));
+    let old_root = resolve(old);
+    let new_root = resolve(new);
     let contains = |outer: &Path, inner: &Path| inner.exists() && inner.starts_with(outer);
     if old == new || contains(&old_root, &new_root) || contains(&new_root, &old_root) {
         return Err(CliError::usage(format!(

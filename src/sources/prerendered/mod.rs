@@ -33,7 +33,8 @@ pub(crate) fn load_rendered_outputs(
         ..RevisionManifests::default()
     };
     let mut review = ChangeReview::default();
-    let (sources, landscapes) = (&mut revisions.sources, &mut revisions.landscapes);
+    let sources = &mut revisions.sources;
+    let landscapes = &mut revisions.landscapes;
     sources.mark_as_revisions();
     for paths in outputs {
         let limit = reader.options().max_file_size;

@@ -37,13 +37,14 @@ impl RenderedOutput {
         let root = inputs::absolute_name(path);
         let describe = |input: &InputFile| {
             let source = sources.get(input.file);
-            let parsed = match source.text().contains(GROUP) {
-                true => parse_files(sources, &[*input]),
-                false => Vec::new(),
+            let parsed = if source.text().contains(GROUP) {
+                parse_files(sources, &[*input])
+            } else {
+                Vec::new()
             };
             let landscape = Landscape::new(&parsed);
-            let objects = landscape.all().into_iter();
-            let objects: Vec<_> = objects.map(|item| item.object.owned_key()).collect();
+            let objects: Vec<_> =
+                landscape.all().into_iter().map(|item| item.object.owned_key()).collect();
             let suffix = source.path().strip_prefix(&root).unwrap_or_default();
             OutputFile {
                 input: *input,
@@ -93,10 +94,7 @@ type ListTraits = for<'a> fn(&'a OutputFile, &'a str) -> Vec<Trait<'a>>;
 /// The criteria for pairing a file with a given text, most reliable first.
 const CRITERIA: [ListTraits; 5] = [
     |file, text| vec![Trait::NameAndText(&file.suffix, text)],
-    |file, _| {
-        let objects = file.objects.iter();
-        objects.map(|key| Trait::NameAndObject(&file.suffix, key)).collect()
-    },
+    |file, _| file.objects.iter().map(|key| Trait::NameAndObject(&file.suffix, key)).collect(),
     |_, text| vec![Trait::Text(text)],
     |file, _| file.objects.iter().map(Trait::Object).collect(),
     |file, _| vec![Trait::Name(&file.suffix)],
@@ -146,8 +144,8 @@ pub(super) fn pair_files(
     let mut removed = Vec::new();
     let successors = find_successors(&old.files, &new.files, sources);
     for (file, position) in old.files.iter().zip(successors) {
-        let (source, successor) =
-            (sources.get(file.input.file), position.map(|position| new.files[position].input));
+        let source = sources.get(file.input.file);
+        let successor = position.map(|position| new.files[position].input);
         let path = match successor {
             Some(successor) => sources.get(successor.file).path().to_owned(),
             None => format!("{}{}", new.root, file.suffix),
@@ -187,8 +185,7 @@ pub(super) fn pair_files(
         }
         paired.new.push(file.input);
     }
-    let removed = removed.into_iter();
-    paired.changed.extend(removed.map(|file| describe_change(file, false, sources)));
+    paired.changed.extend(removed.into_iter().map(|file| describe_change(file, false, sources)));
     paired
 }
 

@@ -42,10 +42,8 @@ pub(crate) fn find_base(
         .and_then(|branch| repository.branch(&branch).ok())
         .unwrap_or_else(|| target.clone());
     let count = repository.count_commits(&head, &tip)?;
-    let commit = match merge_base.id == target.id && target.label != target.id {
-        true => target,
-        false => merge_base,
-    };
+    let commit =
+        if merge_base.id == target.id && target.label != target.id { target } else { merge_base };
     Ok(BaseRevision {
         commit: Commit { name: tip.name, ..commit },
         newer_commits: (count > 0).then_some((tip.label, count)),

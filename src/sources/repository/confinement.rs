@@ -52,9 +52,10 @@ impl Confinement {
         };
         let mut has_link = false;
         let real = resolve_links(path, &mut |link| has_link |= link.starts_with(root));
-        match has_link && !is_in_work_tree(&real, root) {
-            true => Err(ConfinementError::LinkLeavesRepository),
-            false => Ok(()),
+        if has_link && !is_in_work_tree(&real, root) {
+            Err(ConfinementError::LinkLeavesRepository)
+        } else {
+            Ok(())
         }
     }
 
@@ -77,7 +78,9 @@ fn is_in_work_tree(path: &Path, root: &Path) -> bool {
 
 /// Resolves the links in `path`, including broken ones, and passes the location of each to `visit`.
 fn resolve_links(path: &Path, visit: &mut dyn FnMut(&Path)) -> PathBuf {
-    let (mut real, mut pending, mut links) = (PathBuf::new(), path.to_owned(), 0);
+    let mut real = PathBuf::new();
+    let mut pending = path.to_owned();
+    let mut links = 0;
     loop {
         let mut parts = pending.components();
         let Some(part) = parts.next() else {
@@ -94,7 +97,8 @@ fn resolve_links(path: &Path, visit: &mut dyn FnMut(&Path)) -> PathBuf {
         {
             visit(&real);
             real.pop();
-            (rest, links) = (target.join(rest), links + 1);
+            rest = target.join(rest);
+            links += 1;
         }
         pending = rest;
     }

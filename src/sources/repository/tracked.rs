@@ -27,6 +27,9 @@ pub(crate) fn skipped_tracked_files(
     if find_checkout_root(root).is_none() || !children.any(was_skipped) {
         return Vec::new();
     }
-    let names = tracked_ignored_files(root).into_iter();
-    names.filter(|name| !is_hidden(name)).map(|name| root.join(name)).collect()
+    tracked_ignored_files(root)
+        .into_iter()
+        .filter(|name| !is_hidden(name))
+        .map(|name| root.join(name))
+        .collect()
 }

@@ -51,7 +51,8 @@ impl<'a> Loader<'a> {
         {
             config.confine_baseline(&io.cwd)?;
         }
-        let (mut paths, mut with) = (request.paths.to_vec(), request.with.to_vec());
+        let mut paths = request.paths.to_vec();
+        let mut with = request.with.to_vec();
         let exports = reader.exports_mut();
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
@@ -66,14 +67,12 @@ impl<'a> Loader<'a> {
     pub(super) fn load(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
         let request = &self.request;
         let only_exports = self.paths.is_empty() && !request.paths.is_empty();
-        let rendered = match only_exports {
-            true => None,
-            false => self.read_landscapes(io)?,
-        };
+        let rendered = if only_exports { None } else { self.read_landscapes(io)? };
         let landscapes = match rendered {
             Some(landscapes) => landscapes,
             None => {
-                let (mut paths, mut with) = (self.paths.clone(), self.with.clone());
+                let mut paths = self.paths.clone();
+                let mut with = self.with.clone();
                 let mut selection =
                     ProfileSelection::new(request.profiles, request.profiles_are_context);
                 selection.add_paths(&mut paths, &mut with, &self.reader, io)?;
@@ -106,7 +105,8 @@ impl<'a> Loader<'a> {
             [only] => Some(only.name.as_str()),
             _ => self.request.options.landscapes.landscape.as_deref(),
         });
-        let (folder, named) = (std::slice::from_mut(&mut loaded), NamedPaths::Everything);
+        let folder = std::slice::from_mut(&mut loaded);
+        let named = NamedPaths::Everything;
         let stored = load_stored_objects(&self.reader, folder, &self.request, named, io);
         for result in [stored, loaded.configure(&self.request, io)] {
             result.unwrap_or_else(|error| error.report(io));
@@ -120,7 +120,8 @@ impl<'a> Loader<'a> {
         revisions: RevisionManifests,
         io: &mut Io<'_>,
     ) -> CliResult<Vec<LoadedInputs<'a>>> {
-        let (mut sources, with) = (revisions.sources, revisions.context);
+        let mut sources = revisions.sources;
+        let with = revisions.context;
         let paths = [revisions.context_paths, self.with.clone()].concat();
         let (named, failures) = self.reader.read_context(&paths, &mut sources, io);
         // Context that the change edits is compared like a manifest.
@@ -132,9 +133,12 @@ impl<'a> Loader<'a> {
         context.extend(named);
         let shared = self.without_files(sources, failures);
         let landscapes = revisions.landscapes.iter().map(|manifests| {
-            let additional = |inputs: &[InputFile]| match revisions.are_complete {
-                true => manifests.additional_context(inputs, &shared.sources),
-                false => inputs.to_vec(),
+            let additional = |inputs: &[InputFile]| {
+                if revisions.are_complete {
+                    manifests.additional_context(inputs, &shared.sources)
+                } else {
+                    inputs.to_vec()
+                }
             };
             let mut loaded = LoadedInputs {
                 primary: [manifests.new.clone(), additional(&changed_new)].concat(),
@@ -159,14 +163,14 @@ impl<'a> Loader<'a> {
 
     /// Fails if the largest manifest of a work tree cannot be read into memory.
     pub(crate) fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
-        let paths = tree.manifests_in("").into_iter();
-        let sizes = paths.map(|path| tree.root.join(path)).filter_map(|path| {
-            let size = path.metadata().ok()?.len();
-            let is_read = size <= self.request.options.max_file_size
-                && !self.reader.exports().paths().contains(&path)
-                && !matches_patterns(self.reader.exclude(), &path);
-            is_read.then_some(size)
-        });
+        let sizes =
+            tree.manifests_in("").into_iter().map(|path| tree.root.join(path)).filter_map(|path| {
+                let size = path.metadata().ok()?.len();
+                let is_read = size <= self.request.options.max_file_size
+                    && !self.reader.exports().paths().contains(&path)
+                    && !matches_patterns(self.reader.exclude(), &path);
+                is_read.then_some(size)
+            });
         memory::ensure_available(sizes.max().unwrap_or_default(), memory::LINT_FACTOR)
             .map_err(CliError::operation)
     }
@@ -179,8 +183,9 @@ impl<'a> Loader<'a> {
     ) -> CliResult<Vec<LoadedInputs<'a>>> {
         let request = &self.request;
         for loaded in &landscapes {
-            let files = file_ids(&loaded.all()).into_iter();
-            let sizes = files.map(|file| loaded.sources.get(file).text().len() as u64);
+            let sizes = file_ids(&loaded.all())
+                .into_iter()
+                .map(|file| loaded.sources.get(file).text().len() as u64);
             memory::ensure_available(sizes.sum(), request.memory_factor)
                 .map_err(CliError::operation)?;
         }
@@ -225,7 +230,8 @@ impl<'a> Loader<'a> {
         io: &mut Io<'_>,
     ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
         let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
-        let (mut paths, mut with) = (self.paths.clone(), self.with.clone());
+        let mut paths = self.paths.clone();
+        let mut with = self.with.clone();
         let selection = if self.request.profiles_are_context {
             with.extend(files);
             ProfileSelection::default()

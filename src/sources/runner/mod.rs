@@ -161,7 +161,8 @@ impl LoadedInputs<'_> {
         self.sources.units = Arc::clone(&manifests.units);
         let deployment = self.sources.deployment_mut();
         if let Some(mode) = manifests.apply_mode.filter(|_| deployment.is_apply_mode_assumed) {
-            (deployment.apply_mode, deployment.is_apply_mode_assumed) = (mode, false);
+            deployment.apply_mode = mode;
+            deployment.is_apply_mode_assumed = false;
         }
     }
 
@@ -170,15 +171,17 @@ impl LoadedInputs<'_> {
         self.imply_apply_mode(manifests);
         self.context = manifests.additional_context(&self.context, &self.sources);
         for input in &manifests.new {
-            match selected.contains(&input.file) {
-                true => self.primary.push(*input),
-                false => self.context.push(*input),
+            if selected.contains(&input.file) {
+                self.primary.push(*input);
+            } else {
+                self.context.push(*input);
             }
         }
     }
 
     fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
-        let (flags, inputs) = (request.gates.cloned().unwrap_or_default(), self.current_files());
+        let flags = request.gates.cloned().unwrap_or_default();
+        let inputs = self.current_files();
         let provider = request.provider.cloned().unwrap_or_default();
         self.settings = Settings {
             gates: self.reader.configure_server(&flags, &inputs, &mut self.sources, io)?,
@@ -210,10 +213,7 @@ impl LoadedInputs<'_> {
         let omits_shoots = self.is_limited
             && coverage.shoots > coverage.shoots_in_manifests
             && (request.validates_files || request.subject == CommandSubject::Shoots);
-        let scope = match omits_shoots {
-            true => "; the result is limited to the named paths",
-            false => "",
-        };
+        let scope = if omits_shoots { "; the result is limited to the named paths" } else { "" };
         let landscape = landscape.unwrap_or_default();
         io.complain(&format!("{landscape}read {coverage}{scope}"));
     }
@@ -244,10 +244,7 @@ impl LoadedInputs<'_> {
             Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
         });
         // The base revision of a file has the same path, but settings refer to the current one.
-        let inputs = match request.old.is_empty() {
-            true => self.current_files(),
-            false => self.all(),
-        };
+        let inputs = if request.old.is_empty() { self.current_files() } else { self.all() };
         let config = self.reader.config();
         self.settings.choice =
             settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);

@@ -17,8 +17,9 @@ pub(crate) fn configure_fields(
     let mut declared = Vec::new();
     if let Some(config) = config {
         declared.clone_from(&config.file.extra_fields);
-        let mut landscapes = config.file.landscapes.iter();
-        if let Some(own) = landscapes.find(|own| landscape == Some(own.name.as_str())) {
+        if let Some(own) =
+            config.file.landscapes.iter().find(|own| landscape == Some(own.name.as_str()))
+        {
             declared.extend_from_slice(&own.extra_fields);
         }
     }

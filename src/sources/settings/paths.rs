@@ -62,8 +62,7 @@ impl LoadedConfig {
 
     /// Fails if the `baseline` setting names a path outside the repository.
     pub(crate) fn confine_baseline(&self, cwd: &Path) -> CliResult<()> {
-        let mut paths = self.file.baseline.iter();
-        paths.try_for_each(|path| self.require_inside(path, cwd))
+        self.file.baseline.iter().try_for_each(|path| self.require_inside(path, cwd))
     }
 
     /// A file that is in no repository is the user's own. One in another repository may also name

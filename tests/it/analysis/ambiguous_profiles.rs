@@ -164,7 +164,8 @@ fn a_rejection_by_one_candidate_is_not_reported() {
         let mut lines = vec![vec!["diff", "o/s.yaml", "d/s.yaml", "--with", "d"]];
         // Remove the Shoot's version from one candidate.
         for file in ["a", "b"] {
-            let (old, new) = (format!("d/{file}.yaml"), format!("n/{file}.yaml"));
+            let old = format!("d/{file}.yaml");
+            let new = format!("n/{file}.yaml");
             dir.write(&new, shorter().replace("33.1", "33.2"));
             let text = std::fs::read_to_string(dir.path().join(&old)).unwrap();
             if text == PROFILE {

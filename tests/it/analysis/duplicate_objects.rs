@@ -84,7 +84,8 @@ fn distinct_or_templated_objects_are_not_duplicates() {
             "{mark}{{{{- if .a }}}}\n{one}---\n{mark}{{{{- else }}}}\n{other}{mark}{{{{- end }}}}\n"
         )
     };
-    let (chosen, in_comments) = (choice(""), choice("# "));
+    let chosen = choice("");
+    let in_comments = choice("# ");
     // A numeric name and a syntax error are both rejected.
     let numbers = [profile("1", "1.33.1"), profile("1", "1.32.5")].join("---\n");
     let half = format!("{one}---\n{other}x: [\n");
@@ -175,8 +176,11 @@ fn assert_same_result(files: &[(&str, &str)], texts: &[String; 2], line: &[&str]
             let all: Value = serde_json::from_str(&ran.stdout).unwrap();
             let at = |finding: &Value| finding["span"]["start"]["line"].as_u64().unwrap();
             let last = text.lines().count() as u64 / 2;
-            let all = all["findings"].as_array().unwrap().iter();
-            let rest = all.filter(|finding| finding["file"] != "x.yaml" || at(finding) > last);
+            let rest = all["findings"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|finding| finding["file"] != "x.yaml" || at(finding) > last);
             reported = format!("{:#?}", rest.collect::<Vec<_>>());
         }
         let written = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
@@ -191,7 +195,8 @@ const LINT: [&str; 5] = ["lint", "-f", "json", "--level", "note"];
 
 #[test]
 fn the_last_profile_wins() {
-    let (whole, shorter) = (PROFILE.to_owned(), shorter());
+    let whole = PROFILE.to_owned();
+    let shorter = shorter();
     let with_shoot = [("s.yaml", SHOOT), ("p.yaml", PROFILE), ("q.yaml", &shorter)];
     for (first, last) in [(&whole, &shorter), (&shorter, &whole)] {
         for texts in with_controls(first, last) {

@@ -30,8 +30,10 @@ fn users(dir: &Dir, at: &str, old: &str, new: &str, with: &[&str]) -> Vec<String
             .unwrap_or_else(|_| panic!("{line:?}: {}{}", ran.stdout, ran.stderr))
     };
     let shoots = |related: &Value, file: &str| -> Vec<String> {
-        let related = related.as_array().unwrap().iter();
         let mut shoots: Vec<String> = related
+            .as_array()
+            .unwrap()
+            .iter()
             .filter_map(|label| {
                 let path = label.pointer(file).unwrap().as_str().unwrap();
                 let name = path.rsplit('/').next().unwrap();

@@ -59,7 +59,9 @@ pub struct Change {
 
 impl Change {
     pub fn new(old: &[(String, String)], new: &[(String, String)]) -> Self {
-        let (plain, repository, work_tree) = (Dir::new(), Dir::new(), Dir::new());
+        let plain = Dir::new();
+        let repository = Dir::new();
+        let work_tree = Dir::new();
         for dir in [&repository, &work_tree] {
             git(dir, &["init", "-q", "-b", "main"]);
         }
@@ -109,7 +111,8 @@ impl Change {
         let json = run_diff("json");
         let report: Value = serde_json::from_str(&json.stdout)
             .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
-        let (verdict, code) = (report["verdict"].as_str().unwrap().to_owned(), json.exit.code());
+        let verdict = report["verdict"].as_str().unwrap().to_owned();
+        let code = json.exit.code();
         assert_eq!(report["exitCode"].as_u64(), Some(code as u64));
         for format in formats_but("diff", &["json"]).into_iter().step_by(recorded::step(8)) {
             let ran = run_diff(&format);
@@ -159,7 +162,8 @@ fn rejected_files(report: &Value) -> Vec<String> {
 #[test]
 #[ignore = "slow sweep"]
 fn each_landscape_is_compared_with_itself() {
-    let (removed, added) = (removed(), added());
+    let removed = removed();
+    let added = added();
     for (dev, live, verdict, in_files) in [
         (PROFILE, PROFILE, "accepted", &[][..]),
         (added.as_str(), PROFILE, "accepted", &[]),
@@ -407,7 +411,8 @@ fn verbs_prints_the_file_for_duplicate_names() {
 #[test]
 #[ignore = "slow sweep"]
 fn landscapes_are_checked_independently() {
-    let (removed, added) = (removed(), added());
+    let removed = removed();
+    let added = added();
     let flavor = without(
         PROFILE,
         "      - architecture: [amd64]\n        boot: [bios]\n    - version: 1592",
@@ -430,7 +435,9 @@ fn landscapes_are_checked_independently() {
     for _ in 0..12 {
         // Landscapes without Shoots produce unknown verdicts.
         let mut side = |name: &str| {
-            let (old, new, with_users) = (revisions[next(5)], revisions[next(5)], next(3) > 0);
+            let old = revisions[next(5)];
+            let new = revisions[next(5)];
+            let with_users = next(3) > 0;
             let files = |profile| -> Files {
                 landscape(name, profile)
                     .into_iter()
@@ -439,7 +446,8 @@ fn landscapes_are_checked_independently() {
             };
             (files(old), files(new))
         };
-        let (a, b) = (side("dev"), side("live"));
+        let a = side("dev");
+        let b = side("live");
         let [left, right] = [&a, &b].map(|(old, new)| Change::new(old, new).verdict(&[], &[]));
         let union = Change::new(&[a.0, b.0].concat(), &[a.1, b.1].concat()).verdict(&[], &[]);
         assert_eq!(rank(&union.0), rank(&left.0).max(rank(&right.0)), "{:#}", union.2);
@@ -587,9 +595,10 @@ fn kustomize_patches_are_not_compared_as_objects() {
                 parts.iter().map(|(name, text)| (format!("{directory}/{name}"), text.clone()));
             parts.chain([("base/profile.yaml".to_owned(), PROFILE.to_owned())]).collect()
         };
-        let (before, after) =
-            (("kustomization.yaml", list("")), ("kustomization.yaml", list(" # changed")));
-        let (patched, changed) = (("patch.yaml", patch(5)), ("patch.yaml", patch(6)));
+        let before = ("kustomization.yaml", list(""));
+        let after = ("kustomization.yaml", list(" # changed"));
+        let patched = ("patch.yaml", patch(5));
+        let changed = ("patch.yaml", patch(6));
         let both = side(&[before.clone(), patched.clone()]);
         for (label, old, new) in [
             ("the list changes", &both, side(&[after.clone(), patched.clone()])),

@@ -130,7 +130,8 @@ fn a_shoot_may_be_newer_than_its_prefix_resolves_to() {
     };
     // The prefix resolves to an older version, or to none.
     for edit in [&support as &dyn Fn(&str) -> String, &deprecate] {
-        let (old, new) = (edit(PROFILE), edit(&without("1.32.9")));
+        let old = edit(PROFILE);
+        let new = edit(&without("1.32.9"));
         let report = json(&old, &new, &[("shoot.yaml", shoot.as_str())]);
         assert_ne!(report["verdict"], "accepted", "{report:#}");
     }

@@ -511,8 +511,11 @@ fn an_unreadable_change_has_no_derived_impact() {
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "p.yaml", "-f", "json"]);
         let output: serde_json::Value =
             serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
-        let objects = output["objects"].as_array().unwrap().iter();
-        let impacts = objects.flat_map(|object| object["impacts"].as_array().unwrap());
+        let impacts = output["objects"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .flat_map(|object| object["impacts"].as_array().unwrap());
         impacts.map(|impact| impact["kind"].as_str().unwrap().to_owned()).collect()
     };
     for (value, unread) in [
@@ -575,14 +578,13 @@ fn a_placeholder_may_be_any_version() {
 fn templated_annotations_do_not_disable_update_checks() {
     let removed = PROFILE.replace("    - version: 1.32.5\n", "");
     let marked = |text: &str, name: &str| {
-        let (bare, noted) = (
-            format!("metadata: {{name: {name}"),
-            format!("metadata: {{annotations: {{a: \"${{A}}\"}}, name: {name}"),
-        );
+        let bare = format!("metadata: {{name: {name}");
+        let noted = format!("metadata: {{annotations: {{a: \"${{A}}\"}}, name: {name}");
         assert!(text.contains(&bare), "{text}");
         text.replace(&bare, &noted)
     };
-    let (old, new) = (marked(PROFILE, "example"), marked(&removed, "example"));
+    let old = marked(PROFILE, "example");
+    let new = marked(&removed, "example");
     for (old, new) in [(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)] {
         let dir = Dir::with(&[("o.yaml", old), ("n.yaml", new), ("s.yaml", WEB)]);
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "s.yaml"]);

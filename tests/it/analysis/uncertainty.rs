@@ -44,7 +44,8 @@ fn fixture(name: &str) -> String {
 }
 
 fn scenarios() -> Vec<Scenario> {
-    let (shoot, profile) = (fixture("shoot.yaml"), fixture("profile.yaml"));
+    let shoot = fixture("shoot.yaml");
+    let profile = fixture("profile.yaml");
     let other = shoot.replace("name: web", "name: api");
     let extra = |name,
                  text: String,

@@ -37,7 +37,9 @@ impl Example {
 /// Adds the good example of each rule page: its YAML blocks and last command.
 fn add_rule_examples(all: &mut Vec<Example>) {
     for rule in cpcap::check::rules::all() {
-        let (mut files, mut args, mut heading) = (BTreeMap::new(), None, "");
+        let mut files = BTreeMap::new();
+        let mut args = None;
+        let mut heading = "";
         let mut lines = rule.docs.lines();
         while let Some(line) = lines.next() {
             heading = line.strip_prefix("## ").unwrap_or(heading);
@@ -78,7 +80,8 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
     for name in recorded::names() {
         let mut for_area: BTreeMap<String, usize> = BTreeMap::new();
         for case in recorded::cases(&name) {
-            let (area, expect) = (case["area"].as_str().unwrap(), &case["expect"]);
+            let area = case["area"].as_str().unwrap();
+            let expect = &case["expect"];
             let empty = |name: &str| expect[name].as_array().is_none_or(Vec::is_empty);
             let wanted = matches!(area, "provider-cloudprofile" | "provider-namespaced" | "shoot");
             let rejected = ["errors", "static", "admission"].iter().any(|name| !empty(name))
@@ -90,7 +93,8 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
                 continue;
             }
             *count += 1;
-            let (mut files, mut args) = (Vec::new(), "lint object.yaml".to_owned());
+            let mut files = Vec::new();
+            let mut args = "lint object.yaml".to_owned();
             for name in ["object", "profile", "parent", "namespaced", "old"] {
                 if let Some(text) = case["input"][name].as_str() {
                     files.push((format!("{name}.yaml"), text.to_owned()));
@@ -110,8 +114,10 @@ fn add_recorded_examples(all: &mut Vec<Example>) {
 fn examples() -> Vec<Example> {
     let read =
         |name: &str| fs::read_to_string(crate::common::root().join("testdata").join(name)).unwrap();
-    let (profile, child) = (read("examples/valid.yaml"), read("examples/namespaced.yaml"));
-    let (aws, shoot) = (read("artifacts/profile.yaml"), read("artifacts/shoot.yaml"));
+    let profile = read("examples/valid.yaml");
+    let child = read("examples/namespaced.yaml");
+    let aws = read("artifacts/profile.yaml");
+    let shoot = read("artifacts/shoot.yaml");
     let mut all = vec![
         Example::new("profile", &[("a.yaml", &profile)], "lint a.yaml"),
         Example::new("profile, create", &[("a.yaml", &profile)], "lint a.yaml --operation create"),
@@ -224,7 +230,8 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
     args.extend(["--format", "json"]);
     let cli = parse_args(&args);
     let base = lint(&dir, &cli);
-    let (mut made, mut new) = (0, Vec::new());
+    let mut made = 0;
+    let mut new = Vec::new();
     let mut position = number;
     for (name, text) in files {
         // A damaged export stops the command, so it cannot add findings.
@@ -239,7 +246,8 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
             }
             made += 1;
             dir.write(name, [&text[..span.start], with, &text[span.end..]].concat());
-            let (start, end) = (span.start as u64, (span.start + with.len()) as u64);
+            let start = span.start as u64;
+            let end = (span.start + with.len()) as u64;
             // Maps an offset in the original to the modified text.
             let moved = |at: u64| {
                 if at >= span.end as u64 { at + end - span.end as u64 } else { at }
@@ -305,7 +313,8 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
 fn an_unreadable_value_is_not_missing() {
     let step = recorded::step(SAMPLE);
     let examples = examples();
-    let (next, found) = (Mutex::new(0), Mutex::new((0, Vec::new())));
+    let next = Mutex::new(0);
+    let found = Mutex::new((0, Vec::new()));
     std::thread::scope(|scope| {
         for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {

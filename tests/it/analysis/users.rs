@@ -112,7 +112,8 @@ fn a_pool_without_an_image_name_uses_the_default_image() {
 /// Dots in a template expression are not version separators, and it is not listed as an entry.
 #[test]
 fn a_template_is_not_a_version_prefix() {
-    let (version, image) = ("1.32.{{ .Values.patch }}", "1.4.{{ .Values.patch }}");
+    let version = "1.32.{{ .Values.patch }}";
+    let image = "1.4.{{ .Values.patch }}";
     let pool =
         format!("machine: {{type: \"{{{{ .m }}}}\", image: {{name: gl, version: \"{image}\"}}}}");
     let newest = "    - {version: 1.33.1}\n";
@@ -233,10 +234,8 @@ fn retire_reports_both_unreadable_fields_and_documents() {
     let own = shoot(OWN, "1.33.1", POOL);
     let marked = own.replace("name: web", "name: marked").replace("1.33.1", "{{ .v }}");
     let broken = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nspec: [\n";
-    let (value, text) = (
-        "Cannot determine spec.kubernetes.version of Shoot garden-a/marked (s.yaml:",
-        "Unreadable documents may also use it",
-    );
+    let value = "Cannot determine spec.kubernetes.version of Shoot garden-a/marked (s.yaml:";
+    let text = "Unreadable documents may also use it";
     for (texts, expected) in [
         (vec![&own], [false, false]),
         (vec![&own, &marked], [true, false]),

@@ -45,7 +45,8 @@ fn cases() -> Vec<Case> {
         };
         vec![at(&format!("{a}/aws.yaml"), a), at(&format!("{b}/aws.yaml"), b)]
     };
-    let (removed, added) = (removed(), added());
+    let removed = removed();
+    let added = added();
     vec![
         ("nothing changes", all(), all()),
         ("one adds", all(), both(&added, PROFILE)),
@@ -192,7 +193,8 @@ fn paths_limit_the_scope_of_the_verdict() {
 #[test]
 fn the_first_migration_is_reported_consistently() {
     let flavors = |text: &str, names: &[&str], instead: &str| {
-        let (mut text, mut at) = (text.to_owned(), 0);
+        let mut text = text.to_owned();
+        let mut at = 0;
         while let Some(found) = text[at..].find("      capabilityFlavors:\n") {
             let start = at + found;
             let lines = text[start..].split_inclusive('\n').skip(1);
@@ -419,8 +421,11 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
         "{report:#}"
     );
     for (object, name) in objects.iter().zip(["dev", "live"]) {
-        let pools = object["impacts"].as_array().unwrap().iter();
-        let mut pools = pools.flat_map(|impact| impact["pools"].as_array().unwrap());
+        let mut pools = object["impacts"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .flat_map(|impact| impact["pools"].as_array().unwrap());
         let file = format!("{name}/shoots/web.yaml");
         assert!(pools.all(|pool| pool["file"] == file.as_str()), "{report:#}");
     }
@@ -517,8 +522,12 @@ fn dev(profile: &str, more: &[(&str, &str)]) -> Files {
 
 /// The reasons for an unknown verdict.
 fn reasons(report: &Value) -> Vec<&str> {
-    let all = report["notKnown"].as_array().unwrap().iter();
-    all.map(|open| open["reason"].as_str().unwrap()).collect()
+    report["notKnown"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|open| open["reason"].as_str().unwrap())
+        .collect()
 }
 
 /// Even an unchanged unreadable document may contain a user of a removed entry.
@@ -585,7 +594,8 @@ fn an_orphaned_shoot_makes_the_verdict_unknown() {
             ]
         }
     };
-    let (child_part, profile_part) = (alone(&child), alone(&referencing("CloudProfile")));
+    let child_part = alone(&child);
+    let profile_part = alone(&referencing("CloudProfile"));
     for (before, after, more, expected) in [
         (both(PROFILE), both(&without_unused_version()), both(&added()), &["missingProfiles"][..]),
         (

@@ -544,7 +544,8 @@ fn damaged_files_lose_no_content() {
     let text = fs::read_to_string("testdata/examples/valid.yaml").unwrap();
     let add = ["add", "image", "local", "1.1.0", "--like", "1.0.0"];
     let retire = ["retire", "image", "local", "1.0.0", "--notice", "90d"];
-    let (mut kept, mut left) = ([0, 0], 0);
+    let mut kept = [0, 0];
+    let mut left = 0;
     for at in (0..text.len()).step_by(29) {
         let cut = text.as_bytes()[..at].to_vec();
         let mut flipped = text.clone().into_bytes();

@@ -228,7 +228,8 @@ fn crlf_and_bom_are_read() {
         let ran = dir.run(&["lint", "-f", "compact", name]);
         ran.stdout.lines().map(|line| line.replacen(name, "", 1)).collect::<Vec<_>>()
     };
-    let (windows, unix) = (positions("windows.yaml"), positions("unix.yaml"));
+    let windows = positions("windows.yaml");
+    let unix = positions("unix.yaml");
     assert!(!windows.is_empty());
     assert_eq!(windows.len(), unix.len());
 }
@@ -633,7 +634,8 @@ fn now_accepts_dates_timestamps_and_durations() {
 #[test]
 fn a_group_is_explained_by_its_rules() {
     let dir = Dir::new();
-    let (explained, listed) = (dir.run(&["explain", "size"]), dir.run(&["rules", "size"]));
+    let explained = dir.run(&["explain", "size"]);
+    let listed = dir.run(&["rules", "size"]);
     assert_eq!(explained.exit.code(), 0, "{}", explained.stderr);
     assert!(!explained.stdout.is_empty());
     assert_eq!(explained.stdout, listed.stdout);

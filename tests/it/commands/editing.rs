@@ -85,7 +85,8 @@ fn a_failed_write_restores_the_other_profiles() {
 #[test]
 fn the_size_budget_counts_only_unused_versions() {
     // 13 versions of 100 kB leave space for two more. Three are expired, and one of those is in use.
-    let (mut core, mut provider) = (String::new(), String::new());
+    let mut core = String::new();
+    let mut provider = String::new();
     for n in 1..=13 {
         let expires = if n <= 3 { ", expirationDate: '2026-01-01T00:00:00Z'" } else { "" };
         core += &format!("    - {{version: 1.{n}.0{expires}}}\n");

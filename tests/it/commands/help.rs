@@ -13,7 +13,8 @@ fn printed(args: &[&str], width: usize) -> String {
 
 #[test]
 fn rule_pages_fit_the_terminal() {
-    let (mut wrong, mut names) = (String::new(), Vec::new());
+    let mut wrong = String::new();
+    let mut names = Vec::new();
     for rule in cpcap::check::rules::all() {
         names.extend([rule.name, rule.group()]);
     }

@@ -155,7 +155,8 @@ fn check_xml(text: &str) {
                 })
                 .collect()
         };
-        let (attributes, children) = (parts("attribute", "name"), parts("element", "ref"));
+        let attributes = parts("attribute", "name");
+        let children = parts("element", "ref");
         for attribute in node.attributes() {
             assert!(
                 attributes.contains_key(attribute.name()),
@@ -273,7 +274,8 @@ fn fingerprints_are_stable_when_lines_and_entries_move() {
             })
             .collect()
     };
-    let (before, after) = (marks(PROFILE), marks(&moved));
+    let before = marks(PROFILE);
+    let after = marks(&moved);
     assert!(before.len() > 3);
     assert!(before.is_subset(&after), "{before:#?}\n{after:#?}");
 }
@@ -325,10 +327,8 @@ fn several_formats_in_one_run() {
 #[test]
 fn github_actions_gets_annotations_and_excerpts() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
-    let (human, github) = (
-        dir.run(&["lint", "profile.yaml"]).stdout,
-        dir.run(&["lint", "-f", "github", "profile.yaml"]).stdout,
-    );
+    let human = dir.run(&["lint", "profile.yaml"]).stdout;
+    let github = dir.run(&["lint", "-f", "github", "profile.yaml"]).stdout;
     let workflow = |args: &[&str]| dir.run_with(args, "", &[("GITHUB_ACTIONS", "true")]).stdout;
     assert_eq!(workflow(&["lint", "profile.yaml"]), format!("{human}{github}"));
     assert_eq!(
@@ -378,7 +378,8 @@ fn crlf_does_not_change_findings() {
         let printed = |text: &str| {
             Dir::with(&[("a b.yaml", text)]).run(&["lint", "-f", &format, "a b.yaml"]).stdout
         };
-        let (unix, windows) = (printed(PROFILE), printed(&PROFILE.replace('\n', "\r\n")));
+        let unix = printed(PROFILE);
+        let windows = printed(&PROFILE.replace('\n', "\r\n"));
         assert!(!windows.contains('\r') && !windows.contains("\\r"), "{format}");
         // Size findings depend on the file's length.
         let without_sizes = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");

@@ -20,7 +20,9 @@ fn lint(args: &[&str]) -> Ran {
     let profile =
         std::fs::read_to_string(crate::common::root().join("testdata/maintain/profile.yaml"))
             .unwrap();
-    let (one, two, three) = (shoot("one"), shoot("two"), shoot("three").replace("lost", "gone"));
+    let one = shoot("one");
+    let two = shoot("two");
+    let three = shoot("three").replace("lost", "gone");
     let files = [
         ("profile.yaml", &*profile),
         ("one.yaml", &one),
@@ -34,7 +36,8 @@ fn lint(args: &[&str]) -> Ran {
 #[test]
 fn json_includes_counts_and_all_findings() {
     let json = |args: &[&str]| serde_json::from_str::<Value>(&lint(args).stdout).unwrap();
-    let (plain, with) = (json(&["-f", "json"]), json(&["-f", "json", "--summary"]));
+    let plain = json(&["-f", "json"]);
+    let with = json(&["-f", "json", "--summary"]);
     assert!(plain.get("folded").is_none());
     assert_eq!(plain["findings"], with["findings"]);
     let folded = with["folded"].as_array().unwrap();
@@ -76,12 +79,17 @@ schema/memory-without-unit                 1         warning   1 fixable with --
         serde_json::from_str::<Value>(&dir.run(&[&["lint", "-f", "json"], args].concat()).stdout)
             .unwrap()
     };
-    let (plain, with) = (json(&["."]), json(&["--statistics", "."]));
+    let plain = json(&["."]);
+    let with = json(&["--statistics", "."]);
     assert!(plain.get("statistics").is_none());
     assert_eq!(plain["findings"], with["findings"]);
     let sum = |field: &str| {
-        let counts = with["statistics"].as_array().unwrap().iter();
-        counts.map(|item| item.pointer(field).and_then(Value::as_u64).unwrap()).sum::<u64>()
+        with["statistics"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|item| item.pointer(field).and_then(Value::as_u64).unwrap())
+            .sum::<u64>()
     };
     let summary = &with["summary"];
     assert_eq!(
@@ -113,10 +121,12 @@ fn quiet_shows_findings_and_nothing_else() {
         &["lint", "--format", "compact", "."],
         &["lint", "--diff", "."],
     ] {
-        let (loud, quiet) = (dir.run(args), dir.run(&[args, &["--quiet"]].concat()));
+        let loud = dir.run(args);
+        let quiet = dir.run(&[args, &["--quiet"]].concat());
         assert_eq!(quiet.exit, loud.exit, "{args:?}");
         assert_eq!(quiet.stderr, "", "{args:?}");
-        let (lines, fewer) = (loud.stdout.lines().count(), quiet.stdout.lines().count());
+        let lines = loud.stdout.lines().count();
+        let fewer = quiet.stdout.lines().count();
         assert!(
             loud.stdout.starts_with(&quiet.stdout) && !quiet.stdout.is_empty(),
             "{args:?}: {}",

@@ -359,7 +359,8 @@ fn output_fits_any_terminal_width() {
 
 #[test]
 fn a_child_is_merged_with_its_parent() {
-    let (child, parent) = ("testdata/uses/projects/child.yaml", "testdata/uses/profile.yaml");
+    let child = "testdata/uses/projects/child.yaml";
+    let parent = "testdata/uses/profile.yaml";
     let query = |args: &[&str]| {
         run_in(
             &root(),

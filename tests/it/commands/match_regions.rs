@@ -24,7 +24,9 @@ fn elsewhere() -> String {
 /// output.
 fn query(dir: &Dir, args: &[&str]) -> (u8, bool, String, String) {
     let run = |more: &[&str]| dir.run(&[&["match"], args, more].concat());
-    let (human, quiet, json) = (run(&[]), run(&["-q"]), run(&["-f", "json"]));
+    let human = run(&[]);
+    let quiet = run(&["-q"]);
+    let json = run(&["-f", "json"]);
     let report: Value = serde_json::from_str(&json.stdout)
         .unwrap_or_else(|_| panic!("{args:?}: {}{}", json.stdout, json.stderr));
     let compatible = report["fits"].as_bool().unwrap();

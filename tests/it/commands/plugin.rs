@@ -12,7 +12,8 @@ fn installed() -> Dir {
     let dir =
         Dir::with(&[("profile.yaml", VALID), ("other/pod.yaml", "apiVersion: v1\nkind: Pod\n")]);
     for name in ["cpcap", "kubectl-cpcap", "kubectl_complete-cpcap"] {
-        let (from, to) = (env!("CARGO_BIN_EXE_cpcap"), dir.path().join(name));
+        let from = env!("CARGO_BIN_EXE_cpcap");
+        let to = dir.path().join(name);
         std::fs::hard_link(from, &to).or_else(|_| std::fs::copy(from, &to).map(|_| ())).unwrap();
     }
     dir
@@ -58,7 +59,8 @@ fn both_names_give_the_same_output() {
         &["lint", "missing.yaml"],
         &["lint", "other"],
     ] {
-        let (plain, plugin) = (run(&dir, "cpcap", args), run(&dir, "kubectl-cpcap", args));
+        let plain = run(&dir, "cpcap", args);
+        let plugin = run(&dir, "kubectl-cpcap", args);
         assert_eq!(plain.status.code(), plugin.status.code(), "{args:?}");
         assert_eq!(plain.stdout, plugin.stdout, "{args:?}");
         let stderr = String::from_utf8(plain.stderr).unwrap().replace("cpcap: ", "kubectl cpcap: ");
@@ -170,8 +172,10 @@ fn findings(dir: &Dir, args: &[&str], stdin: &str) -> Vec<(String, String)> {
         dir.run_with(&[&["lint", "--level=note", "--format", "json"], args].concat(), stdin, &[]);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(report["summary"]["documents"], 1, "{report}");
-    let findings = report["findings"].as_array().unwrap().iter();
-    findings
+    report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
         .map(|finding| {
             (finding["rule"].to_string(), finding["field"].to_string().replace("items[0].", ""))
         })

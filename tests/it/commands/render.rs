@@ -75,7 +75,8 @@ fn provider_config_of_an_unknown_provider() {
     let child = CHILD.replacen("  kubernetes:\n", &format!("{part}  kubernetes:\n"), 1);
     let dir = Dir::with(&[("parent.yaml", PARENT), ("child.yaml", CHILD), ("own.yaml", &child)]);
     let render = |file: &str| dir.run(&["render", "--as", "status", "--with", "parent.yaml", file]);
-    let (taken_over, left_out) = (render("child.yaml"), render("own.yaml"));
+    let taken_over = render("child.yaml");
+    let left_out = render("own.yaml");
     assert!(
         documents(&taken_over.stdout)
             .iter()
@@ -395,7 +396,8 @@ fn exit_codes() {
         ("foreign.yaml", "apiVersion: v1\nkind: ConfigMap\n"),
     ]);
     let run = |args: &[&str]| dir.run(&[&["render", "--with", "parent.yaml"], args].concat());
-    let (fine, rejected) = (run(&["child.yaml"]), run(&["refused.yaml"]));
+    let fine = run(&["child.yaml"]);
+    let rejected = run(&["refused.yaml"]);
     assert_eq!((fine.exit.code(), fine.stderr.as_str()), (0, ""));
     assert_eq!(rejected.exit.code(), 1);
     assert!(

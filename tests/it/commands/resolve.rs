@@ -170,7 +170,8 @@ fn a_pool_without_an_artifact_is_not_admitted_on_aws() {
             "2026-11-27T00:00:00Z",
         ])
     };
-    let (bad, good) = (run("bad.yaml"), run("good.yaml"));
+    let bad = run("bad.yaml");
+    let good = run("good.yaml");
     assert_eq!((bad.exit.code(), good.exit.code()), (1, 0), "{}", good.stdout);
     assert!(bad.stdout.contains("shoot/no-artifact"), "{}", bad.stdout);
 }

@@ -128,7 +128,9 @@ fn plan_matches_maintain_and_lint() {
         &["image", "linux", "1.0.1"],
         &["image", "linux", "0.9.0"],
     ];
-    let (mut compared, mut moved, mut edited) = (0, 0, 0);
+    let mut compared = 0;
+    let mut moved = 0;
+    let mut edited = 0;
     for entry in entries {
         let dir = landscape();
         let mut args = entry.to_vec();
@@ -339,7 +341,8 @@ fn each_step_can_be_written() {
         .iter()
         .map(|step| (step["code"].as_str().unwrap(), step["date"].as_str()))
         .collect();
-    let (date, end) = (Some("2027-05-02T00:00:00Z"), Some("2027-09-01T00:00:00Z"));
+    let date = Some("2027-05-02T00:00:00Z");
+    let end = Some("2027-09-01T00:00:00Z");
     assert_eq!(steps, [("announce", None), ("wait", date), ("children", end), ("remove", end)]);
     make(NOW, "profile.yaml");
     // One Shoot still uses the version.
@@ -537,7 +540,8 @@ fn existing_errors_get_the_edit_rejected() {
         let report = run(&["-f", "json"]);
         let edit = &json(&report)["edit"];
         assert_eq!((&edit["accepted"], &edit["remaining"]), (&false.into(), &1.into()));
-        let (diff, written) = (run(&["--diff"]), run(&["--write", "-q"]));
+        let diff = run(&["--diff"]);
+        let written = run(&["--write", "-q"]);
         for ran in [&diff, &written] {
             assert!(ran.stderr.contains(output), "{}", ran.stderr);
         }
@@ -552,8 +556,7 @@ fn existing_errors_get_the_edit_rejected() {
 }
 
 fn step<'r>(report: &'r Value, code: &str) -> &'r Value {
-    let mut steps = report["steps"].as_array().unwrap().iter();
-    steps.find(|step| step["code"] == code).unwrap()
+    report["steps"].as_array().unwrap().iter().find(|step| step["code"] == code).unwrap()
 }
 
 /// After the expiration date, the step and the table agree on each Shoot.

@@ -57,7 +57,8 @@ struct Decoded {
 /// The configurations of a Shoot in which an unknown field is an error, with their types.
 fn strict_shoot_configs<'t>(item: &DecodedObject<'t>) -> Vec<(Cursor<'t>, &'static Type)> {
     let spec = item.cursor().field("spec");
-    let (provider, networking) = (spec.field("provider"), spec.field("networking"));
+    let provider = spec.field("provider");
+    let networking = spec.field("networking");
     let name = *provider.field("type").string();
     let mut configs = vec![(provider.field("controlPlaneConfig"), "ControlPlaneConfig")];
     if name != "ironcore-metal" {
@@ -350,8 +351,8 @@ fn formatted_strings() {
     };
     let mut counts = [0, 0];
     for case in recorded::cases("values") {
-        let (what, text) =
-            (case["input"]["what"].as_str().unwrap(), case["input"]["text"].as_str().unwrap());
+        let what = case["input"]["what"].as_str().unwrap();
+        let text = case["input"]["text"].as_str().unwrap();
         let (cpu, time, timeout) = match what {
             "quantity" => (text, "2026-01-01T00:00:00Z", "1h"),
             "time" => ("1", text, "1h"),

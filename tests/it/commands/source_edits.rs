@@ -29,7 +29,8 @@ fn follow_rollout_guide(dir: &Dir) {
     };
     write_export("yaml");
     dir.write("amis.csv", fixture("amis.csv"));
-    let (mut edits, mut checks) = (0, 0);
+    let mut edits = 0;
+    let mut checks = 0;
     for command in guide.lines().filter_map(|line| line.strip_prefix("$ ")) {
         let words = shlex::split(command).unwrap();
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -76,8 +77,7 @@ fn rollout_with_plain_manifests() {
     let tree = &documents[0].tree;
     let spec = &tree.to_json(tree.root().unwrap())["spec"];
     let versions = |list: &Value| -> Vec<Value> {
-        let items = list["versions"].as_array().unwrap().iter();
-        items.map(|item| item["version"].clone()).collect()
+        list["versions"].as_array().unwrap().iter().map(|item| item["version"].clone()).collect()
     };
     assert_eq!(versions(&spec["kubernetes"]), ["1.34.4", "1.34.3", "1.33.7"]);
     assert_eq!(versions(&spec["machineImages"][0]), ["1877.3.0"]);
@@ -122,7 +122,7 @@ fn rollout_with_helm() {
 
 /// Adds a version to a shared base. The mock renderer runs `fault` on its `nth` call. Returns whether
 /// the command succeeded, and the base.
-fn add_with_faulty_renderer(fault: &str, nth: usize) -> (bool, String) {
+fn add_with_faulty_renderer(problem: &str, nth: usize) -> (bool, String) {
     let overlay = "resources: [../base/profile.yaml]\n";
     let dir = Dir::with(&[
         (
@@ -135,12 +135,13 @@ fn add_with_faulty_renderer(fault: &str, nth: usize) -> (bool, String) {
         ("live/kustomization.yaml", overlay),
     ]);
     let bin = Dir::new();
-    let (calls, base) = (bin.path().join("calls"), dir.path().join("base/profile.yaml"));
+    let calls = bin.path().join("calls");
+    let base = dir.path().join("base/profile.yaml");
     bin.write(
         "script",
         format!(
             "#!/bin/sh\nPATH=/usr/bin:/bin\nbase={base:?}\necho >> {calls:?}\n\
-             if [ \"$(wc -l < {calls:?})\" -eq {nth} ]; then {fault}; fi\ncat base/profile.yaml\n"
+             if [ \"$(wc -l < {calls:?})\" -eq {nth} ]; then {problem}; fi\ncat base/profile.yaml\n"
         ),
     );
     // A file that this process wrote can still be open in a child that another test has forked.
@@ -166,9 +167,9 @@ fn a_fault_during_verification_leaves_the_source_unchanged() {
     // The renderer runs six times, so a fault in a seventh call has no effect.
     assert_eq!(add_with_faulty_renderer("exit 1", 7), (true, edited));
     for nth in 1..=6 {
-        for fault in ["exit 1", "kill -KILL $PPID"] {
-            let result = add_with_faulty_renderer(fault, nth);
-            assert_eq!(result, (false, original.clone()), "{fault} in call {nth}");
+        for problem in ["exit 1", "kill -KILL $PPID"] {
+            let result = add_with_faulty_renderer(problem, nth);
+            assert_eq!(result, (false, original.clone()), "{problem} in call {nth}");
         }
     }
     // Someone saves the file in the meantime.

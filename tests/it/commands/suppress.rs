@@ -75,10 +75,8 @@ fn both() -> Vec<String> {
 #[test]
 fn comments_suppress_their_line_or_the_next() {
     assert_eq!(lint_findings(PROFILE, &[]), (both(), 0));
-    let (behind, before) = (
-        "  # cpcap: ignore[lifecycle/dropped-on-create] known",
-        "# cpcap: ignore[lifecycle] known\n",
-    );
+    let behind = "  # cpcap: ignore[lifecycle/dropped-on-create] known";
+    let before = "# cpcap: ignore[lifecycle] known\n";
     let negative = vec![format!("19 {NEGATIVE}")];
     assert_eq!(lint_findings(&with(&[(9, behind)]), &[]), (negative, 1));
     assert_eq!(lint_findings(&with(&[(9, before)]), &[]), (vec![format!("20 {NEGATIVE}")], 1));

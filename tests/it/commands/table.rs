@@ -199,8 +199,10 @@ fn filters_narrow_rows_and_columns() {
             .iter()
             .map(|row| row["machineTypes"][0].as_str().unwrap().to_owned())
             .collect();
-        let columns = table["columns"].as_array().unwrap().iter();
-        let columns: Vec<String> = columns
+        let columns: Vec<String> = table["columns"]
+            .as_array()
+            .unwrap()
+            .iter()
             .map(|column| {
                 format!(
                     "{} {}",
@@ -316,7 +318,8 @@ fn narrow_terminals() {
 /// A NamespacedCloudProfile is shown as merged into its parent.
 #[test]
 fn a_child_is_shown_merged() {
-    let (child, parent) = ("testdata/uses/projects/child.yaml", "testdata/uses/profile.yaml");
+    let child = "testdata/uses/projects/child.yaml";
+    let parent = "testdata/uses/profile.yaml";
     let ran = run_at(&root(), &["table", child, "--with", parent], "", &[], None);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     assert!(
@@ -384,7 +387,8 @@ fn grouping_changes_no_artifact() {
         let printed = |args: &[&str]| {
             json(&table(None, path, &[&["--regions", "--format", "json"], args].concat()).stdout)
         };
-        let (grouped, expanded) = (printed(&[]), printed(&["--expand"]));
+        let grouped = printed(&[]);
+        let expanded = printed(&["--expand"]);
         assert_eq!(cells(&grouped), cells(&expanded), "{path}");
         let placed = |printed: &Value| {
             let rows = printed["tables"][0]["table"]["rows"].as_array().unwrap().clone();

@@ -115,7 +115,8 @@ spec:
 ";
     let named = "machine: {type: m1, image: {name: linux, version: 1.0.1}}, volume: {type: slow}";
     let begun = "machine: {type: m2, image: {name: linux}}";
-    let (child, other) = ("kind: NamespacedCloudProfile, name: mine", "name: other");
+    let child = "kind: NamespacedCloudProfile, name: mine";
+    let other = "name: other";
     let for_named = ["1.34.2", "1.34.0", "1.33.1", "linux", "1.0.1", "1.0.0", "m1", "slow"];
     for (reference, version, worker, expected) in [
         (child, "1.34.0", named, &for_named[..]),

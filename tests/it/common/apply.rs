@@ -22,7 +22,8 @@ fn apply_mode(case: &Value) -> ApplyMode {
 
 /// Checks a recorded sequence. One without earlier history is also checked from the command line.
 pub fn agrees(case: &Value) -> Result<(), String> {
-    let (input, mut expected) = (&case["input"], case["expect"].clone());
+    let input = &case["input"];
+    let mut expected = case["expect"].clone();
     for key in ["firstPass", "refused"] {
         for errors in expected[key].as_object_mut().unwrap().values_mut() {
             let describe = |error: &Value| {
@@ -89,7 +90,8 @@ fn replay(case: &Value) -> Result<Value, String> {
         }
     }
     let before = stored_shoots(&store, &names);
-    let (mut one_at_a_time, mut first_pass) = (store.clone(), json!({}));
+    let mut one_at_a_time = store.clone();
+    let mut first_pass = json!({});
     for request in new {
         let response = one_at_a_time.apply(&[*request]).remove(0);
         if response.status == ApplyStatus::Rejected {
@@ -209,7 +211,8 @@ pub fn assert_manifest_verdicts(is_flux: bool) {
     let key = if is_flux { "dryRunFirst" } else { "outcome" };
     let mut cases = recorded::cases("apply-webhooks");
     cases.retain(|case| case["expect"][key].is_string());
-    let (mut unknown, mut wrong) = (Vec::new(), Vec::new());
+    let mut unknown = Vec::new();
+    let mut wrong = Vec::new();
     for case in recorded::sample(&cases) {
         let mode = if is_flux { ApplyMode::Flux } else { apply_mode(case) };
         let verdict = &diff_report(case, mode, &[])["verdict"];

@@ -130,8 +130,10 @@ pub fn json(old: &str, new: &str, with: &[(&str, &str)]) -> Value {
 
 /// The impacts of a kind, over all objects.
 pub fn find_impacts<'r>(report: &'r Value, kind: &str) -> Vec<&'r Value> {
-    let objects = report["objects"].as_array().unwrap().iter();
-    objects
+    report["objects"]
+        .as_array()
+        .unwrap()
+        .iter()
         .flat_map(|object| object["impacts"].as_array().unwrap())
         .filter(|impact| impact["kind"] == kind)
         .collect()

@@ -109,7 +109,8 @@ pub fn compare(expected: &Value, found: &[&Finding], any_index: bool) -> Result<
 fn contains_word(text: &str, value: &str) -> bool {
     let part = |letter: char| letter.is_alphanumeric() || "-_".contains(letter);
     text.match_indices(value).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + value.len()..]);
+        let before = &text[..at];
+        let after = &text[at + value.len()..];
         !before.ends_with(part) && !after.starts_with(part)
     })
 }

@@ -97,7 +97,8 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
     ];
     let files = inputs.each_ref().map(|inputs| parse_files(&sources, inputs));
     let [context, landscape, stored] = files.each_ref().map(|files| Landscape::new(files));
-    let (item, old) = (&landscape.items[0], stored.items.first());
+    let item = &landscape.items[0];
+    let old = stored.items.first();
     let settings =
         settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
     let parents = ParentIndex::new(&landscape, &context, &settings.provider_rules);
@@ -140,7 +141,8 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
             .filter(|(_, field)| !field.contains("cloudProfileSpec.kubernetes"))
             .collect()
     };
-    let (wanted, got) = (untouched(wanted), untouched(got));
+    let wanted = untouched(wanted);
+    let got = untouched(got);
     let agrees = if stage == "merged" { got == wanted } else { got.is_superset(&wanted) };
     Some(if agrees { Ok(()) } else { Err(format!("afterwards: expected {wanted:?}, got {got:?}")) })
 }
@@ -213,10 +215,10 @@ fn compare_admission(
     if !errors.is_empty() {
         return Err(format!("admission: errors at {name:?}"));
     }
-    let Some(fault) = wanted.get("fault").and_then(Value::as_str) else {
+    let Some(problem) = wanted.get("fault").and_then(Value::as_str) else {
         return Ok(());
     };
-    let rule = match fault {
+    let rule = match problem {
         "unknown-version" => "namespaced/unknown-kubernetes-version",
         "no-expiration-date" => "namespaced/missing-expiration-date",
         "expired" => "namespaced/expired-override",

@@ -14,15 +14,19 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let [old, new] =
         ["old", "object"].map(|key| format!("{}\n---\n{}", text("profile"), text(key)));
     let dir = Dir::with(&[("old.yaml", &old), ("new.yaml", &new)]);
-    let gates = case["gates"].as_object().unwrap().iter();
-    let gates: Vec<String> =
-        gates.map(|(name, on)| format!("--feature-gate={name}={on}")).collect();
+    let gates: Vec<String> = case["gates"]
+        .as_object()
+        .unwrap()
+        .iter()
+        .map(|(name, on)| format!("--feature-gate={name}={on}"))
+        .collect();
     let mut args = vec!["diff", "old.yaml", "new.yaml", "--format=json", "--apply-mode=replace"];
     args.extend(["--now", case["now"].as_str().unwrap()]);
     args.extend(gates.iter().map(String::as_str));
     let report: Value = serde_json::from_str(&dir.run(&args).stdout).unwrap();
 
-    let (reported, recorded) = (reported_pools(&report), affected_pools(case));
+    let reported = reported_pools(&report);
+    let recorded = affected_pools(case);
     if reported == recorded {
         Ok(())
     } else {
@@ -48,8 +52,10 @@ fn reported_pools(report: &Value) -> BTreeMap<&str, PoolResult> {
 
 fn affected_pools(case: &Value) -> BTreeMap<&str, PoolResult> {
     let restarted = case["kubeletRestart"].as_array().unwrap();
-    let pools = case["expect"]["pools"].as_object().unwrap().iter();
-    pools
+    case["expect"]["pools"]
+        .as_object()
+        .unwrap()
+        .iter()
         .filter_map(|(name, pool)| {
             let restarts = restarted.iter().any(|pool| pool == name);
             let mut zones = pool["zones"].as_object().unwrap().values();

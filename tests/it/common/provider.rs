@@ -157,7 +157,7 @@ fn compare_child(
                 Err(format!("expected {expect}, got the rejection {got}"))
             };
         }
-        Ok(faults) => compare_errors(expect, &faults)?,
+        Ok(problems) => compare_errors(expect, &problems)?,
     }
     let Some(wanted) = expect.get("merged") else {
         return Ok(());
@@ -172,7 +172,8 @@ fn compare_child(
     let merged = provider.merged(&parent_part.config, &part.config, &parent.vocabulary);
     let got =
         cpcap::gardener::provider::merge::render(provider, &merged, &parent_part, &part).unwrap();
-    let (wanted, got) = (sorted(wanted), sorted(&got));
+    let wanted = sorted(wanted);
+    let got = sorted(&got);
     if wanted == got { Ok(()) } else { Err(format!("merged: expected {wanted}, got {got}")) }
 }
 
@@ -306,7 +307,7 @@ fn compare_validation(
     effective::default(&mut profile);
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
     match provider.validate(&profile, &vocabulary, part) {
-        Ok(faults) => compare_errors(expect, &faults),
+        Ok(problems) => compare_errors(expect, &problems),
         Err(cause) => compare_rejection(expect, "validator", &cause),
     }
 }
@@ -326,11 +327,11 @@ fn compare_rejection(expect: &Value, by: &str, cause: &Undecodable) -> Result<()
     if wanted == got { Ok(()) } else { Err(format!("expected {expect}, got the rejection {got}")) }
 }
 
-fn compare_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), String> {
+fn compare_errors(expect: &Value, problems: &[WebhookError<'_>]) -> Result<(), String> {
     let Some(wanted) = expect.get("errors").and_then(Value::as_array) else {
         return Err(format!(
             "expected {expect}, got {:?}",
-            faults.iter().map(|fault| &fault.field).collect::<Vec<_>>()
+            problems.iter().map(|problem| &problem.field).collect::<Vec<_>>()
         ));
     };
     let pair = |kind: &str, field: &str| format!("{kind} {field}");
@@ -338,9 +339,9 @@ fn compare_errors(expect: &Value, faults: &[WebhookError<'_>]) -> Result<(), Str
         .iter()
         .map(|error| pair(error["type"].as_str().unwrap(), error["field"].as_str().unwrap()))
         .collect();
-    let got: BTreeSet<String> = faults
+    let got: BTreeSet<String> = problems
         .iter()
-        .map(|fault| pair(fault.what.error().as_str(), &fault.field.to_string()))
+        .map(|problem| pair(problem.what.error().as_str(), &problem.field.to_string()))
         .collect();
     if wanted == got {
         return Ok(());
@@ -394,7 +395,8 @@ fn compare_images(
             })
             .collect()
     };
-    let (got, wanted) = (normal(&got, &wanted), normal(&wanted, &wanted));
+    let got = normal(&got, &wanted);
+    let wanted = normal(&wanted, &wanted);
     if got == wanted { Ok(()) } else { Err(format!("mutated: expected {wanted:?}, got {got:?}")) }
 }
 
@@ -446,7 +448,7 @@ fn compare_deferred(
     case: &Value,
     area: &str,
     at: &str,
-    fault: Value,
+    problem: Value,
 ) -> Option<Result<(), String>> {
     let expect = &case["expect"];
     let wanted: Option<BTreeSet<(String, String)>> = expect["errors"].as_array().map(|errors| {
@@ -466,7 +468,7 @@ fn compare_deferred(
     let (parent, key) = at.rsplit_once('/')?;
     let mut broken = whole.clone();
     let spec = broken.pointer_mut(parent)?.as_object_mut()?;
-    if spec.insert(key.to_owned(), fault).is_some() {
+    if spec.insert(key.to_owned(), problem).is_some() {
         return None;
     }
     let settings = Settings {
@@ -499,7 +501,8 @@ fn compare_deferred(
     let is_first = |found: &[&Finding]| found.iter().any(|finding| !finding.afterwards);
     let answer = match (wanted, by) {
         (Some(wanted), _) => {
-            let (now, late) = (findings(&after, false), findings(&after, true));
+            let now = findings(&after, false);
+            let late = findings(&after, true);
             (findings(&before, false) == wanted
                 && late == wanted
                 && now.is_empty()

@@ -58,7 +58,8 @@ fn are_documents_equal(actual: &[Option<Value>], expected: &[Option<Value>]) -> 
 fn are_values_equal(left: &Value, right: &Value) -> bool {
     match (left, right) {
         (Value::Number(left), Value::Number(right)) => {
-            let (left, right) = (left.to_string(), right.to_string());
+            let left = left.to_string();
+            let right = right.to_string();
             let integer = |text: &str| text.parse::<i128>().ok();
             match (integer(&left), integer(&right)) {
                 (Some(left), Some(right)) => left == right,

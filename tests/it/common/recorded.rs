@@ -238,10 +238,7 @@ pub fn sample_cases(name: &str) -> Vec<Value> {
 
 /// About 20 evenly spaced cases, unless all cases run or `CPCAP_CONFORMANCE` names the recordings.
 pub fn sample(cases: &[Value]) -> Vec<&Value> {
-    let interval = match is_overridden() {
-        true => 1,
-        false => step(cases.len().div_ceil(20).max(1)),
-    };
+    let interval = if is_overridden() { 1 } else { step(cases.len().div_ceil(20).max(1)) };
     cases.iter().step_by(interval).collect()
 }
 

@@ -36,7 +36,8 @@ pub fn agrees(case: &Value) -> Result<(), String> {
     let parent =
         others.items.iter().find(|item| matches!(item.body, ObjectSpec::CloudProfile(_))).map(spec);
     let now = settings(case, Operation::Update).now;
-    let (before, after) = (spec(&old.items[0]), spec(&new.items[0]));
+    let before = spec(&old.items[0]);
+    let after = spec(&new.items[0]);
     let found = match new.items[0].body {
         ObjectSpec::CloudProfile(_) => {
             in_use::cloud_profile_conflicts(before, after, entry, &ResolvedPrefixes::default())

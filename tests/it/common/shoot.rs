@@ -121,7 +121,7 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         )?;
         compare_value("oldWorkers", &expect["oldWorkers"], &workers(&old.shoot))?;
     }
-    let rejected = validated.mutation.iter().any(|fault| fault.error.is_none());
+    let rejected = validated.mutation.iter().any(|problem| problem.error.is_none());
     match &expect["mutation"] {
         Value::Null if validated.mutation.is_empty() => {}
         Value::Null => {
@@ -142,14 +142,14 @@ pub fn agrees(case: &Value) -> Result<(), String> {
         &json!(*validated.shoot.kubernetes_version),
     )?;
     compare_value("workers", &expect["workers"], &workers(&validated.shoot))?;
-    let is_recorded_error = |fault: &&ShootError<'_>| is_recorded_field(&fault.path);
+    let is_recorded_error = |problem: &&ShootError<'_>| is_recorded_field(&problem.path);
     let statics: Vec<ShootError<'_>> =
         validated.statics.iter().filter(is_recorded_error).cloned().collect();
     compare("static", &expect["static"], &statics)?;
     if let Some(wanted) = expect.get("admission") {
         return compare("admission", wanted, &validated.admission);
     }
-    let rejected = validated.admission.iter().any(|fault| fault.error.is_none());
+    let rejected = validated.admission.iter().any(|problem| problem.error.is_none());
     if expect.get("admissionError").is_some() && !rejected {
         return Err(format!(
             "admission: expected a rejection without a field path, got {:?}",
@@ -189,12 +189,12 @@ pub fn compare_deferred(case: &Value) -> Option<Result<(), String>> {
         .into_iter()
         .filter_map(|name| input(name, case["input"][name].as_str()))
         .collect();
-    let (object, old) =
-        (input("object", Some(&broken)), input("old", case["input"]["old"].as_str()));
+    let object = input("object", Some(&broken));
+    let old = input("old", case["input"]["old"].as_str());
     let settings =
         settings(case, if old.is_some() { Operation::Update } else { Operation::Create });
-    let (object, old): (Vec<InputFile>, Vec<InputFile>) =
-        (object.into_iter().collect(), old.into_iter().collect());
+    let object: Vec<InputFile> = object.into_iter().collect();
+    let old: Vec<InputFile> = old.into_iter().collect();
     let findings = lint_with_context(&sources, &object, &profiles, &old, &settings).findings;
     let is_new = |field: &FieldPath| {
         let workers = text
@@ -401,9 +401,9 @@ fn workers(shoot: &Shoot<'_>) -> Value {
 }
 
 /// Compares as multisets of type, field, supported values and causes.
-fn compare(stage: &str, wanted: &Value, faults: &[ShootError<'_>]) -> Result<(), String> {
+fn compare(stage: &str, wanted: &Value, problems: &[ShootError<'_>]) -> Result<(), String> {
     let mut wanted: Vec<Value> = wanted.as_array().unwrap().clone();
-    let mut got: Vec<Value> = faults.iter().map(shown).collect();
+    let mut got: Vec<Value> = problems.iter().map(shown).collect();
     let key = |value: &Value| value.to_string();
     wanted.sort_by_key(key);
     got.sort_by_key(key);

@@ -91,7 +91,8 @@ fn is_about_defaulted_secret(case: &Value, warning: &str) -> bool {
 
 /// Whether a finding gives the recorded reason for a rejection without a field error.
 fn explains(finding: &Value, reason: &str) -> bool {
-    let (field, message) = (text(finding, "field"), text(finding, "message"));
+    let field = text(finding, "field");
+    let message = text(finding, "message");
     let is_undecodable = finding["rule"] == "shoot/invalid-provider-config";
     let is_header = field.ends_with("Config.apiVersion") || field.ends_with("Config.kind");
     let is_unknown = message.contains("not a known field") || message.contains("the unknown field");

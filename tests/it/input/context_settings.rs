@@ -87,7 +87,8 @@ fn every_command_honours_exclude() {
         for format in formats(args[0]) {
             let run = |more: &[&str]| dir.run(&[args, &["--format", &format][..], more].concat());
             let speaks = |ran: &Ran| ran.stdout.contains("broken") || ran.stderr.contains("broken");
-            let (by_file, without) = (run(&[]), run(&["--no-config"]));
+            let by_file = run(&[]);
+            let without = run(&["--no-config"]);
             assert!(!speaks(&by_file), "{args:?} {format}: {:?}", exit_and_output(&by_file));
             assert!(speaks(&without), "{args:?} {format}: {:?}", exit_and_output(&without));
         }
@@ -128,7 +129,8 @@ fn server_settings_apply_to_commands_other_than_lint() {
         &["table", "--regions", "aws.yaml"],
     ] {
         let run = |more: &[&str]| dir.run(&[args, more].concat());
-        let (by_file, by_flags) = (run(&[]), run(&["--no-config", "--provider-rules", "off"]));
+        let by_file = run(&[]);
+        let by_flags = run(&["--no-config", "--provider-rules", "off"]);
         assert_eq!(exit_and_output(&by_file), exit_and_output(&by_flags), "{args:?}");
         assert_ne!(exit_and_output(&by_file), exit_and_output(&run(&["--no-config"])), "{args:?}");
     }
@@ -138,7 +140,8 @@ fn server_settings_apply_to_commands_other_than_lint() {
 #[test]
 fn every_command_reports_a_missing_separator() {
     let other = PROFILE.replace("name: aws", "name: gcp");
-    let (both, split) = (format!("{PROFILE}{other}"), format!("{PROFILE}---\n{other}"));
+    let both = format!("{PROFILE}{other}");
+    let split = format!("{PROFILE}---\n{other}");
     let dir = Dir::with(&[("aws.yaml", PROFILE), ("shop.yaml", CHILD), ("web.yaml", SHOOT)]);
     for args in [
         &["lint", "-"][..],

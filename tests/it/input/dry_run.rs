@@ -98,7 +98,8 @@ struct Requests {
 /// The cluster has the objects of the base. `answer` is the script that answers each dry run.
 fn run_with_answer(dir: &Dir, answer: &str, flags: &[&str]) -> (Ran, Requests) {
     let manager = json!({"manager": "deployer", "operation": "Apply", "fieldsV1": {"f:spec": {"f:region": {}}}});
-    let (profile, shoot) = (profile(&["small"]), web("/metadata/managedFields", json!([manager])));
+    let profile = profile(&["small"]);
+    let shoot = web("/metadata/managedFields", json!([manager]));
     let tools = install_kubectl(&format!(
         "case \"$*\" in
            'get cloudprofiles'*) echo '{profile}' ;;
@@ -110,7 +111,8 @@ fn run_with_answer(dir: &Dir, answer: &str, flags: &[&str]) -> (Ran, Requests) {
     let path = format!("{}:{}", tools.path().display(), std::env::var("PATH").unwrap());
     let ran = dir.run_with(&[&CHECK[..], flags].concat(), "", &[("PATH", &path)]);
     let read = |name: &str| fs::read_to_string(tools.path().join(name)).unwrap_or_default();
-    let (calls, sent) = (read("kubectl.log"), read("kubectl.sent"));
+    let calls = read("kubectl.log");
+    let sent = read("kubectl.sent");
     let calls = calls.lines().filter(|call| !call.starts_with("get "));
     let requests = Requests {
         calls: calls.map(str::to_owned).collect(),
@@ -163,8 +165,11 @@ fn secrets_and_incomplete_objects_are_not_sent() {
     let (ran, requests) = run_with_answer(&dir, "true", &["--format=json"]);
     assert_eq!(requests.objects, [shoot("api")]);
     let report: Value = ran.stdout.parse().unwrap();
-    let results = report["serverDryRun"].as_array().unwrap().iter();
-    let not_sent = results.filter(|result| result["outcome"] == "notSent");
+    let not_sent = report["serverDryRun"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|result| result["outcome"] == "notSent");
     let mut names: Vec<_> =
         not_sent.map(|result| result["object"]["name"].as_str().unwrap()).collect();
     names.sort_unstable();

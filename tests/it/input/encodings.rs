@@ -48,7 +48,8 @@ const ENCODERS: [fn(&str) -> Vec<u8>; 4] = [
 #[test]
 fn results_match_utf8_and_edits_keep_the_encoding() {
     for encode in ENCODERS {
-        let (clean, encoded) = (Dir::with(&[("p.yaml", PROFILE)]), Dir::new());
+        let clean = Dir::with(&[("p.yaml", PROFILE)]);
+        let encoded = Dir::new();
         encoded.write("p.yaml", encode(PROFILE));
         for (command, exit_code) in [
             ("lint p.yaml", 1),
@@ -57,7 +58,8 @@ fn results_match_utf8_and_edits_keep_the_encoding() {
             ("retire kubernetes 1.33.7 --notice 90d -p p.yaml --write", 0),
         ] {
             let args: Vec<&str> = command.split(' ').collect();
-            let (expected, actual) = (clean.run(&args), encoded.run(&args));
+            let expected = clean.run(&args);
+            let actual = encoded.run(&args);
             assert_eq!(
                 (actual.exit.code(), actual.stdout, actual.stderr),
                 (exit_code, expected.stdout, expected.stderr)

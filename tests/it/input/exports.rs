@@ -152,13 +152,15 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
         .map(|item| format!("  - {}\n", item.trim_end().replace('\n', "\n    ")))
         .collect();
     let halves = [list(items[..2].to_vec()), list(items[2..].to_vec())];
-    let (first, second) = (to_yaml(&halves[0]), to_yaml(&halves[1]));
+    let first = to_yaml(&halves[0]);
+    let second = to_yaml(&halves[1]);
     let rest = list(items[1..].to_vec());
     let log = "Warning: deprecated\nE1226 04:30:07.123456   7 memcache.go:287] no metrics\n";
     let untyped = &typed["items"];
     let mut null_types = typed.clone();
     for item in null_types["items"].as_array_mut().unwrap() {
-        (item["apiVersion"], item["kind"]) = (Value::Null, Value::Null);
+        item["apiVersion"] = Value::Null;
+        item["kind"] = Value::Null;
     }
     let texts = [
         ("YAML", yaml.clone()),
@@ -240,9 +242,12 @@ fn findings_have_their_position_in_the_export() {
         let ran =
             dir.run(&["lint", "--stored=live.json", "--target-kubernetes=1.34", "--format=json"]);
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
-        let findings = report["findings"].as_array().unwrap().iter();
-        let findings: Vec<_> =
-            findings.filter(|finding| finding["rule"] == "shoot/upgrade-blocker").collect();
+        let findings: Vec<_> = report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|finding| finding["rule"] == "shoot/upgrade-blocker")
+            .collect();
         assert_eq!(findings.len(), 4, "{name}: {}", ran.stderr);
         let text = String::from_utf8(bytes).unwrap();
         for finding in findings {
@@ -288,7 +293,8 @@ fn refuse(bytes: &[u8]) -> String {
 #[test]
 fn binary_data_is_refused_with_its_cause() {
     let text = "apiVersion: v1\nitems: []\nkind: List\n";
-    let (compressed, mut damaged) = (gzip(text), gzip(text));
+    let compressed = gzip(text);
+    let mut damaged = gzip(text);
     damaged[compressed.len() - 8] ^= 1;
     let tar = [&[0; 257][..], b"ustar\0", text.as_bytes()].concat();
     let mixed = [text.as_bytes(), &utf16(text, u16::to_le_bytes)].concat();

@@ -59,7 +59,8 @@ fn parsers_agree_on_files() {
 
 #[test]
 fn nearly_all_real_documents_use_the_fast_parser() {
-    let (mut readable, mut quick) = (0, 0);
+    let mut readable = 0;
+    let mut quick = 0;
     for text in texts(&real()) {
         same(&text);
         for document in read(&text).iter().filter(|document| document.readable() && !document.json)
@@ -190,7 +191,8 @@ fn uncommon_documents_use_the_general_parser() {
         let (_, quick) = same(text);
         assert_eq!(quick, 0, "{text:?}");
     }
-    let (deep, long) = ("- ".repeat(90), "k".repeat(2_000));
+    let deep = "- ".repeat(90);
+    let long = "k".repeat(2_000);
     for text in [format!("{deep}a\n"), format!("{long}: a\n")] {
         assert_eq!(same(&text), (1, 0));
     }
@@ -259,10 +261,12 @@ fn parsers_agree_on_mutated_files() {
     let seeds: Vec<u64> = (0..4).collect();
     each(&seeds, |seed| {
         let mut rng = Rng::with_seed(*seed);
-        let (mut documents, mut quick) = (0, 0);
+        let mut documents = 0;
+        let mut quick = 0;
         for _ in 0..count {
             let found = same(&trees::input(&corpus, &mut rng));
-            (documents, quick) = (documents + found.0, quick + found.1);
+            documents = documents + found.0;
+            quick = quick + found.1;
         }
         // The comparison is only meaningful if both parsers are exercised.
         assert!(quick * 4 > documents && quick * 10 < documents * 9, "{quick} of {documents}");

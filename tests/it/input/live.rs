@@ -82,8 +82,8 @@ fn the_garden_supplies_its_version_unless_the_user_does() {
         assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
         (ran.stderr, calls.contains("gardener-info"))
     };
-    let (counts, answer) =
-        ("cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster", format!("echo '{info}'"));
+    let counts = "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster";
+    let answer = format!("echo '{info}'");
     let version = "Gardener 1.149.3, according to gardener-info";
     assert_eq!(run(&answer, &[]), (format!("{counts}; {version}\n"), true));
     let chosen = run(&answer, &["--gardener-version=1.150"]);

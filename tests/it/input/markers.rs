@@ -73,8 +73,12 @@ fn template_markers_are_counted_and_hide_no_other_findings() {
         .replace("{version: 1.0.0}", "{version: \"${I}\", classification: suported}");
     let ran = Dir::with(&[("x.yaml", &marked)]).run(&["lint", "x.yaml", "-f", "json"]);
     let output = json(&ran.stdout);
-    let findings = output["findings"].as_array().unwrap().iter();
-    let rules: Vec<&str> = findings.map(|item| item["rule"].as_str().unwrap()).collect();
+    let rules: Vec<&str> = output["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|item| item["rule"].as_str().unwrap())
+        .collect();
     for rule in ["cloudprofile/negative-quantity", "lifecycle/unknown-classification"] {
         assert!(rules.contains(&rule), "{rules:?}");
     }

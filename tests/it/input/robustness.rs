@@ -17,8 +17,8 @@ fn lint_bytes(bytes: &[u8]) {
     let mut sources = Sources::default();
     let input = match yaml::decode_text(bytes.to_vec()) {
         Ok(text) => InputFile { file: sources.add(Source::new("input.yaml", text)), fault: None },
-        Err((fault, text)) => {
-            InputFile { file: sources.add(Source::new("input.yaml", text)), fault: Some(fault) }
+        Err((problem, text)) => {
+            InputFile { file: sources.add(Source::new("input.yaml", text)), fault: Some(problem) }
         }
     };
     let mut gates = Gates::default();

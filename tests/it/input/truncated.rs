@@ -213,7 +213,8 @@ fn broken(text: &str, at: usize, line: &str) -> String {
 #[ignore = "slow sweep"]
 fn partial_input_yields_a_subset_of_the_full_output() {
     let mut wrong = Vec::new();
-    let (mut answers, mut cases) = (0, 0);
+    let mut answers = 0;
+    let mut cases = 0;
     for (order, parts) in [[LISTS, ARTIFACTS], [ARTIFACTS, LISTS]].into_iter().enumerate() {
         let profile = [HEAD, &parts.concat(), "\n"].concat();
         let dir = Dir::with(&[("p.yaml", &profile), ("c.yaml", CHILD), ("s.yaml", SHOOT)]);

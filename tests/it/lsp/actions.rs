@@ -149,7 +149,8 @@ fn the_expiration_action_matches_retire() {
             .replace("      clasification: supported\n", "")
             .replace("    - version: 1.32.0\n", "    - version: 1.32.0\n    - version: 1.33.0\n")
     });
-    let (date, expired) = ("expirationDate: ", "classification: expired");
+    let date = "expirationDate: ";
+    let expired = "classification: expired";
     let mut available = 0;
     for (text, mark, entry_args, form) in [
         (&text, "version: 1.31", &["kubernetes", "1.31.1"][..], date),
@@ -169,9 +170,10 @@ fn the_expiration_action_matches_retire() {
         let retire = |flags: &[&str]| dir.run(&[&["retire"], entry_args, &now, flags].concat());
         let plan: Value = serde_json::from_str(&retire(&["-f", "json"]).stdout).unwrap();
         // An editor offers the edit even if the profile already has errors.
-        let ran = match plan["edit"]["errors"] == json!([]) {
-            true => retire(&["--write", "--force"]),
-            false => retire(&["--write"]),
+        let ran = if plan["edit"]["errors"] == json!([]) {
+            retire(&["--write", "--force"])
+        } else {
+            retire(&["--write"])
         };
         let retired = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();
         let action = titled(&all, "deprecate ");

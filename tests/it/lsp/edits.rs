@@ -96,7 +96,8 @@ fn server_diagnostics(
                 assert_eq!(left, 0, "{item}");
                 (line, column)
             };
-            let ((a, b), (c, d)) = (at("start"), at("end"));
+            let (a, b) = at("start");
+            let (c, d) = at("end");
             (
                 item["code"].as_str().unwrap().to_owned(),
                 item["message"].as_str().unwrap().to_owned(),
@@ -155,7 +156,10 @@ fn diagnostics_match_lint() {
     let mut clients = encodings.map(|(encoding, _)| {
         Client::new(dir.path(), &json!({"general": {"positionEncodings": [encoding]}}))
     });
-    let (mut text, mut uri, mut version, mut with_findings) = (String::new(), String::new(), 0, 0);
+    let mut text = String::new();
+    let mut uri = String::new();
+    let mut version = 0;
+    let mut with_findings = 0;
     for step in 0..steps {
         if step % 40 == 0 {
             if !uri.is_empty() {

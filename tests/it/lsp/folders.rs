@@ -133,8 +133,7 @@ fn invalid_configuration_hides_no_files() {
     let shoot = client.open(&dir.path().join("web.yaml"), SHOOT);
     assert_eq!(codes(&mut client, &shoot), [""; 0]);
     let logged = |client: &Client| {
-        let messages = client.pending.iter();
-        messages.filter(|item| item["method"] == "window/logMessage").count()
+        client.pending.iter().filter(|item| item["method"] == "window/logMessage").count()
     };
     assert_eq!(logged(&client), 1);
     // The same error is not logged twice.

@@ -336,7 +336,9 @@ fn no_hidden_character_reaches_a_terminal() {
     }
     let for_people = formats_but("add", &["json"]);
     assert_eq!(for_people, formats_but("retire", &["csv", "json"]));
-    let (image, large, old) = (word("linux"), word("large"), word("1.29.0-"));
+    let image = word("linux");
+    let large = word("large");
+    let old = word("1.29.0-");
     for (command, entry_args) in [
         ("retire", &["kubernetes", "1.30.3"][..]),
         ("retire", &["kubernetes", &old]),

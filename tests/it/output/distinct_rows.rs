@@ -191,7 +191,7 @@ fn duplicate_names_are_distinguishable() {
             dir.write(&format!("{revision}/{landscape}/s.yaml"), SHOOT);
         }
     }
-    let mut faults = String::new();
+    let mut problems = String::new();
     for line in COMMANDS {
         let args: Vec<&str> = line.split_whitespace().collect();
         let ran = run_at(dir.path(), &args, "", &[], Some(400));
@@ -200,7 +200,7 @@ fn duplicate_names_are_distinguishable() {
             let mut known = BTreeMap::new();
             lines.iter().for_each(|line| *known.entry(*line).or_insert(0) += 1);
             for (row, times) in known.into_iter().filter(|(_, times)| *times > 1) {
-                writeln!(faults, "{line}: {times} {label} {row}").unwrap();
+                writeln!(problems, "{line}: {times} {label} {row}").unwrap();
             }
         };
         for rows in tables(&ran.stdout) {
@@ -212,5 +212,5 @@ fn duplicate_names_are_distinguishable() {
             repeated("lines", &ran.stdout.lines().collect::<Vec<_>>());
         }
     }
-    assert!(faults.is_empty(), "{faults}");
+    assert!(problems.is_empty(), "{problems}");
 }

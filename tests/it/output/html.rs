@@ -227,8 +227,8 @@ fn only_known_elements(page: &str) {
     let inner = Regex::new("(?s)<(style|script)([^>]*)>.*?</(?:style|script)>").unwrap();
     let page = inner.replace_all(page, "<$1$2></$1>");
     let tag = r#"^<(/?[a-z][a-z0-9]*)((?: [a-zA-Z0-9-]+(?:="[^"<>]*")?)*)>"#;
-    let (tag, attribute) =
-        (Regex::new(tag).unwrap(), Regex::new(r#" ([a-zA-Z0-9-]+)(?:="[^"]*")?"#).unwrap());
+    let tag = Regex::new(tag).unwrap();
+    let attribute = Regex::new(r#" ([a-zA-Z0-9-]+)(?:="[^"]*")?"#).unwrap();
     let elements = [
         "a", "b", "body", "br", "wbr", "caption", "code", "dd", "details", "div", "dl", "dt",
         "footer", "h1", "h2", "h3", "h4", "head", "header", "html", "li", "main", "meta", "nav",
@@ -614,7 +614,8 @@ fn explanations_agree_with_match() {
     let profile = profile.to_str().unwrap();
     let (page, json) = both(&dir, &[profile]);
     let data = data(&page);
-    let (table, reasons) = (&json["tables"][0]["table"], &data["reasons"]["0"]);
+    let table = &json["tables"][0]["table"];
+    let reasons = &data["reasons"]["0"];
     let number = |value: &Value| usize::try_from(value.as_u64().unwrap()).unwrap();
     let squeezed = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut sentences = 0;
@@ -629,8 +630,8 @@ fn explanations_agree_with_match() {
         for (column, versions) in
             table["columns"].as_array().unwrap().iter().zip(reasons["columns"].as_array().unwrap())
         {
-            let (image, version) =
-                (column["image"].as_str().unwrap(), column["versions"][0].as_str().unwrap());
+            let image = column["image"].as_str().unwrap();
+            let version = column["versions"][0].as_str().unwrap();
             let args = [
                 "match",
                 "-p",
@@ -764,7 +765,8 @@ fn a_report_includes_every_lint_finding() {
             (unescaped(title), squeezed(&unescaped(&page)))
         })
         .collect();
-    let (mut for_profiles, mut for_others) = (0, 0);
+    let mut for_profiles = 0;
+    let mut for_others = 0;
     for finding in lint["findings"].as_array().unwrap() {
         let text = |field: &str| finding[field].as_str().unwrap_or_default();
         let message = squeezed(finding["message"].as_str().unwrap());
@@ -796,7 +798,8 @@ fn a_report_includes_every_lint_finding() {
 fn names_are_escaped_in_a_report() {
     let dir = Dir::new();
     let names = hostile();
-    let (first, last) = (&names[0], &names[names.len() - 1]);
+    let first = &names[0];
+    let last = &names[names.len() - 1];
     dir.write("first.json", hostile_profile(first));
     dir.write("last.json", hostile_profile(last));
     let ran = dir.run(&["report", ".", "-o", "site", "--level", "note"]);

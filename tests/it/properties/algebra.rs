@@ -48,10 +48,12 @@ fn flavors(rng: &mut Rng) -> Value {
 #[ignore = "slow sweep"]
 fn bitsets_agree_with_lists() {
     let mut rng = Rng::with_seed(33);
-    let (mut chosen, mut undecided) = (0, 0);
+    let mut chosen = 0;
+    let mut undecided = 0;
     for _ in 0..10_000 {
-        let (vocabulary, machine, flavors) =
-            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
+        let vocabulary = vocabulary(&mut rng);
+        let machine = capabilities(&mut rng);
+        let flavors = flavors(&mut rng);
         let naive = naive_vocabulary(&vocabulary);
         let naive_machine = naive_defaulted(&naive, &machine);
         let naive_flavors: Vec<Naive> = flavors
@@ -105,7 +107,8 @@ fn bitsets_agree_with_lists() {
 fn defaulting_is_idempotent() {
     let mut rng = Rng::with_seed(5);
     for _ in 0..2000 {
-        let (vocabulary, machine) = (vocabulary(&mut rng), capabilities(&mut rng));
+        let vocabulary = vocabulary(&mut rng);
+        let machine = capabilities(&mut rng);
         let naive = naive_vocabulary(&vocabulary);
         let once: serde_json::Map<String, Value> = naive_defaulted(&naive, &machine)
             .into_iter()
@@ -124,8 +127,9 @@ fn defaulting_is_idempotent() {
 fn the_order_of_flavors_never_matters() {
     let mut rng = Rng::with_seed(7);
     for _ in 0..2000 {
-        let (vocabulary, machine, flavors) =
-            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
+        let vocabulary = vocabulary(&mut rng);
+        let machine = capabilities(&mut rng);
+        let flavors = flavors(&mut rng);
         with_profile(&vocabulary, &machine, &flavors, |profile| {
             let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);
             let layout = BitLayout::new(&parsed_vocabulary);
@@ -154,8 +158,9 @@ fn the_order_of_flavors_never_matters() {
 fn adding_a_flavor_never_makes_a_version_incompatible() {
     let mut rng = Rng::with_seed(11);
     for _ in 0..2000 {
-        let (vocabulary, machine, mut flavors) =
-            (vocabulary(&mut rng), capabilities(&mut rng), flavors(&mut rng));
+        let vocabulary = vocabulary(&mut rng);
+        let machine = capabilities(&mut rng);
+        let mut flavors = flavors(&mut rng);
         let compatible = |flavors: &Value| {
             with_profile(&vocabulary, &machine, flavors, |profile| {
                 let parsed_vocabulary = Vocabulary::new(&profile.machine_capabilities);

@@ -439,7 +439,8 @@ fn migrate_is_idempotent() {
             objects[0],
             second.stderr
         );
-        let (before, after) = (errors("x.yaml"), errors("again.yaml"));
+        let before = errors("x.yaml");
+        let after = errors("again.yaml");
         assert!(
             after.is_subset(&before),
             "seed {seed}: {before:?} {after:?}\n{}\n{}",

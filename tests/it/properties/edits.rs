@@ -76,7 +76,8 @@ fn generate_repository(rng: &mut Rng) -> Dir {
 
 fn generate_command(rng: &mut Rng) -> String {
     let notice = pick(rng, &["--notice=5d", "--notice=200d"]);
-    let (kubernetes, image) = (pick(rng, &KUBERNETES[..3]), pick(rng, &IMAGES));
+    let kubernetes = pick(rng, &KUBERNETES[..3]);
+    let image = pick(rng, &IMAGES);
     match rng.u8(..12) {
         0 => format!("add kubernetes {kubernetes}0 --deprecate-previous {notice}"),
         1 => format!("add image linux 1.2.0 --artifacts amis.csv --deprecate-previous {notice}"),
@@ -101,7 +102,8 @@ fn run(dir: &Dir, command: &str) -> Ran {
 /// The text of the risk sections, without layout and without the name of the base revision.
 fn extract_risks(output: &str) -> String {
     let indentation = |line: &str| line.len() - line.trim_start().len();
-    let (mut text, mut section) = (String::new(), None);
+    let mut text = String::new();
+    let mut section = None;
     for line in output.lines().filter(|line| !line.is_empty()) {
         if RISK_SECTIONS.contains(&line.trim()) {
             section = Some(indentation(line));
@@ -120,7 +122,8 @@ fn check_reports_the_risks_that_an_edit_printed() {
     let mut counts = BTreeMap::<&str, u64>::new();
     for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
-        let (dir, command) = (generate_repository(rng), generate_command(rng));
+        let dir = generate_repository(rng);
+        let command = generate_command(rng);
         let read_profile = || fs::read(dir.path().join("profile.json")).unwrap();
         let original = read_profile();
         let preview = run(&dir, &command);

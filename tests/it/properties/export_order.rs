@@ -106,19 +106,18 @@ fn run_commands(dir: &Dir, export: &str) -> Vec<String> {
         let args: Vec<_> = command.split(' ').chain(["--stored", export]).collect();
         let ran = dir.run(&args);
         assert!(!ran.stdout.is_empty(), "{command}: {}", ran.stderr);
-        let text = match command.starts_with("lint") {
+        let text = if command.starts_with("lint") {
             // Findings are listed by file, one on each line.
-            true => {
-                let text = location.replace_all(&ran.stdout, "");
-                let mut lines: Vec<_> = text.lines().collect();
-                lines.sort_unstable();
-                lines.join("\n")
-            }
+
+            let text = location.replace_all(&ran.stdout, "");
+            let mut lines: Vec<_> = text.lines().collect();
+            lines.sort_unstable();
+            lines.join("\n")
+        } else {
             // The length of a location decides where lines wrap.
-            false => {
-                let words: Vec<_> = ran.stdout.split_whitespace().collect();
-                location.replace_all(&words.join(" "), "").into_owned()
-            }
+
+            let words: Vec<_> = ran.stdout.split_whitespace().collect();
+            location.replace_all(&words.join(" "), "").into_owned()
         };
         format!("{command}: {:?}: {text}", ran.exit)
     });
@@ -127,7 +126,8 @@ fn run_commands(dir: &Dir, export: &str) -> Vec<String> {
 
 #[test]
 fn shuffling_and_splitting_an_export_changes_no_output() {
-    let (dir, mut distinct) = (create_repository(), BTreeSet::new());
+    let dir = create_repository();
+    let mut distinct = BTreeSet::new();
     let seeds = if all_cases() { 10 } else { 3 };
     for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);

@@ -93,7 +93,8 @@ fn edit_profile(rng: &mut Rng, spec: &mut Value) {
 }
 
 pub(super) fn generate_shoot(rng: &mut Rng, number: usize) -> Value {
-    let (region, version) = (pick(rng, &REGIONS), pick(rng, &KUBERNETES[..3]));
+    let region = pick(rng, &REGIONS);
+    let version = pick(rng, &KUBERNETES[..3]);
     let zone = format!("{region}-a");
     let workers: Vec<_> = (0..rng.usize(1..3))
         .map(|pool| {
@@ -201,8 +202,8 @@ fn list_risks(dir: &Dir, shoots: &str) -> BTreeMap<String, BTreeSet<String>> {
 /// The windows of each Shoot, as `maintain` shows them.
 fn list_windows(dir: &Dir, inputs: &str) -> BTreeMap<String, Value> {
     let report = run_json(dir, &format!("maintain {inputs} --until=2030-01-01"));
-    let shoots = items(&report["shoots"]).iter();
-    (shoots.map(|shoot| (text(&shoot["name"]), shoot["windows"].clone()))).collect()
+    (items(&report["shoots"]).iter().map(|shoot| (text(&shoot["name"]), shoot["windows"].clone())))
+        .collect()
 }
 
 /// The time, component and outcome of each forced or failing update.
@@ -224,7 +225,8 @@ fn list_events(windows: &Value) -> Vec<(String, String, &str)> {
 /// Whether a component fails or is forced earlier or more often. Returns `None` if a window is
 /// rejected where something failed already, which is worse for some components and not for others.
 fn is_worse(old: &Value, new: &Value) -> Option<bool> {
-    let (old, new) = (list_events(old), list_events(new));
+    let old = list_events(old);
+    let new = list_events(new);
     let mut verdict = Some(false);
     for (time, component, outcome) in &new {
         let count = |events: &[(String, String, &str)], is_forced: bool| {
@@ -391,10 +393,12 @@ fn vary_state(rng: &mut Rng, shoot: &mut Value) {
 fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
     let mut outcomes = BTreeSet::new();
     for seed in 300..306 {
-        let (mut landscape, rng) = (Landscape::generate(seed), &mut Rng::with_seed(seed));
+        let mut landscape = Landscape::generate(seed);
+        let rng = &mut Rng::with_seed(seed);
         landscape.profiles[1]["spec"]["kubernetes"]["versions"][0]["expirationDate"] =
             json!("2027-01-01T00:00:00Z");
-        let (dir, mut shoots) = (landscape.write(), landscape.shoots.clone());
+        let dir = landscape.write();
+        let mut shoots = landscape.shoots.clone();
         for shoot in &mut shoots {
             shoot["spec"] = landscape.shoots[0]["spec"].clone();
             shoot["spec"]["kubernetes"] = json!({"version": KUBERNETES[0]});
@@ -409,7 +413,8 @@ fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
         rng.shuffle(&mut shoots);
         assert_eq!(forecast(&shoots), together, "seed {seed}");
         for shoot in shoots.chunks(1) {
-            let (name, alone) = (text(&shoot[0]["metadata"]["name"]), forecast(shoot));
+            let name = text(&shoot[0]["metadata"]["name"]);
+            let alone = forecast(shoot);
             assert_eq!(
                 (alone.0.get(&name), &alone.1[&name]),
                 (together.0.get(&name), &together.1[&name]),

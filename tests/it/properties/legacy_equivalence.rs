@@ -188,7 +188,8 @@ fn flavor(entry: &Value) -> Value {
 fn profiles(form: &ImageFormat, rng: &mut Rng) -> [Value; 3] {
     let (mut old, mut new, mut core) = (Vec::new(), Vec::new(), Vec::new());
     for image in IMAGES {
-        let (mut old_versions, mut new_versions) = (Vec::new(), Vec::new());
+        let mut old_versions = Vec::new();
+        let mut new_versions = Vec::new();
         for version in VERSIONS {
             // Some versions are not in `providerConfig`.
             if rng.u8(..6) == 0 {
@@ -310,7 +311,9 @@ fn look_up_all(
 fn equivalent_profiles_select_the_same_images() {
     for form in &FORMS {
         let mut rng = Rng::with_seed(33);
-        let (mut with, mut without, mut undecided) = (0, 0, 0);
+        let mut with = 0;
+        let mut without = 0;
+        let mut undecided = 0;
         for _ in 0..100 {
             let [legacy, mixed, new] = profiles(form, &mut rng);
             let wanted = look_up_all(&legacy, form, |own| own);

@@ -139,8 +139,8 @@ fn rendering_is_idempotent() {
     };
     let mut count = 0;
     for case in cases().iter().filter(|case| case["expect"].get("merged").is_some()) {
-        let (parent, object) =
-            (case["input"]["parent"].as_str().unwrap(), case["input"]["object"].as_str().unwrap());
+        let parent = case["input"]["parent"].as_str().unwrap();
+        let object = case["input"]["object"].as_str().unwrap();
         let once = with_both(parent, object, render);
         let twice = again(&once);
         assert_eq!(find_difference_ignoring_defaults(&once, &twice, ""), None, "{}", case["id"]);
@@ -154,8 +154,8 @@ fn rendering_is_idempotent() {
 fn an_update_that_changes_nothing_is_admitted() {
     let mut count = 0;
     for case in cases() {
-        let (parent, object) =
-            (case["input"]["parent"].as_str().unwrap(), case["input"]["object"].as_str().unwrap());
+        let parent = case["input"]["parent"].as_str().unwrap();
+        let object = case["input"]["object"].as_str().unwrap();
         // An empty list becomes absent, which is a change.
         if object.contains("[]") {
             continue;
@@ -196,7 +196,8 @@ fn an_update_that_changes_nothing_is_admitted() {
     let mut sources = Sources::default();
     let input = InputFile { file: sources.add(Source::new("child.yaml", EMPTY)), fault: None };
     let files = parse_files(&sources, &[input]);
-    let (landscape, none) = (Landscape::new(&files), Landscape::default());
+    let landscape = Landscape::new(&files);
+    let none = Landscape::default();
     let item = &landscape.items[0];
     let child = as_namespaced(item).unwrap();
     let parent = ParentIndex::new(&landscape, &none, &ProviderRules::Off)

@@ -185,7 +185,10 @@ fn list_actions(window: &Value) -> Vec<[String; 5]> {
 #[ignore = "slow sweep"]
 fn the_plan_matches_maintenance_on_each_date() {
     let mut rng = Rng::with_seed(41);
-    let (mut windows, mut moved, mut failed, mut child_windows) = (0, 0, 0, 0);
+    let mut windows = 0;
+    let mut moved = 0;
+    let mut failed = 0;
+    let mut child_windows = 0;
     // Windows in which the first edit matters.
     let mut differ = 0;
     let mut kinds = BTreeSet::new();

@@ -23,8 +23,8 @@ fn structure(core: &str, fields: &str) -> Vec<String> {
     let found = validator("alicloud", core, &version(fields));
     found
         .iter()
-        .map(|fault| {
-            fault
+        .map(|problem| {
+            problem
                 .replace("spec.providerConfig.machineImages[0].versions[0]", "")
                 .replace("FieldValue", "")
         })
@@ -57,7 +57,9 @@ fn names_of_images_and_versions() {
         let found = validator("alicloud", "", &format!("    machineImages: [{images}]\n"));
         found
             .iter()
-            .map(|fault| fault.replace("FieldValueRequired spec.providerConfig.machineImages", ""))
+            .map(|problem| {
+                problem.replace("FieldValueRequired spec.providerConfig.machineImages", "")
+            })
             .collect::<Vec<_>>()
     };
     assert_eq!(images(&format!("{{versions: [{{version: '1', {OLD}}}]}}")), ["[0].name"]);
@@ -339,8 +341,8 @@ fn lookup_without_capabilities_is_direct() {
 
 /// Validates a child that defines and maps `gl@1.0.1`, under a parent with `gl@1.0.0`.
 fn child(parent: &str, own: &str, config: &str) -> Vec<String> {
-    let (own, config) =
-        (core(own).replace("1.0.0", "1.0.1"), version(config).replace("1.0.0", "1.0.1"));
+    let own = core(own).replace("1.0.0", "1.0.1");
+    let config = version(config).replace("1.0.0", "1.0.1");
     child_validator("alicloud", parent, &version(OLD), &own, &config)
 }
 

@@ -12,8 +12,8 @@ fn config(fields: &str) -> String {
 #[test]
 fn equinixmetal_has_no_webhook() {
     on_profile("equinixmetal", "", "    machineImages: []\n", |profile| {
-        let faults = profile.faults().unwrap();
-        assert_eq!(profile.provider.error_type(&faults[0].what), None);
+        let problems = profile.faults().unwrap();
+        assert_eq!(profile.provider.error_type(&problems[0].what), None);
     });
     assert!(validator("equinixmetal", "", "").is_empty());
 }

@@ -23,9 +23,12 @@ fn a_region_has_one_zone() {
 #[test]
 fn webhook_errors_have_no_field() {
     on_profile("hcloud", ZONES, "", |profile| {
-        let faults = profile.faults().unwrap();
+        let problems = profile.faults().unwrap();
         assert_eq!(
-            faults.iter().map(|fault| profile.provider.error_type(&fault.what)).collect::<Vec<_>>(),
+            problems
+                .iter()
+                .map(|fault| profile.provider.error_type(&fault.what))
+                .collect::<Vec<_>>(),
             [None]
         );
     });

@@ -135,7 +135,7 @@ fn capability_profiles_use_the_defaulted_architectures() {
             .validate(&core, &vocabulary, profile.part)
             .unwrap()
             .iter()
-            .map(|fault| fault.field.clone())
+            .map(|problem| problem.field.clone())
             .collect::<Vec<_>>()
     });
     assert_eq!(found, ["spec.machineImages[0].versions[0]"]);

@@ -159,7 +159,8 @@ fn registry_mirrors() {
 
 #[test]
 fn update_keeps_network_isolation() {
-    let (with, without) = (isolated(&[DNS]), plane("partitions: {p1: {firewallTypes: [t]}}"));
+    let with = isolated(&[DNS]);
+    let without = plane("partitions: {p1: {firewallTypes: [t]}}");
     assert_eq!(
         updated("metal", &with, &without),
         [format!("FieldValueRequired {AT}.p1.networkIsolation p1")]
@@ -193,7 +194,8 @@ fn update_keeps_each_dns_server() {
 
 #[test]
 fn update_checks_need_both_revisions_to_decode() {
-    let (with, without) = (isolated(&[DNS]), plane("partitions: {p1: {}}"));
+    let with = isolated(&[DNS]);
+    let without = plane("partitions: {p1: {}}");
     assert!(updated("metal", "", &without).is_empty());
     assert!(updated("metal", &with, "").is_empty());
     assert!(updated("metal", &format!("    foo: bar\n{with}"), &without).is_empty());

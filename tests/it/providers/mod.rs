@@ -50,10 +50,10 @@ pub fn child_validator(
     })
 }
 
-fn sorted(faults: &[WebhookError<'_>]) -> Vec<String> {
-    let mut found: Vec<String> = faults
+fn sorted(problems: &[WebhookError<'_>]) -> Vec<String> {
+    let mut found: Vec<String> = problems
         .iter()
-        .map(|fault| format!("{} {}", fault.what.error().as_str(), fault.field))
+        .map(|problem| format!("{} {}", problem.what.error().as_str(), problem.field))
         .collect();
     found.sort();
     found

@@ -75,8 +75,10 @@ pub fn on_child<R>(
     };
     let parent = add("parent.yaml", profile(provider, core[0], config[0]));
     let child = add("child.yaml", child(provider, core[1], config[1]));
-    let (parent_files, files) = (parse_files(&sources, &parent), parse_files(&sources, &child));
-    let (context, landscape) = (Landscape::new(&parent_files), Landscape::new(&files));
+    let parent_files = parse_files(&sources, &parent);
+    let files = parse_files(&sources, &child);
+    let context = Landscape::new(&parent_files);
+    let landscape = Landscape::new(&files);
     let item = &landscape.items[0];
     assert!(item.shape.is_empty(), "{:?}", item.shape);
     let parent = ParentProfile::new(&context.items[0]).unwrap();
@@ -134,8 +136,8 @@ pub fn pointed_in_child(provider: &str, core: [&str; 2], config: [&str; 2]) -> V
     on_child(provider, core, config, |child| texts(child.text, &child.faults().unwrap()))
 }
 
-fn texts(text: &str, faults: &[WebhookError<'_>]) -> Vec<String> {
-    faults.iter().map(|fault| text[fault.span.range()].to_owned()).collect()
+fn texts(text: &str, problems: &[WebhookError<'_>]) -> Vec<String> {
+    problems.iter().map(|problem| text[problem.span.range()].to_owned()).collect()
 }
 
 /// The validating webhook's errors for an update: type, field and source text in the new manifest.
@@ -143,16 +145,16 @@ fn texts(text: &str, faults: &[WebhookError<'_>]) -> Vec<String> {
 pub fn updated(provider: &str, old: &str, new: &str) -> Vec<String> {
     on_profile(provider, "", old, |old| {
         on_profile(provider, "", new, |new| {
-            let faults = new.provider.validate_update(old.part, new.part).unwrap();
-            let findings = |fault: &WebhookError<'_>| {
+            let problems = new.provider.validate_update(old.part, new.part).unwrap();
+            let findings = |problem: &WebhookError<'_>| {
                 format!(
                     "{} {} {}",
-                    fault.what.error().as_str(),
-                    fault.field,
-                    &new.text[fault.span.range()]
+                    problem.what.error().as_str(),
+                    problem.field,
+                    &new.text[problem.span.range()]
                 )
             };
-            faults.iter().map(findings).collect()
+            problems.iter().map(findings).collect()
         })
     })
 }
@@ -194,7 +196,8 @@ pub fn merged(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
 #[track_caller]
 pub fn merged_part(provider: &str, core: [&str; 2], config: [&str; 2]) -> Value {
     on_child(provider, core, config, |child| {
-        let (parent_part, part) = (child.parent_section.unwrap(), child.part.unwrap());
+        let parent_part = child.parent_section.unwrap();
+        let part = child.part.unwrap();
         let merged =
             child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
         cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)

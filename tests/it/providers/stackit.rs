@@ -16,7 +16,7 @@ fn with(fields: &str) -> Vec<String> {
     let found = validator("stackit", "", &format!("{IMAGES}{fields}"));
     found
         .iter()
-        .map(|fault| fault.replace("spec.providerConfig.", "").replace("FieldValue", ""))
+        .map(|problem| problem.replace("spec.providerConfig.", "").replace("FieldValue", ""))
         .collect()
 }
 

@@ -36,9 +36,12 @@ fn controller_errors_have_no_error_type() {
     assert!(found("", "").is_empty());
     assert!(validator("vsphere", CORE, "").is_empty());
     on_profile("vsphere", CORE, &config("path: a", "path: ''"), |profile| {
-        let faults = profile.faults().unwrap();
+        let problems = profile.faults().unwrap();
         assert_eq!(
-            faults.iter().map(|fault| profile.provider.error_type(&fault.what)).collect::<Vec<_>>(),
+            problems
+                .iter()
+                .map(|fault| profile.provider.error_type(&fault.what))
+                .collect::<Vec<_>>(),
             [None]
         );
     });

@@ -375,7 +375,8 @@ fn repeated(found: &[Finding]) -> BTreeSet<&'static str> {
 fn one_mistake_is_one_error() {
     let every = recorded::step(9);
     let mut seen = BTreeSet::new();
-    let (mut cases, mut several) = (0, 0);
+    let mut cases = 0;
+    let mut several = 0;
     let mut unknown: BTreeMap<Vec<&str>, Vec<String>> = BTreeMap::new();
     for example in examples(true) {
         let before: BTreeSet<_> = example.lint(&example.sources).iter().map(key).collect();
@@ -394,10 +395,11 @@ fn one_mistake_is_one_error() {
                     let texts: Vec<String> = objects
                         .iter()
                         .enumerate()
-                        .map(|(other, object)| match other == at {
-                            true => text.clone(),
-                            false => object.to_string(),
-                        })
+                        .map(
+                            |(other, object)| {
+                                if other == at { text.clone() } else { object.to_string() }
+                            },
+                        )
                         .collect();
                     let mut sources = example.sources.clone();
                     sources.replace(*file, texts.join("\n---\n"));
@@ -439,7 +441,8 @@ fn one_mistake_is_one_error() {
 /// Any other finding that a fix removes must be a consequence of the fixed one.
 #[test]
 fn findings_that_a_fix_removes_follow_from_its_own() {
-    let (mut fixes, mut unknown) = (0, Vec::new());
+    let mut fixes = 0;
+    let mut unknown = Vec::new();
     for example in examples(false).into_iter().chain(mutated()) {
         let before = example.lint(&example.sources);
         for finding in &before {
@@ -497,7 +500,8 @@ fn line(finding: &Finding) -> String {
 /// A strict decoding error hides none of the errors of later stages.
 #[test]
 fn an_unknown_field_comes_first_and_hides_nothing() {
-    let (mut kept, mut wrong) = (0, Vec::new());
+    let mut kept = 0;
+    let mut wrong = Vec::new();
     for example in examples(false) {
         let before = example.lint(&example.sources);
         let mut sources = example.sources.clone();
@@ -589,7 +593,8 @@ fn sample_mistakes<'a>(alone: &[&'a SingleMistake]) -> impl Iterator<Item = &'a 
 #[ignore = "slow sweep"]
 fn two_mistakes_do_not_hide_each_other() {
     let every = recorded::step(7);
-    let (mut pairs, mut across) = (0, 0);
+    let mut pairs = 0;
+    let mut across = 0;
     let mut wrong = BTreeMap::<_, Vec<String>>::new();
     let mut seen = BTreeSet::new();
     for example in examples(true) {
@@ -642,7 +647,8 @@ fn two_mistakes_do_not_hide_each_other() {
                     .chain(&alone[..position])
                     .partition(|other| other.at == one.at);
                 for other in sample_mistakes(&same).chain(sample_mistakes(&others)) {
-                    let (a, b) = (entry(&one.pointer), entry(&other.pointer));
+                    let a = entry(&one.pointer);
+                    let b = entry(&other.pointer);
                     let related = one.at == other.at && (a.starts_with(b) || b.starts_with(a));
                     if related
                         || !one.found.is_disjoint(&other.found)
@@ -668,8 +674,8 @@ fn two_mistakes_do_not_hide_each_other() {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        let (this, that) =
-                            (identify_finding(finding), identify_finding(cause_finding.unwrap()));
+                        let this = identify_finding(finding);
+                        let that = identify_finding(cause_finding.unwrap());
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {
                             a.contains(&this) && b.contains(&that)
                         };
@@ -747,7 +753,8 @@ fn inherited_findings_are_attributed_to_the_parent() {
     let all = inherited(&example);
     assert!(all.len() >= 4 && all.iter().all(|flags| *flags == (true, true)), "{all:?}");
     // A parent that is not validated has no finding to follow from.
-    (example.inputs, example.context) = (vec![children_file], vec![parent_file]);
+    example.inputs = vec![children_file];
+    example.context = vec![parent_file];
     let all = inherited(&example);
     assert!(all.len() >= 4 && all.iter().all(|flags| *flags == (true, false)), "{all:?}");
 }

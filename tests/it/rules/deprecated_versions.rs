@@ -172,7 +172,8 @@ fn the_affected_subset_of_pools_is_named() {
 /// Each statement about a version must be true for all pools that it lists.
 #[test]
 fn versions_that_affect_different_pools_are_reported_separately() {
-    let (both, one) = ("architectures: [amd64, arm64]", "architectures: [amd64]");
+    let both = "architectures: [amd64, arm64]";
+    let one = "architectures: [amd64]";
     let version = |number: &str, state: &str, compatible: &str| {
         format!("{{version: {number}, classification: {state}, {compatible}}}")
     };
@@ -206,8 +207,10 @@ fn versions_that_affect_different_pools_are_reported_separately() {
             "profile.yaml",
         ]);
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
-        let findings = report["findings"].as_array().unwrap().iter();
-        let reported: Vec<&str> = findings
+        let reported: Vec<&str> = report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
             .filter(|finding| finding["rule"] == "lifecycle/deprecated-above-supported")
             .map(|finding| finding["message"].as_str().unwrap())
             .collect();

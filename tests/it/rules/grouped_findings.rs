@@ -17,7 +17,8 @@ type Example = (Vec<(String, String)>, Vec<String>);
 
 fn example(page: &str) -> Option<Example> {
     let bad = page.split("\n## ").find(|part| part.starts_with("Bad"))?;
-    let (mut files, mut lines) = (Vec::new(), bad.lines());
+    let mut files = Vec::new();
+    let mut lines = bad.lines();
     while let Some(line) = lines.next() {
         let Some(info) = line.strip_prefix("```").filter(|info| !info.is_empty()) else {
             continue;
@@ -74,8 +75,10 @@ fn squeezed(text: &str) -> String {
 /// Counts the help messages in text output. Also counts, per rule, the findings whose help is
 /// omitted because they follow their cause or the group has too many messages.
 fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
-    let (mut helps, mut unnamed) = (Helps::new(), BTreeMap::new());
-    let (mut rule, mut help) = (String::new(), String::new());
+    let mut helps = Helps::new();
+    let mut unnamed = BTreeMap::new();
+    let mut rule = String::new();
+    let mut help = String::new();
     let rule_of = |line: &str| {
         let line = line.split_once('[')?;
         ["error", "warning", "note"]
@@ -133,7 +136,9 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
 #[test]
 #[ignore = "slow sweep"]
 fn group_help_applies_to_each_finding() {
-    let (mut faults, mut groups, mut several) = (String::new(), 0, 0);
+    let mut problems = String::new();
+    let mut groups = 0;
+    let mut several = 0;
     for path in files_below("docs/rules") {
         let page = std::fs::read_to_string(&path).unwrap();
         let Some((files, flags)) = example(&page) else {
@@ -168,8 +173,8 @@ fn group_help_applies_to_each_finding() {
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         let json = dir.run(&[&args[..], &["--format", "json"]].concat());
         let human = run_at(dir.path(), &args, "", &[], Some(10_000));
-        let (expected, (output, mut unnamed)) =
-            (count_json_helps(&json.stdout), count_text_helps(&human.stdout));
+        let expected = count_json_helps(&json.stdout);
+        let (output, mut unnamed) = count_text_helps(&human.stdout);
         groups += human.stdout.matches(" more like this").count();
         several +=
             human.stdout.matches("help: ").count() - human.stdout.matches("\n  help: ").count();
@@ -177,7 +182,7 @@ fn group_help_applies_to_each_finding() {
         for (key, number) in &output {
             let known = expected.get(key).copied().unwrap_or_default();
             if *number > known {
-                writeln!(faults, "{name}: {number} times {key:?}, which {known} findings say")
+                writeln!(problems, "{name}: {number} times {key:?}, which {known} findings say")
                     .unwrap();
             }
         }
@@ -188,13 +193,13 @@ fn group_help_applies_to_each_finding() {
             *rule_findings -= taken;
             left -= taken;
             if left > 0 {
-                writeln!(faults, "{name}: {left} findings with {key:?} are not shown").unwrap();
+                writeln!(problems, "{name}: {left} findings with {key:?} are not shown").unwrap();
             }
         }
         for line in human.stdout.lines().filter(|line| line.contains("with different help")) {
             assert!(expected.len() >= NAMED, "{name}: {line}");
         }
     }
-    assert!(faults.is_empty(), "{faults}");
+    assert!(problems.is_empty(), "{problems}");
     assert!(groups > 100 && several > 10, "{groups} groups, {several} with other helps");
 }

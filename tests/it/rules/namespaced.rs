@@ -211,7 +211,8 @@ fn entries_are_compared_as_the_server_stores_them() {
             found[0]["message"].as_str().unwrap()
         )
     };
-    let (same, other) = (describe_finding("true"), describe_finding("false"));
+    let same = describe_finding("true");
+    let other = describe_finding("false");
     assert!(same.starts_with("note: ") && same.ends_with("differ in `cpu`"), "{same}");
     assert!(
         other.starts_with("note: ") && other.ends_with("differ in `cpu` and `usable`"),
@@ -248,7 +249,7 @@ fn list_rejections(
 #[test]
 fn a_namespace_is_a_label() {
     let long = "x".repeat(64);
-    for (namespace, faults) in [
+    for (namespace, problems) in [
         ("garden", 0),
         ("a-1", 0),
         ("Bad_NS", 1),
@@ -259,7 +260,7 @@ fn a_namespace_is_a_label() {
         (&"X".repeat(64), 2),
     ] {
         let child = CHILD.replace("namespace: garden", &format!("namespace: {namespace}"));
-        let errors = vec!["metadata/malformed-namespace metadata.namespace"; faults];
+        let errors = vec!["metadata/malformed-namespace metadata.namespace"; problems];
         assert_eq!(list_rejections(PARENT, None, &child, &[]), errors, "{namespace}");
         assert_eq!(list_rejections(PARENT, Some(&child), &child, &[]), errors, "{namespace}");
     }
@@ -444,7 +445,8 @@ fn count_findings(parent: &str, child: &str, rule: &str) -> usize {
 #[test]
 fn ca_bundles_joined_without_a_newline_are_reported() {
     let bundle = |text: &str| format!("  caBundle: {}\n", serde_json::to_string(text).unwrap());
-    let (begin, end) = ("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----");
+    let begin = "-----BEGIN CERTIFICATE-----";
+    let end = "-----END CERTIFICATE-----";
     let certificate = format!("{begin}\nMIIB\n{end}");
     let broken = |parent: &str, child: &str| {
         let parent = PARENT.replace("spec:\n", &format!("spec:\n{}", bundle(parent)));

@@ -121,7 +121,8 @@ fn the_language_server_uses_the_configured_release() {
 #[test]
 fn the_reference_shows_the_table() {
     let path = root().join("docs/reference/releases.md");
-    let (page, header) = (fs::read_to_string(&path).unwrap(), "| Release | Change |\n");
+    let page = fs::read_to_string(&path).unwrap();
+    let header = "| Release | Change |\n";
     let mut expected = format!("{}{header}| --- | --- |\n", page.split_once(header).unwrap().0);
     for change in CHANGES {
         let description = match change.effect {

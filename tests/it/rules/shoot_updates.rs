@@ -152,11 +152,9 @@ fn profile_switches_are_checked_even_with_missing_profiles() {
         assert!(errors(&findings).is_empty(), "the server names no field");
         !rejected.is_empty()
     };
-    let (other_profile, theirs, removed) = (
-        "kind: CloudProfile, name: other",
-        "kind: NamespacedCloudProfile, name: theirs",
-        "name: gone",
-    );
+    let other_profile = "kind: CloudProfile, name: other";
+    let theirs = "kind: NamespacedCloudProfile, name: theirs";
+    let removed = "name: gone";
     for (profiles, from, to, rejected) in [
         // All profiles are in the input.
         (&[LEGACY, &other, CHILD][..], PROFILE, OWN, false),

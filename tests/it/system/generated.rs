@@ -45,8 +45,8 @@ fn found_in(directory: &std::path::Path) -> String {
             .map(|entry| entry.unwrap().path())
             .collect();
     files.sort();
-    let (mut counts, mut lines) =
-        (std::collections::BTreeMap::<(usize, String), [usize; 2]>::new(), [0, 0]);
+    let mut counts = std::collections::BTreeMap::<(usize, String), [usize; 2]>::new();
+    let mut lines = [0, 0];
     for file in &files {
         let args =
             ["lint", "--no-config", "--level", "note", "--format", "json", file.to_str().unwrap()];

@@ -146,8 +146,8 @@ fn sibling_modules_have_no_import_cycles() {
             .chain(&inline_paths(module, text))
             .filter_map(|path| defining_module(path, &all))
         {
-            let (from, to): (Vec<&str>, Vec<&str>) =
-                (module.split("::").collect(), used.split("::").collect());
+            let from: Vec<&str> = module.split("::").collect();
+            let to: Vec<&str> = used.split("::").collect();
             let common = from.iter().zip(&to).take_while(|(a, b)| a == b).count();
             if common < from.len() && common < to.len() {
                 edges.insert((from[..=common].join("::"), to[..=common].join("::")));

@@ -12,7 +12,8 @@ fn root() -> &'static Path {
 
 /// Reads all files with the suffix `end` under `start`, which may itself be a file.
 fn texts(start: &str, end: &str) -> Texts {
-    let (mut found, mut rest) = (Texts::new(), vec![root().join(start)]);
+    let mut found = Texts::new();
+    let mut rest = vec![root().join(start)];
     while let Some(path) = rest.pop() {
         if path.is_dir() {
             rest.extend(std::fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
@@ -92,7 +93,8 @@ fn fault(file: &Path, from: &Path, link: &str, pages: &Texts) -> Option<String> 
 #[test]
 fn documentation_links_resolve() {
     let pages = pages();
-    let (mut count, mut dead) = (0, Vec::new());
+    let mut count = 0;
+    let mut dead = Vec::new();
     for (file, text) in &pages {
         for line in prose(text).map(|line| pieces(line, 0).collect::<String>()) {
             for link in line
@@ -112,7 +114,8 @@ fn documentation_links_resolve() {
 #[test]
 fn comments_refer_to_existing_pages() {
     let pages = pages();
-    let (mut count, mut dead) = (0, Vec::new());
+    let mut count = 0;
+    let mut dead = Vec::new();
     for (file, text) in ["src", "tests", "benches", "fuzz"].iter().flat_map(|dir| texts(dir, ".rs"))
     {
         let comments = text.lines().filter(|line| line.trim_start().starts_with("//"));

@@ -26,7 +26,8 @@ pub(super) fn select_pool_image<'a>(
     let Some(image) = &worker.image else {
         return PoolImageSelection::default();
     };
-    let (name, version) = (*image.name, image.version.unwrap_or_default());
+    let name = *image.name;
+    let version = image.version.unwrap_or_default();
     let machine = revision.machines.get(*worker.machine_type);
     let Some((machine, index)) = machine.zip(revision.versions.get(&(name, version))) else {
         return PoolImageSelection::default();

@@ -68,8 +68,8 @@ pub(crate) fn shoot_changes<'a>(
     let after = &admitted.shoot;
     let rejected: BTreeSet<&str> = admitted
         .faults()
-        .filter(|fault| fault.error.is_some())
-        .filter_map(|fault| Some(*after.workers.get(fault.worker?)?.name))
+        .filter(|problem| problem.error.is_some())
+        .filter_map(|problem| Some(*after.workers.get(problem.worker?)?.name))
         .collect();
     let subjects = Revisions::new((old.item, &before), (new.item, after))
         .map(|(item, shoot)| ForecastSubject { item, shoot });
@@ -166,8 +166,10 @@ impl<'a> ShootComparison<'_, 'a> {
         places: Revisions<Option<Place>>,
     ) -> &mut Change<'a> {
         let mut change = Change::new(detail, causes);
-        (change.before, change.after) = (values.old, values.new);
-        (change.old, change.new) = (places.old, places.new);
+        change.before = values.old;
+        change.after = values.new;
+        change.old = places.old;
+        change.new = places.new;
         change.pools.push(self.user);
         let index = self.changes.len();
         self.changes.push(change);
@@ -202,7 +204,8 @@ impl<'a> ShootComparison<'_, 'a> {
 
     /// Compares the profile reference, Kubernetes version and region.
     fn compare_cluster_fields(&mut self) {
-        let (shoots, manifests) = (self.shoots, self.manifests);
+        let shoots = self.shoots;
+        let manifests = self.manifests;
         self.compare_field(
             ImpactEntryKind::Profile,
             shoots.map(format_reference),
@@ -334,7 +337,8 @@ impl<'a> ShootComparison<'_, 'a> {
     /// Reports a pool that only the revision `side` has.
     fn add_unpaired_pool(&mut self, detail: ImpactDetail<'a>, side: Side, index: usize) {
         let worker = &self.shoots[side].workers[index];
-        let (mut values, mut places) = (Revisions::default(), Revisions::default());
+        let mut values = Revisions::default();
+        let mut places = Revisions::default();
         values[side] = Some(ChangeValue::Text(match format_image(worker) {
             Some(image) => format!("{} with {image}", *worker.machine_type),
             None => (*worker.machine_type).to_owned(),
@@ -372,9 +376,11 @@ impl<'a> ShootComparison<'_, 'a> {
         };
         let select =
             |profile, side: Side| select_pool_image(profile, self.shoots[side], workers[side]);
-        let (was, is) = (select(old, Side::Old), select(new, Side::New));
+        let was = select(old, Side::Old);
+        let is = select(new, Side::New);
         // What the pool would get if only the Shoot, or only the profile, changed.
-        let (by_shoot, by_profile) = (select(old, Side::New), select(new, Side::Old));
+        let by_shoot = select(old, Side::New);
+        let by_profile = select(new, Side::Old);
         let region = *self.shoots.new.region;
         let impossible = ImpactDetail::Impossible {
             refusal: is_rejected.then_some(RejectionScope::Change),

@@ -43,7 +43,8 @@ impl<'a> ShootComparison<'_, 'a> {
             return;
         };
         let compare = |profile, shoot: Side| {
-            let (old, new) = (windows.get(Side::Old, Side::Old)?, windows.get(profile, shoot)?);
+            let old = windows.get(Side::Old, Side::Old)?;
+            let new = windows.get(profile, shoot)?;
             new.compare(components[shoot], old, components.old)
         };
         let Some(update) = compare(Side::New, Side::New).filter(|update| update.new.is_some())
@@ -55,7 +56,8 @@ impl<'a> ShootComparison<'_, 'a> {
             compare(Side::Old, Side::New).is_some(),
             compare(Side::New, Side::Old).is_some(),
         );
-        (change.old, change.new) = (places.old, places.new);
+        change.old = places.old;
+        change.new = places.new;
         change.pools.push(self.user);
         if change.missing().is_some() {
             change.regions.push(self.user.region);

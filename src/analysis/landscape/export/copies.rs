@@ -61,9 +61,10 @@ impl StoredObject {
         if self.state.is_newer_than(&other.state) {
             return Ok(true);
         }
-        match self.hash_content() == other.hash_content() {
-            true => Ok(false),
-            false => Err(ConflictReason::UnknownAge),
+        if self.hash_content() == other.hash_content() {
+            Ok(false)
+        } else {
+            Err(ConflictReason::UnknownAge)
         }
     }
 
@@ -91,8 +92,7 @@ fn hash_node(tree: &Tree<'_>, node: NodeId, ignored: &[&[&str]]) -> u64 {
         NodeValue::Float(value) => hash(value.to_bits()),
         NodeValue::String(value) => hash(value),
         NodeValue::Sequence => {
-            let items = tree.items(node).iter();
-            items.fold(1, |sum, item| hash((sum, hash_node(tree, *item, &[]))))
+            tree.items(node).iter().fold(1, |sum, item| hash((sum, hash_node(tree, *item, &[]))))
         }
         NodeValue::Mapping => tree.entries(node).fold(0, |sum, entry| {
             let key = tree.key(entry.key);
@@ -126,8 +126,10 @@ pub(crate) struct ConflictingCopies {
 impl ConflictingCopies {
     fn new(one: &ObjectCopy, other: &ObjectCopy, names: &[&str], reason: ConflictReason) -> Self {
         let locate = |copy: &ObjectCopy| (names[copy.file], copy.object.line);
-        let (one_at, other_at) = (locate(one), locate(other));
-        let (first, second) = (one_at.min(other_at), one_at.max(other_at));
+        let one_at = locate(one);
+        let other_at = locate(other);
+        let first = one_at.min(other_at);
+        let second = one_at.max(other_at);
         Self {
             object: one.object.describe(),
             locations: format!("{}:{} and {}:{}", first.0, first.1, second.0, second.1),
@@ -207,7 +209,9 @@ struct FileResult {
 pub(crate) fn merge_files(
     files: Vec<(&str, ExportFile)>,
 ) -> Result<Vec<Export>, ConflictingCopies> {
-    let (mut names, mut results, mut copies) = (Vec::new(), Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut results = Vec::new();
+    let mut copies = Vec::new();
     for (file, (name, ExportFile { objects, warnings })) in files.into_iter().enumerate() {
         let kinds = || objects.iter().map(|object| object.key.kind);
         names.push(name);
@@ -227,23 +231,25 @@ pub(crate) fn merge_files(
     });
     let mut kept: Vec<ObjectCopy> = Vec::new();
     for copy in copies {
-        let rivals = kept.iter().rev();
-        let rivals = rivals.take_while(|rival| rival.object.key == copy.object.key);
-        let outcomes: Vec<_> =
-            rivals.map(|rival| (rival, rival.object.replaces(&copy.object))).collect();
+        let competitors = kept.iter().rev();
+        let competitors =
+            competitors.take_while(|competitor| competitor.object.key == copy.object.key);
+        let outcomes: Vec<_> = competitors
+            .map(|competitor| (competitor, competitor.object.replaces(&copy.object)))
+            .collect();
         if let Some(is_outdated) = outcomes.iter().find_map(|(_, outcome)| outcome.ok()) {
             results[copy.file].outdated += usize::from(is_outdated);
             continue;
         }
-        for (rival, outcome) in outcomes {
+        for (competitor, outcome) in outcomes {
             // Files of plain manifests may describe different landscapes, so both copies remain,
             // and whatever depends on the difference is unknown.
-            let is_exported = rival.object.state.uid.and(copy.object.state.uid).is_some();
+            let is_exported = competitor.object.state.uid.and(copy.object.state.uid).is_some();
             if let Err(reason) = outcome
-                && (is_exported || rival.file == copy.file)
+                && (is_exported || competitor.file == copy.file)
                 && !NEIGHBOR_KINDS.contains(&copy.object.key.kind)
             {
-                return Err(ConflictingCopies::new(&copy, rival, &names, reason));
+                return Err(ConflictingCopies::new(&copy, competitor, &names, reason));
             }
         }
         kept.push(copy);
@@ -267,12 +273,15 @@ impl FileResult {
             self.warnings.push(ExportWarning::OutdatedCopies { count });
         }
         let is_replaced = self.has_profile_or_shoot && self.objects.is_empty();
-        let (mut shoots, mut profiles, mut objects) = (Vec::new(), Vec::new(), Vec::new());
+        let mut shoots = Vec::new();
+        let mut profiles = Vec::new();
+        let mut objects = Vec::new();
         for StoredObject { key, state, text, .. } in self.objects {
             let identity = state.uid.unwrap_or_else(|| hash(text.as_str()));
-            match key.is_shoot() {
-                true => shoots.push(text),
-                false => profiles.push(text),
+            if key.is_shoot() {
+                shoots.push(text);
+            } else {
+                profiles.push(text);
             }
             if ObjectKind::from_name(key.kind).is_some() {
                 objects.push(ExportedObject { key, identity });

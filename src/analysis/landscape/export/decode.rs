@@ -95,10 +95,7 @@ struct Utf16Reader<R> {
 
 impl<R: Read> Utf16Reader<R> {
     fn decode_chunk(&mut self) -> io::Result<String> {
-        let to_unit = match self.is_big_endian {
-            true => u16::from_be_bytes,
-            false => u16::from_le_bytes,
-        };
+        let to_unit = if self.is_big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
         let mut bytes = Vec::new();
         self.input.by_ref().take(64 << 10).read_to_end(&mut bytes)?;
         // A surrogate pair must not be split between chunks.

@@ -75,9 +75,10 @@ impl<'a> ObjectCollector<'a> {
 
     /// Adds a document, or an item of the list that ends with the next [`Self::end_list`].
     pub(super) fn add_document(&mut self, source: &LocatedDocument<'_>) -> Result<(), ExportError> {
-        let mut problems = source.document.problems.iter();
-        if let Some(problem) = problems
-            .find(|problem| problem.kind.rejects() || problem.kind == ProblemKind::IgnoredContent)
+        if let Some(problem) =
+            source.document.problems.iter().find(|problem| {
+                problem.kind.rejects() || problem.kind == ProblemKind::IgnoredContent
+            })
         {
             return Err(ExportError::Syntax((source.locate)(problem.span.start)));
         }
@@ -106,10 +107,10 @@ impl<'a> ObjectCollector<'a> {
     fn add_node(&mut self, source: &LocatedDocument<'_>, node: NodeId) -> Result<(), ExportError> {
         let tree = &source.document.tree;
         if tree.value(node) == NodeValue::Sequence {
-            let mut items = tree.items(node).iter();
-            return items.try_for_each(|item| self.add_node(source, *item));
+            return tree.items(node).iter().try_for_each(|item| self.add_node(source, *item));
         }
-        let (object, line) = (source.cursor(node), source.start_of(node).line);
+        let object = source.cursor(node);
+        let line = source.start_of(node).line;
         if !is_map(tree, node) {
             return Err(ExportError::NotAnObject { line });
         }
@@ -141,7 +142,8 @@ impl<'a> ObjectCollector<'a> {
     }
 
     fn add_list(&mut self, source: &LocatedDocument<'_>, node: NodeId) -> Result<(), ExportError> {
-        let (tree, list) = (&source.document.tree, source.cursor(node));
+        let tree = &source.document.tree;
+        let list = source.cursor(node);
         let line_of = |field: Cursor<'_>| (source.locate)(field.span().start).line;
         let mut keys = tree.entries(node).map(|entry| entry.key);
         if let Some(key) = keys.find(|key| !LIST_FIELDS.contains(&tree.key(*key))) {
@@ -153,7 +155,8 @@ impl<'a> ObjectCollector<'a> {
             let line = line_of(token);
             return Err(ExportError::Paginated { line });
         }
-        let (api_version, kind) = (list.field("apiVersion"), list.field("kind"));
+        let api_version = list.field("apiVersion");
+        let kind = list.field("kind");
         // `jq '{items}'` leaves out both fields. kubectl writes the kind after the items.
         if api_version.is_set() && !kind.is_set() && !source.document.json {
             let line = (source.locate)(tree.span(node).end).line;
@@ -180,11 +183,13 @@ impl<'a> ObjectCollector<'a> {
         source: &LocatedDocument<'_>,
         node: NodeId,
     ) -> Result<(), ExportError> {
-        let (object, start) = (source.cursor(node), source.start_of(node));
+        let object = source.cursor(node);
+        let start = source.start_of(node);
         let metadata = object.field("metadata");
         let read =
             |field: &str| Some(*object.field(field).string()).filter(|value| !value.is_empty());
-        let (api_version, kind) = (read("apiVersion"), read("kind"));
+        let api_version = read("apiVersion");
+        let kind = read("kind");
         let is_typed = api_version.is_some() && kind.is_some();
         if api_version.is_none() && kind.is_none() && !metadata.is_set() {
             return Err(ExportError::NotAnObject { line: start.line });
@@ -200,7 +205,8 @@ impl<'a> ObjectCollector<'a> {
             // Without a namespace, it may turn out to be one of the related kinds.
             None => namespace.is_empty() || ObjectKind::ALL.into_iter().any(is_applied),
         };
-        let (document, text) = (source.document, source.text);
+        let document = source.document;
+        let text = source.text;
         // Client libraries write a missing type as null. It must make room for that of the list.
         let is_blank = |field: &&str| object.field(field).node().is_some() && read(field).is_none();
         let blank: Vec<_> = ["apiVersion", "kind"].into_iter().filter(is_blank).collect();

@@ -43,8 +43,7 @@ pub(super) fn reject_other_output(line: &[u8]) -> Result<(), ExportError> {
         let resource = line.split(|byte| matches!(byte, b'/' | b' ' | b'"')).next();
         line.contains(&b'/') && resource.is_some_and(|name| name.ends_with(b".gardener.cloud"))
     };
-    let mut errors = KUBECTL_ERRORS.iter();
-    Err(if errors.any(|prefix| starts_with_ignoring_case(line, prefix)) {
+    Err(if KUBECTL_ERRORS.iter().any(|prefix| starts_with_ignoring_case(line, prefix)) {
         ExportError::Kubectl(quote(line))
     } else if starts("NAME  ") || starts("NAMESPACE  ") || line.trim_ascii_end() == b"NAME" {
         ExportError::OutputFormat(TABLE)

@@ -151,8 +151,7 @@ impl<'a> ExportReader<'a> {
 
     /// The namespace of each object that has been read, in order.
     pub(crate) fn namespaces(&self) -> impl ExactSizeIterator<Item = &str> {
-        let objects = self.collector.objects.iter();
-        objects.map(|object| object.key.namespace.as_str())
+        self.collector.objects.iter().map(|object| object.key.namespace.as_str())
     }
 
     /// Whether an object that may be of use has been read.
@@ -162,7 +161,8 @@ impl<'a> ExportReader<'a> {
 
     /// Reads a whole file, in any encoding and any syntax that kubectl accepts.
     pub(crate) fn read(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
-        let (mut input, mut head) = (decode::decode(input)?, Vec::new());
+        let mut input = decode::decode(input)?;
+        let mut head = Vec::new();
         input.by_ref().take(HEAD_BYTES).read_to_end(&mut head)?;
         match self.append(&mut head.as_slice().chain(input)) {
             Err(error) if error.is_malformed() && (head.len() as u64) < HEAD_BYTES => {
@@ -175,7 +175,8 @@ impl<'a> ExportReader<'a> {
 
     /// Adds the objects of a UTF-8 stream whose List items do not depend on each other.
     pub(crate) fn append(&mut self, input: &mut dyn Read) -> Result<(), ExportError> {
-        let (known, others) = (self.collector.objects.len(), self.collector.others);
+        let known = self.collector.objects.len();
+        let others = self.collector.others;
         self.documents = 0;
         let mut input = BufReader::with_capacity(64 << 10, input);
         let mut warnings = split_stream(&mut input, &mut |kind, part| self.add_part(kind, part))?;

@@ -54,18 +54,18 @@ impl ObjectText {
     /// Inserts a first field. The text must start with the brace or the first key of the object.
     pub(super) fn prepend_field(&mut self, key: &str, value: &str) {
         let value = Value::from(value);
-        let mut text = match self.text.starts_with('{') {
-            true => {
-                self.text.replace_range(..1, " ");
-                format!("{{\"{key}\":{value},")
-            }
-            false => format!("{key}: {value}\n"),
+        let mut text = if self.text.starts_with('{') {
+            self.text.replace_range(..1, " ");
+            format!("{{\"{key}\":{value},")
+        } else {
+            format!("{key}: {value}\n")
         };
         let mut origins = LineOrigins::default();
         origins.start_reformatted_run(0, self.origins.position(&self.text, 0));
         origins.append(text.len(), &self.origins);
         text.push_str(&self.text);
-        (self.text, self.origins) = (text, origins);
+        self.text = text;
+        self.origins = origins;
     }
 
     /// Rewrites JSON with the escape sequences that YAML lacks.
@@ -89,7 +89,8 @@ pub(crate) struct ExportSection {
 impl ExportSection {
     pub(super) fn new(objects: Vec<ObjectText>) -> Self {
         let is_json = objects.iter().all(|object| object.is_json);
-        let (mut text, mut origins) = (String::new(), LineOrigins::default());
+        let mut text = String::new();
+        let mut origins = LineOrigins::default();
         for mut object in objects {
             if !text.is_empty() && !text.ends_with('\n') {
                 text.push('\n');

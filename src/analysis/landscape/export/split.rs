@@ -74,7 +74,9 @@ pub(super) fn split_stream(
         first_log_line: None,
         log_lines: 0,
     };
-    let (mut fragment, mut used, mut total) = (Vec::new(), 0, 0);
+    let mut fragment = Vec::new();
+    let mut used = 0;
+    let mut total = 0;
     loop {
         let rest = &fragment[used..];
         if rest.len() < LOOKAHEAD_BYTES && !rest.ends_with(b"\n") {
@@ -153,17 +155,15 @@ impl Splitter<'_, '_> {
         }
         self.position = advance_position(start, used);
         if bytes[..used].ends_with(b"\n") {
-            (self.position.line, self.position.column) = (start.line + 1, 1);
+            self.position.line = start.line + 1;
+            self.position.column = 1;
             self.line = LineState::Start;
         }
         Ok(used)
     }
 
     fn starts_json(&self, line: &[u8]) -> bool {
-        let content = match self.yaml.has_content {
-            true => line,
-            false => line.trim_ascii_start(),
-        };
+        let content = if self.yaml.has_content { line } else { line.trim_ascii_start() };
         matches!(content, [b'{' | b'[', ..])
     }
 
@@ -208,10 +208,8 @@ fn advance_position(position: FilePosition, columns: usize) -> FilePosition {
 
 fn count_spaces(bytes: &[u8]) -> usize {
     // Half of kubectl's JSON is indentation.
-    let words = bytes.as_chunks().0.iter();
-    let whole = 8 * words.take_while(|word| **word == [b' '; 8]).count();
-    let rest = bytes[whole..].iter();
-    whole + rest.take_while(|byte| **byte == b' ').count()
+    let whole = 8 * bytes.as_chunks().0.iter().take_while(|word| **word == [b' '; 8]).count();
+    whole + bytes[whole..].iter().take_while(|byte| **byte == b' ').count()
 }
 
 struct PendingParts<'a, 'c> {
@@ -230,7 +228,8 @@ impl PendingParts<'_, '_> {
 
     fn start_item(&mut self) -> Result<(), ExportError> {
         self.end_item()?;
-        (self.item, self.has_items) = (Some(Part::default()), true);
+        self.item = Some(Part::default());
+        self.has_items = true;
         Ok(())
     }
 
@@ -314,7 +313,8 @@ impl JsonState {
                     parts.end_document()?;
                     parts.push(EMPTY_ARRAY.as_bytes(), advance_position(start, index))?;
                     parts.end_document()?;
-                    (self.in_array, copied) = (true, index + 1);
+                    self.in_array = true;
+                    copied = index + 1;
                     continue;
                 }
                 (b',' | b']' | b'{', 0) => {
@@ -433,7 +433,8 @@ impl YamlState {
         parts.end_item()?;
         self.keys.extend(key.map(<[u8]>::to_vec));
         self.in_items = line.strip_prefix(b"items:").is_some_and(is_blank);
-        (self.dash, self.margin) = (None, 0);
+        self.dash = None;
+        self.margin = 0;
         parts.push(line, start)
     }
 
@@ -443,10 +444,7 @@ impl YamlState {
         line: u32,
         parts: &mut PendingParts<'_, '_>,
     ) -> Result<(), ExportError> {
-        match self.has_content {
-            true => self.end_document(line, parts),
-            false => Ok(()),
-        }
+        if self.has_content { self.end_document(line, parts) } else { Ok(()) }
     }
 
     fn end_document(

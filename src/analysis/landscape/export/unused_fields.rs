@@ -51,7 +51,8 @@ pub(super) fn find_unused_fields(
         let (name, parents) = path.split_last()?;
         let map = parents.iter().try_fold(root, |map, name| Some(tree.get(map, name)?.value))?;
         let entry = tree.get(map, name)?;
-        let (key, value) = (tree.span(entry.key).range(), tree.span(entry.value).range());
+        let key = tree.span(entry.key).range();
+        let value = tree.span(entry.value).range();
         let rest = text.get(value.end..)?;
         if document.json {
             let next = rest.trim_start().strip_prefix(',');

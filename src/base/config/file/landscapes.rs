@@ -136,7 +136,8 @@ impl ConfigParser<'_, '_> {
     }
 
     fn applications(&mut self, item: NodeId, field: &str) -> Option<ManifestSource> {
-        let (mut path, mut destination) = (None, None);
+        let mut path = None;
+        let mut destination = None;
         if self.tree.value(item) == NodeValue::Mapping {
             for ConfigEntry { key, node, .. } in self.entries(item, field, &["path", "destination"])
             {

@@ -97,9 +97,11 @@ impl ConfigParser<'_, '_> {
             let path = format!("{field}.{key}");
             match key {
                 "fail-on" => {
-                    let items = self.list_items(node, &path).into_iter();
-                    policy.fail_on =
-                        items.filter_map(|(item, path)| self.risk(item, &path)).collect();
+                    policy.fail_on = self
+                        .list_items(node, &path)
+                        .into_iter()
+                        .filter_map(|(item, path)| self.risk(item, &path))
+                        .collect();
                 }
                 "deny-node-replacement" => {
                     policy.deny_node_replacement = match self.tree.value(node) {
@@ -125,9 +127,11 @@ impl ConfigParser<'_, '_> {
                     policy.forced_upgrade_days = days.unwrap_or(policy.forced_upgrade_days);
                 }
                 _ => {
-                    let items = self.list_items(node, &path).into_iter();
-                    policy.accept =
-                        items.map(|(item, path)| self.accepted_risk(item, &path)).collect();
+                    policy.accept = self
+                        .list_items(node, &path)
+                        .into_iter()
+                        .map(|(item, path)| self.accepted_risk(item, &path))
+                        .collect();
                 }
             }
         }
@@ -136,8 +140,8 @@ impl ConfigParser<'_, '_> {
 
     /// Without `landscapes`, the names come from `--rendered` or from discovery.
     pub(super) fn validate_promotion_order(&mut self, configuration: &Configuration) {
-        let (order, landscapes) =
-            (&configuration.policy.promotion_order, &configuration.landscapes);
+        let order = &configuration.policy.promotion_order;
+        let landscapes = &configuration.landscapes;
         for (index, stage) in order.iter().enumerate() {
             let name = stage.as_str();
             let message = if order[..index].iter().any(|earlier| earlier.value == name) {
@@ -212,8 +216,7 @@ impl ConfigParser<'_, '_> {
     }
 
     fn shoot_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {
-        let items = self.list_items(list, field).into_iter();
-        let patterns = items.filter_map(|(item, path)| {
+        let patterns = self.list_items(list, field).into_iter().filter_map(|(item, path)| {
             self.parsed(item, &path, "a pattern such as garden-shop/*", |text| {
                 glob::Pattern::new(text).ok()
             })

@@ -186,7 +186,8 @@ impl<'t> ConfigParser<'t, '_> {
             }
         }
         for entry in self.tree.entries(node) {
-            let (key, span) = (self.tree.key(entry.key), self.tree.span(entry.key));
+            let key = self.tree.key(entry.key);
+            let span = self.tree.span(entry.key);
             if valid_keys.is_empty() || valid_keys.contains(&key) {
                 entries.push(ConfigEntry { key, span, node: entry.value });
                 continue;

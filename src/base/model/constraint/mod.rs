@@ -285,7 +285,8 @@ impl<'a> ConstraintText<'a> {
         let mut source =
             ConstraintText { original, text: Cow::Borrowed(original), origins: Vec::new() };
         let mut text = String::new();
-        let (mut copied, mut offset) = (0, 0);
+        let mut copied = 0;
+        let mut offset = 0;
         while offset < bytes.len() {
             let Some(range) = find_range(bytes, offset) else {
                 offset += 1;
@@ -303,7 +304,8 @@ impl<'a> ConstraintText<'a> {
             push(", <= ", range.high.start, false);
             push(&original[range.high.clone()], range.high.start, true);
             push(" ", range.high.end, false);
-            (copied, offset) = (range.end, range.end);
+            copied = range.end;
+            offset = range.end;
         }
         if copied > 0 {
             text.push_str(&original[copied..]);

@@ -37,9 +37,9 @@ pub(super) fn classify_node<'t>(
         return;
     }
     let skipped = |prefix| read_foreign(cursor, api_version, *kind, prefix);
-    let faulty_list = |prefix, fault, span| {
+    let faulty_list = |prefix, problem, span| {
         DocumentContent::Foreign(ForeignObject {
-            list: Some((fault, span)),
+            list: Some((problem, span)),
             looks_like_ours: true,
             ..skipped(prefix)
         })
@@ -66,7 +66,7 @@ pub(super) fn classify_node<'t>(
         let items = entry.map_or(&[][..], |entry| tree.items(entry.value));
         let other = find_misspelt_items(tree, node);
         // A list in a list is not unpacked, so that the depth stays bounded.
-        let fault = match entry.map(|entry| tree.value(entry.value)) {
+        let problem = match entry.map(|entry| tree.value(entry.value)) {
             _ if !prefix.is_root() => {
                 let may_be_ours =
                     |item: &NodeId| has_gardener_group(tree, text, *item) || !is_map(tree, *item);
@@ -76,9 +76,9 @@ pub(super) fn classify_node<'t>(
             Some(NodeValue::Sequence | NodeValue::Invalid) => None,
             Some(_) => Some(ListFault::NoItems),
         };
-        if let Some(fault) = fault {
+        if let Some(problem) = problem {
             let span = other.or(entry).map_or(cursor.at(), |entry| tree.span(entry.key));
-            contents.push(faulty_list(prefix, fault, span));
+            contents.push(faulty_list(prefix, problem, span));
             return;
         }
         if !prefix.is_root() {

@@ -245,7 +245,8 @@ impl ForeignObject<'_> {
     #[must_use]
     pub fn in_patch(mut self, is_patch: bool) -> Self {
         if is_patch {
-            (self.no_text, self.list) = (None, None);
+            self.no_text = None;
+            self.list = None;
         }
         self.looks_like_ours &= !is_patch;
         self

@@ -74,7 +74,7 @@ fn prints_as_the_server_does() {
 }
 
 #[test]
-fn refuses_what_the_server_refuses() {
+fn rejects_what_the_server_rejects() {
     let table = [
         ("1K", Some("k")),
         ("1gi", Some("Gi")),

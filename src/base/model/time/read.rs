@@ -37,12 +37,12 @@ pub(super) fn parse_timestamp(text: &str) -> Result<Time, TimeSyntaxError> {
     let offset = reader.zone()?;
     if reader.at < text.len() {
         let found = &text[reader.at..];
-        let fault = if found.trim().is_empty() {
+        let problem = if found.trim().is_empty() {
             TimeFault::SurroundingSpace
         } else {
             TimeFault::Trailing { found: found.to_owned() }
         };
-        return Err((fault, reader.at..text.len()));
+        return Err((problem, reader.at..text.len()));
     }
     let day_seconds = i64::from(hour) * 3600 + i64::from(minute) * 60 + i64::from(second);
     Ok(Time {
@@ -144,7 +144,7 @@ impl TimeParser<'_> {
     }
 
     fn time_mark(&mut self) -> Result<(), TimeSyntaxError> {
-        let fault = match self.peek_char() {
+        let problem = match self.peek_char() {
             Some('T') => {
                 self.at += 1;
                 return Ok(());
@@ -157,7 +157,7 @@ impl TimeParser<'_> {
             Some(' ') => TimeFault::SpaceInsteadOfT,
             Some(found) => TimeFault::NoT { found },
         };
-        Err((fault, self.at..self.at + self.peek_char().map_or(0, char::len_utf8)))
+        Err((problem, self.at..self.at + self.peek_char().map_or(0, char::len_utf8)))
     }
 
     /// Reads a fraction, in nanoseconds; Go drops what is smaller. A mark without digits is left
@@ -217,7 +217,9 @@ impl TimeParser<'_> {
 pub(super) fn suggest_timestamp(text: &str) -> Option<String> {
     let (date, rest) = text.trim().split_once(['T', 't', ' '])?;
     let mut date = date.split(['-', '/', '.']);
-    let (year, month, day) = (date.next()?, date.next()?, date.next()?);
+    let year = date.next()?;
+    let month = date.next()?;
+    let day = date.next()?;
     if date.next().is_some() || year.len() != 4 {
         return None;
     }
@@ -225,7 +227,9 @@ pub(super) fn suggest_timestamp(text: &str) -> Option<String> {
     let clock_end = rest.find(|c: char| !c.is_ascii_digit() && c != ':').unwrap_or(rest.len());
     let (clock, rest) = rest.split_at(clock_end);
     let mut clock = clock.split(':');
-    let (hour, minute, second) = (clock.next()?, clock.next()?, clock.next().unwrap_or("00"));
+    let hour = clock.next()?;
+    let minute = clock.next()?;
+    let second = clock.next().unwrap_or("00");
     if clock.next().is_some() {
         return None;
     }

@@ -58,7 +58,8 @@ impl<'s> TreeBuilder<'s> {
         let reaches_error =
             text.get(span.end as usize..offset).is_some_and(|between| between.trim().is_empty());
         if let Some((first, _)) = raw.split_once(['\n', '\r']).filter(|_| reaches_error) {
-            let (start, length) = (span.start as usize, first.trim_end().len());
+            let start = span.start as usize;
+            let length = first.trim_end().len();
             self.tree.cut_last(Span::new(start, start + length));
         }
     }
@@ -90,7 +91,8 @@ impl<'s> TreeBuilder<'s> {
     /// Reports content after the end of the document, which kubectl drops. After an unmarked end
     /// kubectl still looks at the next token; returns whether kubectl can read that one.
     fn report_ignored_content(&mut self, from: usize, unmarked: bool) -> bool {
-        let (bytes, end) = (self.bytes(), self.chunk.end as usize);
+        let bytes = self.bytes();
+        let end = self.chunk.end as usize;
         let offset = tokens::next_token(bytes, from, end);
         if unmarked && !can_scan_token(&self.text[..end], offset) {
             return false;

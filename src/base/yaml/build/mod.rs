@@ -243,7 +243,8 @@ impl<'s> TreeBuilder<'s> {
     ) {
         let key = self.at_key();
         let flow = self.is_in_flow();
-        let (start, end) = (event_span.start as usize, event_span.end as usize);
+        let start = event_span.start as usize;
+        let end = event_span.end as usize;
         let missing = style == ScalarStyle::Plain && start == end;
         let (text, span, style) = if missing {
             let offset =
@@ -312,7 +313,8 @@ impl<'s> TreeBuilder<'s> {
 
     /// From the header to the last character of the content.
     fn block_scalar(&self, event_span: Span) -> Span {
-        let (bytes, end) = (self.bytes(), event_span.end as usize);
+        let bytes = self.bytes();
+        let end = event_span.end as usize;
         // A repaired line break or `...` may precede the header.
         let before =
             &bytes[self.last_end.min(event_span.start as usize)..event_span.start as usize];

@@ -190,7 +190,8 @@ impl<'s> FastParser<'s> {
 
     /// Parses one or more dashes and the item that follows.
     fn dashes(&mut self, dash: usize, column: usize) -> Result<(), FallbackReason> {
-        let (line, mut offset) = (dash - column, dash);
+        let line = dash - column;
+        let mut offset = dash;
         loop {
             offset = self.skip_spaces(offset + 1);
             if self.is_end(offset) {

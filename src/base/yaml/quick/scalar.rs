@@ -92,7 +92,8 @@ impl<'s> FastParser<'s> {
         if style != Style::Plain || self.bytes.get(line_end) != Some(&b'\n') {
             return None;
         }
-        let (mut line, mut blank_lines) = (line_end + 1, 0);
+        let mut line = line_end + 1;
+        let mut blank_lines = 0;
         let mut next = self.skip_indentation(line);
         while self.bytes.get(next) == Some(&b'\n') {
             blank_lines += 1;
@@ -158,7 +159,8 @@ impl<'s> FastParser<'s> {
     }
 
     fn double_quoted(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
-        let (mut text, mut from) = (Cow::Borrowed(""), start);
+        let mut text = Cow::Borrowed("");
+        let mut from = start;
         loop {
             let length =
                 memchr::memchr3(b'"', b'\\', b'\n', self.rest(from)).ok_or("open quotes")?;
@@ -184,7 +186,8 @@ impl<'s> FastParser<'s> {
     }
 
     fn single_quoted(&self, start: usize) -> Result<(Cow<'s, str>, usize), FallbackReason> {
-        let (mut text, mut from) = (Cow::Borrowed(""), start);
+        let mut text = Cow::Borrowed("");
+        let mut from = start;
         loop {
             let length = memchr::memchr2(b'\'', b'\n', self.rest(from)).ok_or("open quotes")?;
             let stop = from + length;
@@ -211,7 +214,9 @@ impl<'s> FastParser<'s> {
         let chomping = chomping.filter(|byte| matches!(byte, b'-' | b'+'));
         self.end_line(start + 1 + usize::from(chomping.is_some()))?;
         let indentation = self.skip_spaces(self.offset) - self.offset;
-        let (mut text, mut end, mut blank_lines) = (String::new(), start, 0_usize);
+        let mut text = String::new();
+        let mut end = start;
+        let mut blank_lines = 0_usize;
         loop {
             let line = self.offset;
             let content = self.skip_spaces(line);

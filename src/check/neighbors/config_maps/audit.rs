@@ -55,7 +55,8 @@ fn validate_stages(parent: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
 fn validate_rule(rule: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
     rule.get("level").require_one_of(&LEVELS, out);
     validate_stages(rule, out);
-    let (urls, resources) = (rule.get("nonResourceURLs"), rule.get("resources").items());
+    let urls = rule.get("nonResourceURLs");
+    let resources = rule.get("resources").items();
     for url in urls.items().iter().filter(|url| url.text() != "*") {
         let path = url.text();
         if !path.starts_with('/') {
@@ -74,7 +75,8 @@ fn validate_rule(rule: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
         if group.text() != "*" && !group.text().bytes().all(is_allowed) {
             group.reject("must be an API group without a version, such as `apps`", out);
         }
-        let (names, kinds) = (entry.get("resourceNames"), entry.get("resources"));
+        let names = entry.get("resourceNames");
+        let kinds = entry.get("resources");
         if !names.items().is_empty() && kinds.items().is_empty() {
             kinds.reject("is required together with `resourceNames`", out);
         }

@@ -88,7 +88,8 @@ pub(super) fn validate_configuration(
     shoots: &ShootSettings<'_>,
     out: &mut Vec<ConfigProblem>,
 ) {
-    let (kind, version) = (configuration.get("kind"), configuration.get("apiVersion"));
+    let kind = configuration.get("kind");
+    let version = configuration.get("apiVersion");
     kind.require_one_of(&["AuthenticationConfiguration"], out);
     match version.text() {
         _ if has_error(out) => {}
@@ -141,8 +142,10 @@ fn is_issuer_url(url: &str) -> bool {
 }
 
 fn validate_audiences(issuer: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {
-    let (list, policy) = (issuer.get("audiences"), issuer.get("audienceMatchPolicy"));
-    let (audiences, mut seen) = (list.items(), HashSet::new());
+    let list = issuer.get("audiences");
+    let policy = issuer.get("audienceMatchPolicy");
+    let audiences = list.items();
+    let mut seen = HashSet::new();
     for audience in &audiences {
         if audience.text().is_empty() {
             audience.reject("must not be empty", out);

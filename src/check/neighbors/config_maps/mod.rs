@@ -75,8 +75,9 @@ fn report_in_shoots(
             continue;
         };
         let used = UsedConfigMap { object, reference, users: vec![shoot] };
-        let mut problems = used.find_problems(check).into_iter();
-        if let Some(problem) = problems.find(|problem| problem.is_rejected) {
+        if let Some(problem) =
+            used.find_problems(check).into_iter().find(|problem| problem.is_rejected)
+        {
             let message = format!("in ConfigMap {}, {}", quoted(object.name), problem.message);
             let path = reference.path();
             let report = FindingBuilder::new(shoot.get(path).span(), path, message)
@@ -91,9 +92,10 @@ impl ConfigProblem {
         if let Some(help) = self.help {
             report = report.help(help);
         }
-        match self.is_rejected {
-            true => report,
-            false => report.severity(Severity::Warning).origin(Origin::Documented),
+        if self.is_rejected {
+            report
+        } else {
+            report.severity(Severity::Warning).origin(Origin::Documented)
         }
     }
 }
@@ -154,8 +156,11 @@ impl<'a> UsedConfigMap<'a> {
     }
 
     fn describe_missing_key(&self) -> ConfigProblem {
-        let (key, role, keys) = (self.key(), self.reference.role(), self.list_keys());
-        let (data, first) = (self.object.get("data"), keys.first());
+        let key = self.key();
+        let role = self.reference.role();
+        let keys = self.list_keys();
+        let data = self.object.get("data");
+        let first = keys.first();
         let (span, found) = match first {
             Some(_) if keys.contains(&key) => {
                 (data.field(key).span(), "which is empty or not a string".to_owned())
@@ -173,7 +178,8 @@ impl<'a> UsedConfigMap<'a> {
     /// The spans of the problems are in the text of `data`.
     fn validate(&self, check: NeighborCheck<'_, 'a>, data: Cursor<'_>) -> Vec<ConfigProblem> {
         let text = data.string().value;
-        let (role, documents) = (self.reference.role(), yaml::read(text));
+        let role = self.reference.role();
+        let documents = yaml::read(text);
         let document = documents.first();
         let mut syntax = document.iter().flat_map(|document| &document.problems);
         let syntax = syntax.find(|problem| problem.kind.rejects());
@@ -207,7 +213,8 @@ impl<'a> UsedConfigMap<'a> {
                 }
             }
             (None, Some(root)) => {
-                let (root, shoots) = (ConfigField::root(root, data), self.read_settings(check));
+                let root = ConfigField::root(root, data);
+                let shoots = self.read_settings(check);
                 authentication::validate_configuration(&root, &shoots, &mut problems);
             }
         }

@@ -12,10 +12,9 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let definitions = view.profile.machine_capabilities.iter();
-    for DuplicateName { index, name, first } in
-        duplicates::find_duplicates(definitions.map(|definition| definition.name))
-    {
+    for DuplicateName { index, name, first } in duplicates::find_duplicates(
+        view.profile.machine_capabilities.iter().map(|definition| definition.name),
+    ) {
         let message = format!(
             "capability {} is defined twice: names must be unique",
             messages::quoted(*name)

@@ -69,7 +69,8 @@ fn check_capabilities<'a, 't: 'a>(
             "list at least one of {defined_values}, or omit the capability to support all values"
         ));
         // Do not remove the map's only entry.
-        let (tree, text) = (&view.item.document.tree, view.item.text);
+        let tree = &view.item.document.tree;
+        let text = view.item.text;
         let edit = remove_entry_at(tree, text, capability.name.span).filter(|_| several);
         let title =
             format!("leave {} out, which supports all of its values", messages::quoted(name));

@@ -39,8 +39,8 @@ fn check_name(
                 .needs(path.index(index).field("name"))
                 .help("set `name`"),
         );
-    } else if let Some(fault) = unprefixed_fault(*name) {
-        let message = format!("capability name {} {fault}", messages::quoted(*name));
+    } else if let Some(problem) = unprefixed_fault(*name) {
+        let message = format!("capability name {} {problem}", messages::quoted(*name));
         reporter.report(
             FindingBuilder::new(name.span, path, message)
                 .error(ErrorType::Invalid)
@@ -74,9 +74,9 @@ fn check_values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Rep
                     .error(ErrorType::Required)
                     .help("give the value a name, or remove the entry"),
             );
-        } else if let Some(fault) = unprefixed_fault(value.value) {
+        } else if let Some(problem) = unprefixed_fault(value.value) {
             let message =
-                format!("value {} of capability {name} {fault}", messages::quoted(value.value));
+                format!("value {} of capability {name} {problem}", messages::quoted(value.value));
             reporter.report(
                 FindingBuilder::new(value.span, path.index(k), message)
                     .error(ErrorType::Invalid)

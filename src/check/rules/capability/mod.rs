@@ -80,8 +80,7 @@ fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
 /// Makes an "undefined capability" finding depend on any unnamed definition, whose `name` key may
 /// just be misspelled.
 fn depend_on_unnamed_definition(report: FindingBuilder, view: &ProfileView<'_>) -> FindingBuilder {
-    let mut definitions = view.vocabulary.definitions().iter();
-    match definitions.position(|definition| definition.name.is_empty()) {
+    match view.vocabulary.definitions().iter().position(|definition| definition.name.is_empty()) {
         Some(index) => report.needs(paths::MACHINE_CAPABILITIES.index(index).field("name")),
         None => report,
     }

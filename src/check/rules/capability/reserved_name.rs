@@ -68,7 +68,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Collects all occurrences of capability names with the reserved prefix.
 fn find_occurrences<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
-    let (profile, tree) = (view.written, &view.item.document.tree);
+    let profile = view.written;
+    let tree = &view.item.document.tree;
     let mut places: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
     let mut record = |name: &'t str, span: Span| {
         if name.starts_with(PREFIX) {

@@ -65,7 +65,8 @@ fn declare_architecture(
     machine_type: &MachineType<'_>,
     legacy: &str,
 ) -> Option<Edit> {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let node = machine_type.node.filter(|_| !machine_type.name.span.is_elsewhere())?;
     let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
     let Some(capabilities) = tree.get(node, "capabilities") else {
@@ -75,7 +76,8 @@ fn declare_architecture(
 
     let mut siblings = machine_type.capabilities.iter().rev();
     siblings.find_map(|sibling| {
-        let (map, key) = (capabilities.value, *sibling.name);
+        let map = capabilities.value;
+        let key = *sibling.name;
         insert_entry_after(tree, text, map, key, ARCHITECTURE, value.clone())
     })
 }

@@ -123,9 +123,10 @@ impl<'f> LocatedError<'f> {
             let start = place.span.start;
             let document = file.document_at(start)?;
             let own = Some(place.file) == origin && document.index == finding.subject.document;
-            let text = match own {
-                true => SourceDocument::Own,
-                false => SourceDocument::Other(place.file, document.index),
+            let text = if own {
+                SourceDocument::Own
+            } else {
+                SourceDocument::Other(place.file, document.index)
             };
             Some((text, file.path_at(start)))
         };
@@ -214,7 +215,8 @@ impl<'f> ObjectErrors<'f> {
             remaining_comparisons: MAX_COMPARISONS,
         };
         for (index, located) in all.iter().enumerate() {
-            let (finding, field) = (located.finding, located.field());
+            let finding = located.finding;
+            let field = located.field();
             let place = finding.place;
             let rule_errors = object_errors.by_rule.entry(finding.rule).or_default();
             rule_errors.push((place, index));
@@ -247,7 +249,8 @@ impl<'f> ObjectErrors<'f> {
     /// `Invalid` explains `NotSupported`.
     fn same_field_cause(&self, index: usize) -> Option<&'f Finding> {
         let located = self.errors.get(index)?;
-        let (finding, field) = (located.finding, located.field());
+        let finding = located.finding;
+        let field = located.field();
         let missing = self.missing.get(&(field, finding.place));
         let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
         let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));

@@ -20,10 +20,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     let remaining = if flavors + types == 0 {
         String::new()
     } else {
-        let (flavors, types) = (
-            messages::pluralize(flavors, "image version"),
-            messages::pluralize(types, "machine type"),
-        );
+        let flavors = messages::pluralize(flavors, "image version");
+        let types = messages::pluralize(types, "machine type");
         format!(" (this file sets them on {flavors} and {types})")
     };
     reporter.report(
@@ -47,7 +45,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 
 /// Counts the image versions with flavors, and the machine types with capabilities.
 fn count_capability_users(profile: &CloudProfile<'_>) -> (usize, usize) {
-    let (mut versions, mut types) = (0, 0);
+    let mut versions = 0;
+    let mut types = 0;
     walk::image_versions(profile, |_, _, version| {
         versions += usize::from(!version.capability_flavors.is_empty());
     });

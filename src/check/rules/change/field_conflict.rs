@@ -73,7 +73,8 @@ fn is_required(kind: ObjectKind, path: &FieldPath) -> bool {
 }
 
 fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
-    let (wanted, manager) = (conflict.wanted, quoted(conflict.manager));
+    let wanted = conflict.wanted;
+    let manager = quoted(conflict.manager);
     let values = wanted.optional_string().zip(*conflict.stored.optional_string());
     let (span, reason) = match values {
         Some((new, old)) => (
@@ -87,9 +88,10 @@ fn describe(kind: ObjectKind, conflict: &FieldConflict<'_>) -> FindingBuilder {
         None => (wanted.at(), format!("the field manager {manager} has set a different value")),
     };
     let message = format!("server-side apply fails with a conflict: {reason}");
-    let advice = match is_required(kind, &conflict.path) {
-        true => "set the stored value",
-        false => "omit the field, or set the stored value",
+    let advice = if is_required(kind, &conflict.path) {
+        "set the stored value"
+    } else {
+        "omit the field, or set the stored value"
     };
     FindingBuilder::new(span, &conflict.path, message)
         .value(&conflict.path)

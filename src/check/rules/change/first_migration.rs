@@ -15,7 +15,8 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
     if !old.profile.machine_capabilities.is_empty() || view.vocabulary.architectures().len() < 2 {
         return;
     }
-    let (versions, mut types) = (view.lacking_flavors, 0);
+    let versions = view.lacking_flavors;
+    let mut types = 0;
     walk::machine_types(view.written, |_, machine_type| {
         types += usize::from(machine_type.capabilities.is_empty());
     });

@@ -15,7 +15,8 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };
-    let (new, old) = (&view.item.object.meta, &stored.object.meta);
+    let new = &view.item.object.meta;
+    let old = &stored.object.meta;
     let mut fields = vec![("name", new.name, old.name)];
     // The API server clears the namespace of a cluster-scoped object.
     if view.item.object.kind.namespaced() {
@@ -38,7 +39,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if *new == *old {
             continue;
         }
-        let (from, to) = (messages::quoted(*old), messages::quoted(*new));
+        let from = messages::quoted(*old);
+        let to = messages::quoted(*new);
         let help = match name {
             "name" | "namespace" => {
                 format!(
@@ -70,14 +72,16 @@ fn check_deletion(
     label: &str,
     reporter: &mut Reporter<'_>,
 ) {
-    let (new, old) = (&view.item.object.meta, &stored.object.meta);
+    let new = &view.item.object.meta;
+    let old = &stored.object.meta;
     let time = new
         .more()
         .deletion_timestamp
         .time()
         .filter(|_| !old.is_deleted())
         .map(|time| time.to_string());
-    let (new_period, old_period) = (grace_period(view.item), grace_period(stored));
+    let new_period = grace_period(view.item);
+    let old_period = grace_period(stored);
     let period = new_period.filter(|_| old_period.is_none()).map(|seconds| seconds.to_string());
     let deletion_fields = [
         ("deletionTimestamp", time, new.more().deletion_timestamp.span),

@@ -1,4 +1,4 @@
-// `ops::check::slips` reports this rule, because no other step sees several landscapes.
+// `ops::check::mistakes` reports this rule, because no other step sees several landscapes.
 rule!(
     "change/landscape-mismatch",
     Change,

@@ -11,7 +11,8 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
-    let (new, stored) = (view.profile.max_nodes_total, old.profile.max_nodes_total);
+    let new = view.profile.max_nodes_total;
+    let stored = old.profile.max_nodes_total;
     let (Some(to), Some(from)) = (new.value, stored.value) else {
         return;
     };

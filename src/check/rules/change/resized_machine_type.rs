@@ -32,7 +32,8 @@ pub(crate) struct UsedMachineType<'a> {
 }
 
 pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder> {
-    let (old, new) = (machine_type.old, machine_type.new);
+    let old = machine_type.old;
+    let new = machine_type.new;
     // Repairing an implausible size is no mistake, and another rule reports introducing one.
     if find_implausible_size(old).is_some() || find_implausible_size(new).is_some() {
         return None;
@@ -60,7 +61,8 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
 
 /// Whether the memory per CPU now agrees with the rest of the family, and did not before.
 fn restores_family_ratio(machine_type: &UsedMachineType<'_>) -> bool {
-    let (provider, name) = (machine_type.provider, *machine_type.new.name);
+    let provider = machine_type.provider;
+    let name = *machine_type.new.name;
     let Some(family) = find_family(provider, name) else {
         return false;
     };
@@ -87,7 +89,8 @@ fn memory_per_cpu(machine_type: &MachineType<'_>) -> Option<i128> {
 }
 
 fn is_resized(first: i128, second: i128) -> bool {
-    let (smaller, larger) = (first.min(second), first.max(second));
+    let smaller = first.min(second);
+    let larger = first.max(second);
     smaller >= 0
         && smaller != larger
         && (larger - smaller).saturating_mul(100) >= larger.saturating_mul(CORRECTION_PERCENT)
@@ -98,7 +101,8 @@ fn describe_edit(
     old: &Spanned<Option<Quantity>>,
     new: &Spanned<Option<Quantity>>,
 ) -> Option<(Span, String)> {
-    let (before, after) = (old.as_ref()?, new.as_ref()?);
+    let before = old.as_ref()?;
+    let after = new.as_ref()?;
     is_resized(before.nano_units()?, after.nano_units()?)
         .then(|| (new.span, format!("`{field}` from `{before}` to `{after}`")))
 }

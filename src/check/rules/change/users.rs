@@ -62,7 +62,8 @@ pub(super) fn format_users(users: &[&UsageConflict<'_>]) -> String {
 }
 
 fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
-    let (meta_a, meta_b) = (&a.object.meta, &b.object.meta);
+    let meta_a = &a.object.meta;
+    let meta_b = &b.object.meta;
     let kinds = a.object.kind.as_str().cmp(b.object.kind.as_str());
     let names = kinds.then_with(|| {
         natural_all([*meta_a.namespace, *meta_a.name], [*meta_b.namespace, *meta_b.name])

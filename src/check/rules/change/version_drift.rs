@@ -108,9 +108,10 @@ pub(crate) fn report_unmatched(
     let namespace = manifest.cursor().field("metadata").field("namespace");
     // Helm supplies `default`, so that value has no line in the source.
     let is_written = namespace.node().is_some() && manifest.object.namespace() != "default";
-    let (span, field) = match is_written && !lacks_name(manifest) {
-        true => (namespace.span(), "metadata.namespace"),
-        false => (manifest.name_at().span, "metadata.name"),
+    let (span, field) = if is_written && !lacks_name(manifest) {
+        (namespace.span(), "metadata.namespace")
+    } else {
+        (manifest.name_at().span, "metadata.name")
     };
     let report = FindingBuilder::new(span, field, message).help(advise_key(manifest, sources));
     RULE.reporter_of(manifest, out).report(report);

@@ -32,7 +32,7 @@ fn check_runtimes(
     reporter: &mut Reporter<'_>,
 ) {
     for (index, runtime) in cri.container_runtimes.iter().enumerate() {
-        let Some(fault) =
+        let Some(problem) =
             unprefixed_fault(runtime).filter(|_| !(item.document.incomplete && runtime.is_empty()))
         else {
             continue;
@@ -40,7 +40,7 @@ fn check_runtimes(
         let message = if runtime.is_empty() {
             "a container runtime has no type".to_owned()
         } else {
-            format!("the container runtime type `{}` {fault}", runtime.escape_debug())
+            format!("the container runtime type `{}` {problem}", runtime.escape_debug())
         };
         reporter.report(
             FindingBuilder::new(runtime.span, path.index(index).field("type"), message)

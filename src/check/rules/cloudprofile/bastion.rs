@@ -27,8 +27,7 @@ pub(in crate::check::rules) fn requested_machine_type<'t>(
 /// Returns the index of the machine type that `spec.bastion` requests.
 pub(super) fn find_machine_type(profile: &CloudProfile<'_>) -> Option<usize> {
     let name = requested_machine_type(profile)?;
-    let mut machine_types = profile.machine_types.iter();
-    machine_types.position(|machine_type| *machine_type.name == *name)
+    profile.machine_types.iter().position(|machine_type| *machine_type.name == *name)
 }
 
 /// Reports that `name`, in `spec.bastion.<field>`, is not among the `names` of the profile's list.
@@ -136,8 +135,9 @@ impl<'a, 't> BastionRequirements<'a, 't> {
         if self.view.vocabulary.is_empty() {
             return version.architectures.iter().any(|value| value.value == architecture);
         }
-        let flavors = version.capability_flavors.iter();
-        flavors
+        version
+            .capability_flavors
+            .iter()
             .flat_map(|flavor| &flavor.capabilities)
             .filter(|capability| *capability.name == ARCHITECTURE)
             .flat_map(|capability| capability.values.iter())

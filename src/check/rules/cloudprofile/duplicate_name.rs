@@ -81,12 +81,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .filter(is_named)
         {
             let path = zones.index(repeated.index);
-            let help = match limited.contains(repeated.name.value) {
-                true => {
-                    "merge the two entries, including their unavailable machine types and volume \
+            let help = if limited.contains(repeated.name.value) {
+                "merge the two entries, including their unavailable machine types and volume \
                      types"
-                }
-                false => "remove or rename one of the two entries",
+            } else {
+                "remove or rename one of the two entries"
             };
             reporter.report(report(view, "zone", repeated, &path).help(help));
         }

@@ -18,9 +18,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let key = format!("provider.extensions.gardener.cloud/{}", *provider_type);
-    for fault in qualified_name_faults(&key) {
+    for problem in qualified_name_faults(&key) {
         let message = format!(
-            "the API server derives a label from `spec.type`. The label key {} {fault}",
+            "the API server derives a label from `spec.type`. The label key {} {problem}",
             quoted(&key)
         );
         reporter.report(

@@ -8,11 +8,11 @@ use crate::check::rules::{FindingBuilder, Reporter};
 
 /// Validates a label key.
 pub(super) fn validate_key(key: Spanned<&str>, path: &Path<'_>, reporter: &mut Reporter<'_>) {
-    for fault in qualified_name_faults(*key) {
+    for problem in qualified_name_faults(*key) {
         let message = if key.is_empty() {
-            format!("a label key {fault}")
+            format!("a label key {problem}")
         } else {
-            format!("the label key `{}` {fault}", key.escape_debug())
+            format!("the label key `{}` {problem}", key.escape_debug())
         };
         reporter.report(
             FindingBuilder::new(key.span, path, message)
@@ -33,8 +33,8 @@ pub(super) fn validate_value(
     path: &Path<'_>,
     reporter: &mut Reporter<'_>,
 ) {
-    for fault in label_value_faults(*value) {
-        let message = format!("the value `{}` of label `{}` {fault}", value.escape_debug(), *key);
+    for problem in label_value_faults(*value) {
+        let message = format!("the value `{}` of label `{}` {problem}", value.escape_debug(), *key);
         reporter.report(
             FindingBuilder::new(value.span, path, message)
                 .error(ErrorType::Invalid)

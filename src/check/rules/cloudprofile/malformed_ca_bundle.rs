@@ -18,14 +18,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(bundle) = view.profile.ca_bundle.value else {
         return;
     };
-    let Err(fault) = first_certificate(bundle) else {
+    let Err(problem) = first_certificate(bundle) else {
         return;
     };
     let spec = view.spec();
-    let message = format!("`caBundle` does not start with a valid certificate: {fault}");
+    let message = format!("`caBundle` does not start with a valid certificate: {problem}");
     let report = FindingBuilder::new(view.profile.ca_bundle.span, spec.field("caBundle"), message)
         .error(ErrorType::Invalid);
-    reporter.report(report.help(match fault {
+    reporter.report(report.help(match problem {
         CertificateFault::NoPemBlock if bundle.is_empty() => {
             "paste the CA's PEM certificate below `caBundle: |`, or remove the field"
         }

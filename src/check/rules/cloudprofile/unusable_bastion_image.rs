@@ -29,34 +29,34 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let Some(version) = bastion::find_version(image, text) else {
             return;
         };
-        let Some(fault) = requirements.find_problem(version) else {
+        let Some(problem) = requirements.find_problem(version) else {
             return;
         };
         let message = format!(
             "version `{text}` of machine image `{}` cannot be used for the bastion: {}",
             *name,
-            explain_problem(&fault, &requirements, view)
+            explain_problem(&problem, &requirements, view)
         );
         let report = FindingBuilder::new(wanted.span, path.field("version"), message)
             .error(ErrorType::Invalid)
             .value(text);
         reporter.report(
-            add_labels(report, version, &fault, &requirements)
-                .help(suggest_remedy(&fault))
+            add_labels(report, version, &problem, &requirements)
+                .help(suggest_remedy(&problem))
                 .needs(architecture_source(view)),
         );
         return;
     }
     let mut reasons = Vec::new();
     for version in image.versions.iter() {
-        let Some(fault) = requirements.find_problem(version) else {
+        let Some(problem) = requirements.find_problem(version) else {
             return;
         };
         if reasons.len() < MAX_LISTED {
             reasons.push(format!(
                 "`{}` is unusable because {}",
                 *version.version(),
-                explain_problem(&fault, &requirements, view)
+                explain_problem(&problem, &requirements, view)
             ));
         }
     }
@@ -93,11 +93,11 @@ fn architecture_source(view: &ProfileView<'_>) -> FieldPath {
 }
 
 fn explain_problem(
-    fault: &BastionImageProblem<'_>,
+    problem: &BastionImageProblem<'_>,
     requirements: &BastionRequirements<'_, '_>,
     view: &ProfileView<'_>,
 ) -> String {
-    match (fault, requirements.machine_type()) {
+    match (problem, requirements.machine_type()) {
         (BastionImageProblem::Architecture(""), Some(machine_type)) => {
             format!("the architecture of machine type `{}` is unknown", *machine_type.name)
         }
@@ -120,10 +120,10 @@ fn explain_problem(
 fn add_labels(
     report: FindingBuilder,
     version: &MachineImageVersion<'_>,
-    fault: &BastionImageProblem<'_>,
+    problem: &BastionImageProblem<'_>,
     requirements: &BastionRequirements<'_, '_>,
 ) -> FindingBuilder {
-    match fault {
+    match problem {
         BastionImageProblem::Architecture(_) => {
             let machine_type = requirements.machine_type().map(|entry| entry.name.span);
             report
@@ -139,8 +139,8 @@ fn add_labels(
     }
 }
 
-fn suggest_remedy(fault: &BastionImageProblem<'_>) -> &'static str {
-    match fault {
+fn suggest_remedy(problem: &BastionImageProblem<'_>) -> &'static str {
+    match problem {
         BastionImageProblem::Architecture(_) => {
             "use a version that supports the machine type's architecture, or a different machine \
              type"

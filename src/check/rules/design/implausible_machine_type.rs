@@ -76,15 +76,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         {
             let [this, own, other, usual] =
                 [*name, own, *sibling.name, usual].map(messages::quoted);
-            let conflict = match is_tie {
-                true => format!(
+            let conflict = if *is_tie {
+                format!(
                     "machine types {this} ({own}) and {other} ({usual}) of the same {provider} \
                      family differ in architecture"
-                ),
-                false => format!(
+                )
+            } else {
+                format!(
                     "machine type {this} is {own}, but {other} of the same {provider} family is \
                      {usual}"
-                ),
+                )
             };
             let message =
                 format!("{conflict}. Pools with the wrong one get an image that does not boot");
@@ -105,8 +106,10 @@ fn is_checked(machine_type: &MachineType<'_>) -> bool {
 
 /// Other rules report a missing, empty or negative quantity.
 pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<ImplausibleSize> {
-    let (cpu, memory) = (machine_type.cpu.as_ref()?, machine_type.memory.as_ref()?);
-    let (nanos, bytes) = (cpu.nano_units()?, memory.whole_units()?);
+    let cpu = machine_type.cpu.as_ref()?;
+    let memory = machine_type.memory.as_ref()?;
+    let nanos = cpu.nano_units()?;
+    let bytes = memory.whole_units()?;
     let size = |field, quantity: &Spanned<Option<Quantity>>, description| {
         Some(ImplausibleSize { field, span: quantity.span, description })
     };

@@ -90,7 +90,8 @@ fn find_redundant<'a, 't>(
 
 fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -> FindingBuilder {
     let names = messages::quoted_list(redundancy.capabilities.iter().copied());
-    let (image, bytes) = (messages::quoted(image), ByteSize(redundancy.bytes));
+    let image = messages::quoted(image);
+    let bytes = ByteSize(redundancy.bytes);
     let message = match redundancy.lists {
         1 => format!(
             "a flavor of image {image} lists all values of {names}, which is the same as omitting \

@@ -28,8 +28,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let Some((_, latest)) = latest else { return };
     let spec = view.spec();
-    let (kubernetes, help) =
-        (spec.field("kubernetes"), "remove the expiration until the profile lists a newer version");
+    let kubernetes = spec.field("kubernetes");
+    let help = "remove the expiration until the profile lists a newer version";
     let list = kubernetes.field("versions");
     let path = list.field("");
     let name = messages::quoted(*latest.version);

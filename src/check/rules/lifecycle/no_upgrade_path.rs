@@ -27,7 +27,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher.filter(|_| view.item.is_decoded()) else {
         return;
     };
-    let (profile, now) = (matcher.profile(), view.settings.now);
+    let profile = matcher.profile();
+    let now = view.settings.now;
     let until = Time::from_unix(now.unix().saturating_add(HORIZON));
     let is_expired = |version: &ExpirableVersion<'_>, time| {
         version.classification_at(time) == Classification::Expired
@@ -48,8 +49,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .machine_images
         .iter()
         .map(|image| {
-            let mut versions = image.versions.iter();
-            versions.any(|version| !is_expired(&version.expirable, Time::MAX))
+            image.versions.iter().any(|version| !is_expired(&version.expirable, Time::MAX))
         })
         .collect();
     let mut reported = HashSet::new();

@@ -14,11 +14,11 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, _) in view.item.object.meta.more().annotations.iter() {
-        for fault in annotation_key_faults(key.value) {
+        for problem in annotation_key_faults(key.value) {
             let report = FindingBuilder::new(
                 key.span,
                 "metadata.annotations",
-                format!("the annotation key `{}` {fault}", key.value),
+                format!("the annotation key `{}` {problem}", key.value),
             )
             .error(ErrorType::Invalid)
             .value(key.value)

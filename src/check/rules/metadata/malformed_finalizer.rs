@@ -13,11 +13,11 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for finalizer in view.item.object.meta.more().finalizers.iter() {
-        for fault in qualified_name_faults(finalizer.value) {
+        for problem in qualified_name_faults(finalizer.value) {
             let message = if finalizer.value.is_empty() {
-                format!("the finalizer {fault}")
+                format!("the finalizer {problem}")
             } else {
-                format!("the finalizer `{}` {fault}", finalizer.value)
+                format!("the finalizer `{}` {problem}", finalizer.value)
             };
             reporter.report(
                 FindingBuilder::new(

@@ -14,22 +14,22 @@ rule!(
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, value) in view.item.object.meta.more().labels.iter() {
-        for fault in qualified_name_faults(key.value) {
+        for problem in qualified_name_faults(key.value) {
             let report = FindingBuilder::new(
                 key.span,
                 "metadata.labels",
-                format!("the label key `{}` {fault}", key.value),
+                format!("the label key `{}` {problem}", key.value),
             )
             .error(ErrorType::Invalid)
             .value(key.value)
             .help(KEY_HELP);
             report_twice_on_update(view, reporter, report);
         }
-        for fault in label_value_faults(value.value) {
+        for problem in label_value_faults(value.value) {
             let report = FindingBuilder::new(
                 value.span,
                 "metadata.labels",
-                format!("the label value `{}` {fault}", value.value),
+                format!("the label value `{}` {problem}", value.value),
             )
             .error(ErrorType::Invalid)
             .value(value.value)

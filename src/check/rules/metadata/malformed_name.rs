@@ -29,11 +29,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if name.is_empty() {
             continue;
         }
-        for fault in subdomain_faults(&checked) {
+        for problem in subdomain_faults(&checked) {
             let report = FindingBuilder::new(
                 name.span,
                 field,
-                format!("the object name `{}` {fault}", *name),
+                format!("the object name `{}` {problem}", *name),
             )
             .error(ErrorType::Invalid)
             .value(*name)

@@ -17,11 +17,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if !view.item.object.kind.namespaced() || namespace.is_empty() {
         return;
     }
-    for fault in label_faults(*namespace) {
+    for problem in label_faults(*namespace) {
         let report = FindingBuilder::new(
             namespace.span,
             "metadata.namespace",
-            format!("the namespace `{}` {fault}", *namespace),
+            format!("the namespace `{}` {problem}", *namespace),
         )
         .error(ErrorType::Invalid)
         .value(*namespace)

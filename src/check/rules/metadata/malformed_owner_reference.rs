@@ -25,12 +25,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ("name", owner.name, !owner.name.is_empty(), "is empty"),
             ("uid", owner.uid, !owner.uid.is_empty(), "is empty"),
         ];
-        for (field, part, is_valid, fault) in parts {
+        for (field, part, is_valid, problem) in parts {
             if !is_valid {
                 let report = FindingBuilder::new(
                     part.span,
                     path.field(field),
-                    format!("the owner reference's `{field}` {fault}"),
+                    format!("the owner reference's `{field}` {problem}"),
                 )
                 .error(if is_indexed && part.is_empty() {
                     ErrorType::Required

@@ -58,7 +58,8 @@ impl<'a> AdmissionView<'a> {
     pub(super) fn rejected_kubernetes_version(
         &self,
     ) -> Option<RejectedVersion<'_, kubernetes::KubernetesOverrideErrorKind>> {
-        let (family, error) = (self.family.as_ref()?, self.kubernetes.as_ref()?);
+        let family = self.family.as_ref()?;
+        let error = self.kubernetes.as_ref()?;
         Some(RejectedVersion {
             kind: &error.kind,
             owner: VersionOwner::Kubernetes,
@@ -90,8 +91,8 @@ impl<'a> AdmissionView<'a> {
         let others = self.family.as_ref().map_or_else(Vec::new, |family| {
             kubernetes::validate_versions(family, self.own.settings.now).skip(1).collect()
         });
-        for fault in others {
-            self.kubernetes = Some(fault);
+        for problem in others {
+            self.kubernetes = Some(problem);
             visit(&self);
         }
         self.kubernetes = None;

@@ -20,10 +20,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     };
     let name = view.own.child.parent.name;
     let used = lookup.parent.item;
-    let others = || {
-        let candidates = lookup.candidates.iter();
-        candidates.filter(|candidate| !candidate.item.is_same_object(used))
-    };
+    let others =
+        || lookup.candidates.iter().filter(|candidate| !candidate.item.is_same_object(used));
     let is_undecided = lookup.tied && others().any(|other| !other.item.has_the_spec_of(used));
     let mut report = FindingBuilder::new(
         name.span,

@@ -12,7 +12,8 @@ rule!(
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };
-    let (new, old) = (&view.child.parent, &stored.child.parent);
+    let new = &view.child.parent;
+    let old = &stored.child.parent;
     if (*new.kind, *new.name) == (*old.kind, *old.name) {
         return;
     }

@@ -14,11 +14,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(family), Some(stored)) = (&view.family, view.own.old) else {
         return;
     };
-    for fault in &view.overrides {
-        let ImageOverrideErrorKind::UpdateStrategy { old } = fault.kind else {
+    for problem in &view.overrides {
+        let ImageOverrideErrorKind::UpdateStrategy { old } = problem.kind else {
             continue;
         };
-        let Some(image) = family.new.uniform.machine_images.get(fault.image) else {
+        let Some(image) = family.new.uniform.machine_images.get(problem.image) else {
             continue;
         };
         let format_strategy = |strategy: Option<&str>| {
@@ -27,7 +27,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(
             FindingBuilder::new(
                 image.update_strategy.span,
-                paths::MACHINE_IMAGES.index(fault.image).field("updateStrategy"),
+                paths::MACHINE_IMAGES.index(problem.image).field("updateStrategy"),
                 format!(
                     "`updateStrategy` of image {} was {} and is now {}. The strategy is \
                      immutable because the parent also defines this image",

@@ -14,7 +14,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {
         // Never empty in a CloudProfile, where the field is defaulted.
         if version.cri.is_empty() {
-            let (tree, text) = (&view.item.document.tree, view.item.text);
+            let tree = &view.item.document.tree;
+            let text = view.item.text;
             // An inherited version is in another file and cannot be fixed here.
             let node = version.expirable.node.filter(|_| !version.version().span.is_elsewhere());
             let written = serde_json::json!([{"name": "containerd"}]);

@@ -34,7 +34,8 @@ pub(super) fn find_changed_fields(
             )
         })
     };
-    let (mut old_map, mut new_map) = (written(old), written(new));
+    let mut old_map = written(old);
+    let mut new_map = written(new);
     let written_architectures =
         [&old_map, &new_map].iter().all(|map| has_elements(map.get("architectures")));
     if capabilities {

@@ -22,7 +22,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     });
     for (path, image, parent) in family.extended_images() {
         let known = index_versions(parent.versions.iter().map(|version| &version.expirable));
-        let (owner, list) = (VersionOwner::Image(*image.name), path.field("versions"));
+        let owner = VersionOwner::Image(*image.name);
+        let list = path.field("versions");
         for (index, version) in image.versions.iter().enumerate() {
             if !merge::says_more_than_a_date(version) {
                 let path = list.index(index);

@@ -91,14 +91,14 @@ pub(super) fn validate_overrides<'a>(
     let old = family.old.as_ref();
     let stored = index_images(old.map_or(&none, |old| &old.uniform.machine_images.value));
     let status = index_images(old.map_or(&none, |old| &old.merged.profile.machine_images.value));
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for (index, image) in family.new.uniform.machine_images.iter().enumerate() {
         let Some((_, known)) = parent.get(*image.name) else {
             continue;
         };
         let before = stored.get(*image.name);
-        let mut fault = |version, kind| {
-            faults.push(ImageOverrideError { image: index, version, kind });
+        let mut problem = |version, kind| {
+            problems.push(ImageOverrideError { image: index, version, kind });
         };
         if let Some((before, _)) = before
             && before.update_strategy.unwrap_or_default()
@@ -109,7 +109,7 @@ pub(super) fn validate_overrides<'a>(
                 Some(_) => before.update_strategy,
                 None => Spanned::new(None, before.name.span),
             };
-            fault(0, ImageOverrideErrorKind::UpdateStrategy { old });
+            problem(0, ImageOverrideErrorKind::UpdateStrategy { old });
         }
         for (version_index, version) in image.versions.iter().enumerate() {
             let name = *version.version();
@@ -126,12 +126,12 @@ pub(super) fn validate_overrides<'a>(
                     );
                     if !fields.is_empty() {
                         let old = before.version().span;
-                        fault(version_index, ImageOverrideErrorKind::Changed { fields, old });
+                        problem(version_index, ImageOverrideErrorKind::Changed { fields, old });
                     }
                 }
                 _ => validate_new_override(version, release)
                     .into_iter()
-                    .for_each(|kind| fault(version_index, kind)),
+                    .for_each(|kind| problem(version_index, kind)),
             }
             let status = status.get(*image.name).and_then(|(_, versions)| versions.get(name));
             if let Some(status) = status
@@ -139,11 +139,11 @@ pub(super) fn validate_overrides<'a>(
                 && let Some(status) =
                     find_replaced_expiration(&status.expirable, &version.expirable, release)
             {
-                fault(version_index, ImageOverrideErrorKind::Expired { status });
+                problem(version_index, ImageOverrideErrorKind::Expired { status });
             }
         }
     }
-    faults
+    problems
 }
 
 /// Validates a new override, which must set the expiration date or lifecycle and nothing else.

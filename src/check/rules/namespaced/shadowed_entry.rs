@@ -35,14 +35,13 @@ struct NamedEntry<'t> {
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let (parent, own) = (&family.parent.profile, &family.new.uniform);
+    let parent = &family.parent.profile;
+    let own = &family.new.uniform;
     let mut shadows = ShadowReporter { own: view.own.item, parent: family.parent.item, reporter };
     // Merging defaults the architectures.
     let alone = merge::alone(parent);
-    let (before, after) = (
-        DefaultedArchitectures::new(&alone.profile),
-        DefaultedArchitectures::new(&family.new.merged.profile),
-    );
+    let before = DefaultedArchitectures::new(&alone.profile);
+    let after = DefaultedArchitectures::new(&family.new.merged.profile);
 
     let name = |name: &str| format!("machine type {}", messages::quoted(name));
     let parent_entries = parent.machine_types.iter().map(|element| before.machine_type(element));
@@ -158,8 +157,8 @@ impl ShadowReporter<'_, '_, '_> {
             let Some(before) = known.get(*own.name) else {
                 continue;
             };
-            let (new, old) =
-                (collect_fields(self.own, &own, list), collect_fields(self.parent, before, list));
+            let new = collect_fields(self.own, &own, list);
+            let old = collect_fields(self.parent, before, list);
             self.reporter.report(report(
                 self.parent,
                 &name(*own.name),

@@ -11,7 +11,8 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let (parent, own) = (family.parent.profile.ca_bundle, view.own.child.spec.ca_bundle);
+    let parent = family.parent.profile.ca_bundle;
+    let own = view.own.child.spec.ca_bundle;
     let (Some(before), Some(added)) = (*parent, *own) else {
         return;
     };

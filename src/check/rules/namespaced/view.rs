@@ -61,8 +61,8 @@ impl<'a> NamespacedView<'a> {
             merge::stored(item.raw(), dropped, SerializationPurpose::Compare)
         };
         self.old.is_some_and(|old| {
-            let (new, stored) =
-                (object(self.item, Some(&self.prepared.dropped)), object(old.item, None));
+            let new = object(self.item, Some(&self.prepared.dropped));
+            let stored = object(old.item, None);
             ["metadata", "spec"].into_iter().all(|part| new.get(part) == stored.get(part))
         })
     }
@@ -83,8 +83,8 @@ impl<'a> MergeResults<'a> {
     pub(super) fn extended_images(
         &self,
     ) -> impl Iterator<Item = (Path<'static>, &MachineImage<'a>, &MachineImage<'a>)> {
-        let inherited = self.parent.profile.machine_images.iter();
-        let inherited: HashMap<&str, _> = inherited.map(|image| (*image.name, image)).collect();
+        let inherited: HashMap<&str, _> =
+            self.parent.profile.machine_images.iter().map(|image| (*image.name, image)).collect();
         let images = self.new.uniform.machine_images.iter().enumerate();
         images.filter_map(move |(index, image)| {
             let parent = *inherited.get(*image.name)?;

@@ -35,8 +35,15 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             ),
             "remove the entry: only added machine types can be configured here",
             context.view.parent.and_then(|parent| {
-                let mut machine_types = parent.profile.machine_types.iter();
-                Some(machine_types.find(|entry| *entry.name == name)?.name.span)
+                Some(
+                    parent
+                        .profile
+                        .machine_types
+                        .iter()
+                        .find(|entry| *entry.name == name)?
+                        .name
+                        .span,
+                )
             }),
         ),
         _ => return None,

@@ -40,7 +40,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let layout = BitLayout::new(catalog.vocabulary());
     let mut budget = COMPARISONS;
     for (position, image, version) in view.entries() {
-        let (image, name) = (*image.name, *version.version);
+        let image = *image.name;
+        let name = *version.version;
         let mut rows = RowCache::new(&layout);
         if !skipped.insert((image, name)) || catalog.all_differ(image, name, &mut rows) {
             continue;
@@ -68,9 +69,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             String::new()
         };
-        let effect = match view.provided.provider.lookup.judges_shoots {
-            true => "Its webhook accepts the profile but rejects every Shoot that uses the version",
-            false => "Shoots that use the version are admitted, but machine creation fails",
+        let effect = if view.provided.provider.lookup.judges_shoots {
+            "Its webhook accepts the profile but rejects every Shoot that uses the version"
+        } else {
+            "Shoots that use the version are admitted, but machine creation fails"
         };
         let count = match regions_by_pair.len() {
             1 => "two",
@@ -95,8 +97,14 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 fn build_help(vocabulary: &Vocabulary<'_>, view: &ProviderConfigView<'_>) -> String {
     let general = "add the capability that distinguishes the provider images, or keep only one \
                    image";
-    let mut builtin = view.provided.provider.lookup.vocabulary.iter();
-    match builtin.find(|(name, _)| vocabulary.get(name).is_none()) {
+    match view
+        .provided
+        .provider
+        .lookup
+        .vocabulary
+        .iter()
+        .find(|(name, _)| vocabulary.get(name).is_none())
+    {
         Some((name, values)) if !view.vocabulary.is_empty() => {
             format!(
                 "{general}. If the images differ in `{name}`, define that capability in \

@@ -48,8 +48,10 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
 
     /// Starts the report for the error at a better location.
     pub(super) fn report_at(&self, span: Span, mut message: String) -> FindingBuilder {
-        let (provider, path) = (self.view.provided.provider, &self.error.field);
-        let (extension, kind) = (self.extension(), names::object_kind(self.view));
+        let provider = self.view.provided.provider;
+        let path = &self.error.field;
+        let extension = self.extension();
+        let kind = names::object_kind(self.view);
         match provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {}
             ValidatingComponent::Controller => message.push_str(&format!(
@@ -90,7 +92,8 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
     pub(super) fn consequence_suffix(&self) -> String {
         match self.view.provided.provider.checks.judge {
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
-                let (extension, kind) = (self.extension(), names::object_kind(self.view));
+                let extension = self.extension();
+                let kind = names::object_kind(self.view);
                 format!(", so {extension} rejects the {kind}")
             }
             ValidatingComponent::Controller | ValidatingComponent::Nobody => String::new(),

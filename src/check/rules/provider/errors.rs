@@ -48,8 +48,7 @@ pub fn report_errors(view: &ProviderConfigView<'_>) -> Vec<(&'static Rule, Findi
     let index = &OnceCell::new();
     let reports = view.faults.iter().filter_map(|error| {
         let context = ErrorContext { view, error, index };
-        let mut rules = ERROR_RULES.iter();
-        rules.find_map(|(rule, report)| Some((*rule, report(&context)?)))
+        ERROR_RULES.iter().find_map(|(rule, report)| Some((*rule, report(&context)?)))
     });
     reports.collect()
 }

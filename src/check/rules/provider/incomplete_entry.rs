@@ -32,7 +32,8 @@ fn report_missing(
     context: &ErrorContext<'_, '_>,
     field: MissingProviderField<'_>,
 ) -> Option<FindingBuilder> {
-    let (entries, extension) = (context.entries(), context.extension());
+    let entries = context.entries();
+    let extension = context.extension();
     let owner = context.owner_suffix();
     Some(match field {
         MissingProviderField::Config | MissingProviderField::Reference(_) => return None,

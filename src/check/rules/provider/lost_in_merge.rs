@@ -163,8 +163,15 @@ fn label_kept_entry(
     loss: &LostEntry<'_, '_>,
 ) -> FindingBuilder {
     let span = loss.kept.map(|kept| kept.version.span).or_else(|| {
-        let mut images = view.artifacts.config.images.iter();
-        Some(images.find(|image| image.name == loss.image.name)?.name.span)
+        Some(
+            view.artifacts
+                .config
+                .images
+                .iter()
+                .find(|image| image.name == loss.image.name)?
+                .name
+                .span,
+        )
     });
     report.maybe_also(span, "this entry is kept")
 }

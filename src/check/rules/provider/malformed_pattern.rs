@@ -16,9 +16,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(section), Some(steps)) = (view.config(), patterns) else {
         return;
     };
-    let (mut pools, mut path) = (section.cursor, FieldPath::from("spec.providerConfig"));
+    let mut pools = section.cursor;
+    let mut path = FieldPath::from("spec.providerConfig");
     for name in steps {
-        (pools, path) = (pools.field(name), path.field(name));
+        pools = pools.field(name);
+        path = path.field(name);
     }
     for (index, pool) in pools.list(|pool| pool).iter().enumerate() {
         let path = path.clone().index(index);

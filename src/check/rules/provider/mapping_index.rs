@@ -132,8 +132,7 @@ impl<'a> MappingIndex<'a> {
         version: &str,
     ) -> Option<&'a ProviderVersion<'a>> {
         let spellings = self.spellings.get_or_init(|| {
-            let images = self.images.iter();
-            images.map(|image| (image.at, index_spellings(image))).collect()
+            self.images.iter().map(|image| (image.at, index_spellings(image))).collect()
         });
         spellings.get(&image.at)?.get(&ParsedVersion::parse(version)?).copied()
     }
@@ -187,10 +186,10 @@ impl<'a> MappingIndex<'a> {
     ) -> Option<(&'a CoreFlavor<'a>, String)> {
         let layout = &self.mapping.as_ref()?.layout;
         let row = layout.row(flavor);
-        let flavors = self.core(key)?.capability_flavors.iter();
-        let nearest = flavors
-            .take(MAX_FLAVORS)
-            .min_by_key(|other| layout.differing(&row, &layout.row(&other.capabilities)).len())?;
+        let nearest =
+            self.core(key)?.capability_flavors.iter().take(MAX_FLAVORS).min_by_key(|other| {
+                layout.differing(&row, &layout.row(&other.capabilities)).len()
+            })?;
         Some((nearest, self.describe_difference(flavor, &nearest.capabilities)))
     }
 

@@ -45,7 +45,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     // The merged entries include those of a parent.
-    let (mut patterns, mut correct) = (HashMap::new(), HashSet::new());
+    let mut patterns = HashMap::new();
+    let mut correct = HashSet::new();
     for (_, image, entry) in view.artifacts.config.entries() {
         for (reference, version) in list_names(entry) {
             let named = list_named_versions(*reference.value, version);
@@ -101,7 +102,8 @@ fn list_named_versions<'t>(
     name: &'t str,
     own: Version<'_>,
 ) -> impl Iterator<Item = NamedVersion<'t>> + use<'t> {
-    let (bytes, own_patch) = (name.as_bytes(), own.patch);
+    let bytes = name.as_bytes();
+    let own_patch = own.patch;
     let starts = (0..bytes.len()).filter(move |&index| {
         bytes[index].is_ascii_digit()
             && bytes[..index]

@@ -19,7 +19,8 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         return None;
     };
     let provider = context.view.provided.provider;
-    let (extension, kind) = (context.extension(), names::object_kind(context.view));
+    let extension = context.extension();
+    let kind = names::object_kind(context.view);
     let header = format!("`apiVersion: {}`", provider.api_version);
     // A null value counts as absent, but its key is the best location.
     let item = context.view.item;

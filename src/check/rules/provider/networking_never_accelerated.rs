@@ -24,8 +24,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         .find(|(_, _, version)| version.is_accelerated())
         .map(|(position, _, version)| (version.accelerated_networking.span, entry_path(position)));
     let in_machine_type = || {
-        let machine_types = section.config.machine_types.iter();
-        let mut flags = machine_types.map(|entry| entry.accelerated_networking).enumerate();
+        let mut flags = section
+            .config
+            .machine_types
+            .iter()
+            .map(|entry| entry.accelerated_networking)
+            .enumerate();
         let (index, flag) = flags.find(|(_, flag)| flag.value == Some(true))?;
         let path = FieldPath::from("spec.providerConfig.machineTypes").index(index);
         Some((flag.span, path))

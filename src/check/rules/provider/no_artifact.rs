@@ -117,10 +117,12 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
                 }
             }
             WebhookErrorKind::UnmappedImage(key) => {
-                let images = view.core.machine_images.iter();
-                for image in images.filter(|image| *image.name == key.image) {
-                    let versions = image.versions.iter();
-                    rejected.extend(versions.map(|version| (key.image, *version.version())));
+                for image in
+                    view.core.machine_images.iter().filter(|image| *image.name == key.image)
+                {
+                    rejected.extend(
+                        image.versions.iter().map(|version| (key.image, *version.version())),
+                    );
                 }
             }
             _ => {}
@@ -137,8 +139,10 @@ fn report(
     versions: &[&IndexedImageVersion<'_, '_>],
 ) -> FindingBuilder {
     let classes: HashSet<usize> = classes.iter().copied().collect();
-    let machines = view.matcher.machines().iter();
-    let machines = machines
+    let machines = view
+        .matcher
+        .machines()
+        .iter()
         .filter(|machine| classes.contains(&machine.class) && machine.is_usable())
         .map(|machine| *machine.machine_type.name);
     let first = versions[0];

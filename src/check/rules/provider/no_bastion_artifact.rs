@@ -35,13 +35,15 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let (machine, version) =
-        (&matcher.machines()[machine.index], &matcher.versions()[chosen.index]);
-    let (image, written) = (*version.image.name, *version.version.version());
+    let machine = &matcher.machines()[machine.index];
+    let version = &matcher.versions()[chosen.index];
+    let image = *version.image.name;
+    let written = *version.version.version();
     let Some(architecture) = machine.architecture else {
         return;
     };
-    let (name, version_name) = (machine.machine_type.name, version.version.version());
+    let name = machine.machine_type.name;
+    let version_name = version.version.version();
     // An entirely inherited problem is reported on the parent.
     if name.span.is_elsewhere() && version_name.span.is_elsewhere() {
         return;

@@ -41,8 +41,8 @@ fn find_other_spelling<'a>(
     key: ImageVersionName<'_>,
 ) -> Option<&'a str> {
     let parsed = Version::parse(key.version.strip_prefix('v').unwrap_or(key.version))?;
-    let mut images = view.core.machine_images.iter();
-    let versions = &images.find(|image| *image.name == key.image)?.versions;
+    let versions =
+        &view.core.machine_images.iter().find(|image| *image.name == key.image)?.versions;
     let mut versions = versions.iter().map(|version| *version.version());
     versions.find(|other| Version::parse(other).is_some_and(|other| other == parsed))
 }

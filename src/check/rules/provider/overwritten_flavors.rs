@@ -23,9 +23,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let layout = BitLayout::new(view.vocabulary);
     let spec = Path::new("spec");
     let images = spec.field("machineImages");
-    let written_images = view.written.machine_images.iter();
     for (index, (written, effective)) in
-        written_images.zip(&mutated.machine_images.value).enumerate()
+        view.written.machine_images.iter().zip(&mutated.machine_images.value).enumerate()
     {
         let image = images.index(index);
         let versions = image.field("versions");
@@ -40,8 +39,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             let path = versions.index(index);
-            let flavors = after.capability_flavors.iter();
-            let flavors = flavors.map(|flavor| names::format_capabilities(&flavor.capabilities));
+            let flavors = after
+                .capability_flavors
+                .iter()
+                .map(|flavor| names::format_capabilities(&flavor.capabilities));
             let (verb, effective) = if after.capability_flavors.is_empty() {
                 ("removes", ", since its entry in `providerConfig` has none".to_owned())
             } else {
@@ -123,8 +124,8 @@ fn compare_flavors(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec
     let mut labels = Vec::new();
     let own = format!("`capabilityFlavors[{index}]` of the profile");
     for capability in &flavor.capabilities {
-        let (name, mut others) = (capability.name, other.capabilities.iter());
-        let Some(same) = others.find(|other| *other.name == *name) else {
+        let name = capability.name;
+        let Some(same) = other.capabilities.iter().find(|other| *other.name == *name) else {
             let known = other.capabilities.iter().map(|other| *other.name);
             labels.push(label_missing("set", name, known));
             continue;

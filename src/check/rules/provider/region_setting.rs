@@ -15,7 +15,8 @@ pub(super) struct RegionalSettings<'t> {
 
 /// Returns the per-region lists in `providerConfig` and its `constraints`.
 pub(super) fn find_lists<'t>(view: &ProviderConfigView<'t>) -> Vec<RegionalSettings<'t>> {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let config =
         Cursor::new(tree, text, view.item.object.node).field("spec").field("providerConfig");
     let mut lists = Vec::new();

@@ -40,8 +40,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         {
             listed.extend(unknown_region::find_typos(view, settings).into_values());
         }
-        let regions = view.whole.regions.iter();
-        let lacking: Vec<_> = regions
+        let lacking: Vec<_> = view
+            .whole
+            .regions
+            .iter()
             .filter(|region| !region.name.is_empty() && !listed.contains(*region.name))
             .collect();
         let Some(first) = lacking.first() else {

@@ -99,7 +99,8 @@ fn find_inherited_entries<'a>(
 }
 
 fn check_architectures(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let (fields, vocabulary) = (&view.provided.provider.fields, view.vocabulary);
+    let fields = &view.provided.provider.fields;
+    let vocabulary = view.vocabulary;
     let mut first_uses = HashMap::new();
     for (position, _, version) in view.entries() {
         for usage in list_uses(fields, vocabulary, version) {
@@ -143,7 +144,8 @@ fn check_versions_and_regions<'a>(
     entries.stable_sort_by_key(|(version, ..)| *version);
     let mut first_uses = HashMap::new();
     for (_, position, owner) in entries {
-        let (mut of_versions, mut of_regions) = (Vec::new(), Vec::new());
+        let mut of_versions = Vec::new();
+        let mut of_regions = Vec::new();
         for usage in list_references(fields, view.vocabulary, owner.entry) {
             let own = VersionUse { owner, usage };
             let key = (usage.field, *usage.artifact);
@@ -179,7 +181,8 @@ impl Reuse<'_> {
         let name = |ImageEntry { image, entry }| {
             messages::quoted(&messages::image_version(image, *entry.version))
         };
-        let (own, other) = (name(self.own.owner), name(self.first.owner));
+        let own = name(self.own.owner);
+        let other = name(self.first.owner);
         let problem = format!(
             "is used for both {own} and {other}, so new nodes of one of them boot the wrong \
              operating system version"

@@ -4,7 +4,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::shoot::violations::report_violation;
 use crate::gardener::apply::field_at;
-use crate::gardener::field_standing::FieldStanding;
+use crate::gardener::field_support::FieldSupport;
 use crate::gardener::shoot::validation::UncertainViolation;
 
 rule!(
@@ -52,7 +52,7 @@ pub(crate) fn downgrade_profile_errors(
         return;
     };
     // A field that only the base vouches for does not excuse an edit to what the extension checks.
-    let is_excused = fields.iter().any(|(_, standing)| *standing != FieldStanding::InBase)
+    let is_excused = fields.iter().any(|(_, support)| *support != FieldSupport::InBase)
         || old.is_some_and(|old| {
             let same = |path| field_at(old.cursor(), path).same_as(field_at(item.cursor(), path));
             same("spec.providerConfig") && same("spec.machineImages")
@@ -64,10 +64,11 @@ pub(crate) fn downgrade_profile_errors(
         };
         fields.iter().any(|(field, _)| {
             let parent = field.path.parent().unwrap_or_default();
-            let is_missing = match parent == field.section.path {
+            let is_missing = if parent == field.section.path {
                 // A field at the top says little about a section that an update removes.
-                true => !has_path(item) && !old.is_some_and(has_path),
-                false => !has_path(item) || path == parent,
+                !has_path(item) && !old.is_some_and(has_path)
+            } else {
+                !has_path(item) || path == parent
             };
             is_missing && field.may_replace(&path)
         })
@@ -82,8 +83,11 @@ pub(crate) fn downgrade_profile_errors(
 
 fn downgrade(finding: &mut Finding, unknown_field: &str) {
     finding.rule = RULE.name;
-    (finding.origin, finding.severity) = (RULE.origin, RULE.severity);
-    (finding.error_type, finding.stage, finding.fix) = (None, None, None);
+    finding.origin = RULE.origin;
+    finding.severity = RULE.severity;
+    finding.error_type = None;
+    finding.stage = None;
+    finding.fix = None;
     finding.afterwards = false;
     finding.message =
         format!("unless the unknown field `{unknown_field}` lifts this rule, {}", finding.message);

@@ -75,8 +75,7 @@ pub(super) fn report(
         entry.list()
     ));
     let find_image = |name: &str| {
-        let mut images = context.view.core.machine_images.iter();
-        Some(images.find(|image| *image.name == name)?.name.span)
+        Some(context.view.core.machine_images.iter().find(|image| *image.name == name)?.name.span)
     };
     let report = match entry {
         UnlistedEntry::Image(_) => {

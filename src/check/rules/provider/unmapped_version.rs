@@ -52,8 +52,10 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
             messages::quoted(key.image)
         ));
     };
-    let images = context.view.images().iter();
-    let ignored = images
+    let ignored = context
+        .view
+        .images()
+        .iter()
         .filter(|other| *other.name == key.image && other.at != image.at)
         .flat_map(|other| other.versions.iter())
         .find(|entry| *entry.version == key.version);

@@ -45,8 +45,10 @@ pub(super) struct LookupChecker<'c, 'a> {
 impl<'c, 'a> LookupChecker<'c, 'a> {
     pub(super) fn new(view: &'c ProviderConfigView<'a>, catalog: &'c Catalog<'c, 'a>) -> Self {
         let mut seen = HashSet::new();
-        let machines = view.matcher.machines().iter();
-        let classes = machines
+        let classes = view
+            .matcher
+            .machines()
+            .iter()
             .filter(|machine| machine.is_usable() && seen.insert(machine.class))
             .map(|machine| MachineRepresentative { machine, row: OnceCell::new() });
         Self {
@@ -69,7 +71,8 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
             .classes
             .iter()
             .filter(|class| matcher.verdict(class.machine, version) == PairVerdict::Fits);
-        let (image, name) = (*version.image.name, *version.version.version());
+        let image = *version.image.name;
+        let name = *version.version.version();
         let failures = if self.catalog.is_by_flavor() {
             self.check_flavors(image, name, admitted)?
         } else {

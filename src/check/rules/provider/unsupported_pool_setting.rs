@@ -26,7 +26,8 @@ pub(in crate::check::rules) fn report_zones(
     error: &ShootError<'_>,
     zones: usize,
 ) -> FindingBuilder {
-    let (pool, policy) = (view.describe_pool(error), messages::quoted(error.value));
+    let pool = view.describe_pool(error);
+    let policy = messages::quoted(error.value);
     let problem = format!(
         "{pool} is in {zones} zones, but the extension allows only one zone with server group \
          policy {policy}"

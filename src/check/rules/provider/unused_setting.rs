@@ -53,7 +53,8 @@ impl SettingTarget {
     }
 
     fn known_names<'a>(self, view: &ProviderConfigView<'a>) -> BTreeSet<&'a str> {
-        let (regions, machine_types) = (&view.whole.regions, &view.whole.machine_types);
+        let regions = &view.whole.regions;
+        let machine_types = &view.whole.machine_types;
         match self {
             Self::Region => view.region_names().collect(),
             Self::Zone => {
@@ -80,9 +81,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         report(view, list.name, SettingTarget::Region, entries, reporter);
     }
     // Some extensions already reject unknown machine types.
-    let mut errors = view.faults.iter();
-    let is_rejected =
-        errors.any(|error| matches!(error.what, WebhookErrorKind::MachineTypeNotInProfile(_)));
+    let is_rejected = view
+        .faults
+        .iter()
+        .any(|error| matches!(error.what, WebhookErrorKind::MachineTypeNotInProfile(_)));
     for (field, target) in NAMED_LISTS {
         if is_rejected && matches!(target, SettingTarget::MachineType) {
             continue;

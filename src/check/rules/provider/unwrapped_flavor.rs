@@ -32,7 +32,8 @@ fn report(
     problems: &[&ShapeProblem],
     first: &ShapeProblem,
 ) -> FindingBuilder {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let names = || problems.iter().filter_map(|problem| problem.key).map(|key| tree.key(key));
     let shown = names().next().unwrap_or("architecture");
     let message = format!(

@@ -91,8 +91,7 @@ impl<'a> ProviderConfigView<'a> {
 
     /// The span of a region's name in the effective profile.
     pub(super) fn find_region(&self, name: &str) -> Option<Span> {
-        let mut regions = self.whole.regions.iter();
-        Some(regions.find(|region| *region.name == name)?.name.span)
+        Some(self.whole.regions.iter().find(|region| *region.name == name)?.name.span)
     }
 
     /// The regions in which provider images are looked up: one unnamed region if images are global.
@@ -103,8 +102,7 @@ impl<'a> ProviderConfigView<'a> {
     /// The spans of the flavors in `spec.machineImages`. Those that the mutating webhook has copied
     /// point into `providerConfig`.
     pub(super) fn flavor_spans(&self) -> BTreeSet<Span> {
-        let images = self.core.machine_images.iter();
-        let versions = images.flat_map(|image| image.versions.iter());
+        let versions = self.core.machine_images.iter().flat_map(|image| image.versions.iter());
         let flavors = versions.flat_map(|version| version.capability_flavors.iter());
         flavors.map(|flavor| flavor.at).collect()
     }
@@ -114,7 +112,7 @@ impl<'a> ProviderConfigView<'a> {
         &self,
         wanted: impl Fn(&WebhookError<'a>) -> bool,
     ) -> impl Iterator<Item = &'a WebhookError<'a>> {
-        self.faults.iter().filter(move |fault| wanted(fault))
+        self.faults.iter().filter(move |problem| wanted(problem))
     }
 }
 

@@ -25,8 +25,10 @@ pub(crate) fn enclosing_objects(
 ) -> (Vec<EnclosingObject>, Option<&'static Shape>) {
     let item = view.item;
     let tree = &item.document.tree;
-    let (mut owners, mut shape) = (Vec::new(), None::<&'static Shape>);
-    let (mut object_type, mut node) = (schema::root(item.object.kind.as_str()), item.object.node);
+    let mut owners = Vec::new();
+    let mut shape = None::<&'static Shape>;
+    let mut object_type = schema::root(item.object.kind.as_str());
+    let mut node = item.object.node;
     for (depth, step) in path.steps().iter().enumerate() {
         if let Some(owner) = object_type {
             let path = FieldPath::of(&path.steps()[..depth]);
@@ -47,7 +49,8 @@ pub(crate) fn enclosing_objects(
         let Some((below, next_shape)) = next else {
             return (owners, None);
         };
-        (node, shape) = (below, Some(next_shape));
+        node = below;
+        shape = Some(next_shape);
         object_type = match next_shape {
             Shape::Object(next) => Some(next),
             Shape::Raw => view

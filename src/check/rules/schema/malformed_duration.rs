@@ -15,7 +15,8 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     for problem in select_problems(view, &RULE) {
         let (ShapeKind::Duration(error), NodeValue::String(value)) =
             (&problem.kind, tree.value(problem.node))

@@ -15,17 +15,17 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {
         return;
     };
-    let Some((fault, span)) = foreign.list else {
+    let Some((problem, span)) = foreign.list else {
         return;
     };
     let text = other.text.get(span.range()).unwrap_or_default();
     let is_marker = yaml::template(text).is_some();
     // `yaml/unrendered-template` reports this.
     let is_open = foreign.kind.is_some_and(|kind| yaml::template(kind).is_some());
-    if fault == ListFault::NoList && is_open {
+    if problem == ListFault::NoList && is_open {
         return;
     }
-    let report = match fault {
+    let report = match problem {
         ListFault::NoItems => FindingBuilder::new(
             span,
             "items",

@@ -5,7 +5,7 @@ use crate::check::rules::schema::{
     UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
 };
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter};
-use crate::gardener::field_standing::join_advice;
+use crate::gardener::field_support::join_advice;
 
 rule!(
     "schema/misplaced-field",

@@ -12,7 +12,8 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let Some(profile) = view.item.body.profile() else {
         return;
     };

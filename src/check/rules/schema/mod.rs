@@ -29,7 +29,7 @@ mod wrong_type;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::check::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
-use crate::gardener::field_standing::DecodedSection;
+use crate::gardener::field_support::DecodedSection;
 use crate::gardener::release_fields::find_field_change;
 use crate::gardener::renamed_fields::find_rename;
 

@@ -57,7 +57,8 @@ fn add_migration_fix(
     key: NodeId,
     map: NodeId,
 ) -> FindingBuilder {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let is_absent = |name: &str| tree.get(map, name).is_none();
     match change {
         FieldMigration::Key(name) if is_absent(name) => {

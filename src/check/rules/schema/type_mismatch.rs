@@ -146,7 +146,8 @@ fn parse_boolean(text: &str) -> Option<&'static str> {
 
 /// A map where a list belongs.
 pub(crate) fn report_map_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
+    let tree = mismatch.tree();
+    let text = mismatch.view.item.text;
     let report = mismatch.report_expected("a list, not a map");
     if mismatch.problem.field == "spec.machineCapabilities" {
         let report = report.help(
@@ -231,7 +232,8 @@ fn report_provider_field(mismatch: &TypeMismatch<'_>) -> Option<FindingBuilder> 
 
 /// A single value where an object belongs: usually the name of one.
 pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBuilder {
-    let (tree, text) = (mismatch.tree(), mismatch.view.item.text);
+    let tree = mismatch.tree();
+    let text = mismatch.view.item.text;
     let report = mismatch.report_expected("an object, not a single value");
     if matches!(mismatch.raw(), "..." | "…") {
         return report.help("if it marks omitted text, write a comment (`# …`) instead");

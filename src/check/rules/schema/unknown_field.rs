@@ -13,7 +13,7 @@ use crate::check::rules::schema::{
 };
 use crate::check::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 use crate::edit::rename_key;
-use crate::gardener::field_standing::{FieldStanding, UnknownField, join_advice};
+use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
 use crate::gardener::release_fields::find_field_change;
 use crate::gardener::shoot::validation::Extension;
 
@@ -86,21 +86,22 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Warns about the unknown fields that the garden may have.
 fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let (item, classifier) = (view.item, view.item.field_classifier());
+    let item = view.item;
+    let classifier = view.item.field_classifier();
     let may_have_any =
         classifier.evidence.has_base() || classifier.release.is_newer_than_snapshots();
     if !may_have_any || item.source.is_stored() {
         return;
     }
-    for (field, standing) in item.unchecked_fields(view.settings.preview) {
-        if standing == FieldStanding::Confirmed || !is_decoded(view, &field) {
+    for (field, support) in item.unchecked_fields(view.settings.preview) {
+        if support == FieldSupport::Confirmed || !is_decoded(view, &field) {
             continue;
         }
-        let reason = match (field.section.extension, standing) {
+        let reason = match (field.section.extension, support) {
             (Some(_), _) => {
                 format!("it may be newer than {}", field.section.describe_version())
             }
-            (None, FieldStanding::MaybeNewer) => {
+            (None, FieldSupport::MaybeNewer) => {
                 format!("it may be new in Gardener {}", item.release())
             }
             (None, _) => "your Gardener may have it".to_owned(),

@@ -46,8 +46,8 @@ impl ShapeFilter {
             Shape::List(inner) | Shape::Map(inner) => self.add(inner),
             Shape::Object(object_type) => {
                 // No short-circuiting: the types in every field must be recorded.
-                let fields = object_type.fields.iter();
-                let holds = fields.filter(|field| self.add(&field.shape)).count() > 0;
+                let holds =
+                    object_type.fields.iter().filter(|field| self.add(&field.shape)).count() > 0;
                 if holds {
                     self.containers.insert(ptr::from_ref(*object_type).addr());
                 }

@@ -14,7 +14,8 @@ rule!(
 );
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     for problem in select_problems(view, &RULE) {
         let flavor = find_flavor(view, &problem.field);
         let shown =

@@ -128,10 +128,11 @@ fn describe_incompatible_version<'a>(
     matcher: &'a Matcher<'a, 'a>,
     bastion: &BastionSelection<'_>,
 ) -> Option<String> {
-    let (machine, version) = (bastion.machine?, bastion.version?);
+    let machine = bastion.machine?;
+    let version = bastion.version?;
     let criterion = bastion_messages::describe_criterion(machine.by);
-    let (machine, version) =
-        (&matcher.machines()[machine.index], &matcher.versions()[version.index]);
+    let machine = &matcher.machines()[machine.index];
+    let version = &matcher.versions()[version.index];
     let compatible = matcher.verdict(machine, version) == PairVerdict::Fits
         || BastionRequirements::new(view).find_problem(version.version).is_some();
     (!compatible && !may_be_compatible(view, matcher, bastion)).then(|| {

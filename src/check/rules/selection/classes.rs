@@ -64,7 +64,8 @@ impl<'a> ProfileClasses<'a> {
             .filter(|version| classify_version(view, version) != Classification::Expired)
             .map(|version| (version.class, version));
         let mut versions = group_by_class(matcher.version_classes(), versions);
-        let (mut comparisons, count) = (0usize, versions.len());
+        let mut comparisons = 0usize;
+        let count = versions.len();
         let per_flavor =
             matcher.machine_classes().saturating_mul(matcher.layout().capabilities().max(1));
         versions.retain(|class| {
@@ -94,8 +95,12 @@ impl<'a> ProfileClasses<'a> {
             };
             let count = classes.versions.len();
             classes.versions.retain(|class| {
-                let mut flavors = class.first.version.capability_flavors.iter();
-                !flavors.any(|flavor| flavor.capabilities.iter().any(is_worker_capability))
+                !class
+                    .first
+                    .version
+                    .capability_flavors
+                    .iter()
+                    .any(|flavor| flavor.capabilities.iter().any(is_worker_capability))
             });
             classes.complete &= classes.versions.len() == count;
         }

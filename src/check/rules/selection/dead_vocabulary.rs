@@ -31,7 +31,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if explicit.with_undefined_values.contains(*definition.name) {
             continue;
         }
-        let (flavors, machine_types) = (&explicit.flavors, &explicit.machine_types);
+        let flavors = &explicit.flavors;
+        let machine_types = &explicit.machine_types;
         let is_dead = |value: &str| {
             !contains_value(flavors, *definition.name, value)
                 && !contains_value(machine_types, *definition.name, value)

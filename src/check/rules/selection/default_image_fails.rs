@@ -113,7 +113,8 @@ fn report<'a>(
     failure: DefaultingFailure,
     machines: &[&'a IndexedMachineType<'a, 'a>],
 ) -> Option<FindingBuilder> {
-    let (matcher, machine) = (view.matcher?, machines.first()?);
+    let matcher = view.matcher?;
+    let machine = machines.first()?;
     let images = &matcher.profile().machine_images;
     let written = images.get(image)?;
     let name = messages::quoted(*written.name);

@@ -36,8 +36,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> FindingBuilder {
     let (explanation, help) = match group.deciding(classes) {
         Some(bit) => {
-            let (value, capability) =
-                (messages::quoted(bit.value), messages::quoted(bit.capability));
+            let value = messages::quoted(bit.value);
+            let capability = messages::quoted(bit.capability);
             (
                 format!(
                     ". The selected flavor wins because its {capability} capability also \

@@ -27,7 +27,8 @@ impl<'t> ExplicitValues<'t> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
-        let (profile, vocabulary) = (view.matcher?.profile(), view.vocabulary);
+        let profile = view.matcher?.profile();
+        let vocabulary = view.vocabulary;
         let mut explicit = Self {
             machine_types: BTreeMap::new(),
             flavors: BTreeMap::new(),

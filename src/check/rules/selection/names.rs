@@ -119,11 +119,9 @@ pub(in crate::check::rules) fn flavor_span(
 /// Describes why a machine type and a flavor are incompatible, as a clause.
 pub(in crate::check::rules) fn describe_conflicts(clashes: &[CapabilityConflict<'_>]) -> String {
     let describe_conflict = |conflict: &CapabilityConflict<'_>| {
-        let (capability, machine, flavor) = (
-            messages::quoted(conflict.capability),
-            format_values(&conflict.machine),
-            format_values(&conflict.flavor),
-        );
+        let capability = messages::quoted(conflict.capability);
+        let machine = format_values(&conflict.machine);
+        let flavor = format_values(&conflict.flavor);
         match conflict.worker {
             Some(worker) => {
                 format!(

@@ -40,10 +40,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let regions: Vec<&Region<'_>> =
         regions_without_machine_type(matcher.profile(), *machine.machine_type.name).collect();
     if let Some(first) = regions.first() {
-        let (names, suffix) = (
-            messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED),
-            noun_suffix(&regions),
-        );
+        let names = messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED);
+        let suffix = noun_suffix(&regions);
         let message = format!(
             "{description}, is not available in any zone of region{suffix} {names}: no bastion can \
              start there"

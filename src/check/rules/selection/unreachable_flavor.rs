@@ -110,8 +110,8 @@ fn report_incompatible(
         classes.machines().iter().map(|class| class.first),
         &std::iter::once((version, flavor)),
     );
-    let (subject, verb) =
-        (describe_flavors(unselected), if unselected.len() == 1 { "is" } else { "are" });
+    let subject = describe_flavors(unselected);
+    let verb = if unselected.len() == 1 { "is" } else { "are" };
     let mut message = match value {
         Some((capability, values)) => {
             format!(

@@ -11,7 +11,8 @@ rule!(
 );
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let (name, reference) = (view.written.cloud_profile_name, view.written.cloud_profile);
+    let name = view.written.cloud_profile_name;
+    let reference = view.written.cloud_profile;
     let (Some(name_text), Some(reference)) = (name.filter(|name| !name.is_empty()), reference)
     else {
         return;

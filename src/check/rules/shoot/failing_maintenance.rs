@@ -18,7 +18,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         let Outcome::Fails { cause, fault } = update.outcome else {
             continue;
         };
-        let (obstacle, help) = (update.explain_failure(*fault), upgrade_path_help(*fault));
+        let obstacle = update.explain_failure(*fault);
+        let help = upgrade_path_help(*fault);
         let message = format!(
             "maintenance will fail for {}, which runs {}. This version must be replaced because \
              {}. However, {obstacle}",
@@ -41,11 +42,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Reports a pool whose missing machine type or image blocks the image updates of all pools.
 fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(Err(fault)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
+    let Some(Err(problem)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
         return;
     };
-    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = *fault;
-    if view.faults().any(|fault| fault.worker == Some(index)) {
+    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = *problem;
+    if view.faults().any(|problem| problem.worker == Some(index)) {
         return;
     }
     let Some(worker) = view.judged.shoot.workers.get(index) else {
@@ -62,7 +63,7 @@ fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             QuoteStyle::Quoted,
         )
     };
-    let report = match (fault, worker.image) {
+    let report = match (problem, worker.image) {
         (ImagesFault::UnknownImage(_), Some(image)) => {
             let message = blocked("image", *image.name);
             FindingBuilder::new(image.name.span, machine.field("image").field("name"), message)

@@ -15,6 +15,5 @@ pub(crate) fn hazard_rule(kind: HazardKind) -> &'static Rule {
 
 /// Returns the kind of harm that the named rule warns about.
 pub(crate) fn find_hazard_kind(rule: &str) -> Option<HazardKind> {
-    let mut kinds = HazardKind::ALL.into_iter();
-    kinds.find(|kind| hazard_rule(*kind).name == rule)
+    HazardKind::ALL.into_iter().find(|kind| hazard_rule(*kind).name == rule)
 }

@@ -22,7 +22,8 @@ pub(crate) fn report(
     version: usize,
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
-    let (machine, version) = (catalog.machine_at(machine), catalog.version_at(version));
+    let machine = catalog.machine_at(machine);
+    let version = catalog.version_at(version);
     let worker = view.pool()?;
     let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
     let reasons = catalog.matcher.reasons_for(machine, version, requirements);

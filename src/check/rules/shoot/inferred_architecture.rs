@@ -56,7 +56,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Builds the edit that inserts `architecture` after the pool's machine type.
 fn insert_architecture(view: &ShootView<'_>, pool: usize, architecture: &str) -> Option<Edit> {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let mut node = view.item.object.node;
     for field in ["spec", "provider", "workers"] {
         node = tree.get(node, field)?.value;

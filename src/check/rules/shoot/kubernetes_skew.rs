@@ -16,8 +16,9 @@ pub(crate) fn report(
     span: Span,
     above: bool,
 ) -> FindingBuilder {
-    let (pool, own, theirs) =
-        (view.describe_pool(), view.quoted_value(), messages::quoted(control_plane));
+    let pool = view.describe_pool();
+    let own = view.quoted_value();
+    let theirs = messages::quoted(control_plane);
     let (message, help) = if above {
         (
             format!(

@@ -16,7 +16,8 @@ pub(crate) fn report(view: &ErrorView<'_>, old: &str, down: bool, follows: bool)
     } else {
         "the control plane".to_owned()
     };
-    let (new, old) = (view.quoted_value(), messages::quoted(old));
+    let new = view.quoted_value();
+    let old = messages::quoted(old);
     let (message, help) = if down {
         let with = if follows { " (the pool inherits the control plane's version)" } else { "" };
         (

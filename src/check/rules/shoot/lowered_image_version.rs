@@ -11,7 +11,9 @@ rule!(
 );
 
 pub(crate) fn report(view: &ErrorView<'_>, old: &str) -> FindingBuilder {
-    let (pool, old, new) = (view.describe_pool(), messages::quoted(old), view.quoted_value());
+    let pool = view.describe_pool();
+    let old = messages::quoted(old);
+    let new = view.quoted_value();
     let message = format!(
         "{pool} uses in-place updates, so its image cannot be downgraded from {old} to {new} \
              in Gardener {} and later",
@@ -25,7 +27,8 @@ pub(crate) fn report(view: &ErrorView<'_>, old: &str) -> FindingBuilder {
 
 pub(crate) fn report_incomparable(view: &ErrorView<'_>, old: Option<&str>) -> FindingBuilder {
     let old = old.map_or_else(|| "none".to_owned(), messages::quoted);
-    let (pool, new) = (view.describe_pool(), view.quoted_value());
+    let pool = view.describe_pool();
+    let new = view.quoted_value();
     let message = format!(
         "{pool} has in-place updates, but its image versions are not comparable: {old} \
              before, {new} now"

@@ -17,9 +17,11 @@ pub(crate) fn report(
     reason: &NoArtifact,
     rejected: bool,
 ) -> Option<FindingBuilder> {
-    let (catalog, worker) = (view.catalog()?, view.pool()?);
+    let catalog = view.catalog()?;
+    let worker = view.pool()?;
     let image = worker.image?;
-    let (name, version) = (*image.name, image.version.unwrap_or_default());
+    let name = *image.name;
+    let version = image.version.unwrap_or_default();
     let problem = format!(
         "{} (machine type {}) cannot run version {} of image {} in region {}: {}",
         view.describe_pool(),

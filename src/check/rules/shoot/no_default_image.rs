@@ -14,7 +14,8 @@ rule!(
 );
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<FindingBuilder> {
-    let (worker, catalog) = (view.pool()?, view.catalog()?);
+    let worker = view.pool()?;
+    let catalog = view.catalog()?;
     let written = worker.image.and_then(|image| *image.version).unwrap_or_default();
     let architecture = messages::quoted(worker.architecture.unwrap_or_default());
     let machine = messages::quoted(*worker.machine_type);

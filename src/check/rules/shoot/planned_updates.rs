@@ -32,15 +32,16 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
     let Some(planned) = &view.planned else {
         return Vec::new();
     };
-    let (cluster, plan) = (&planned.cluster, &planned.plan);
-    let rejected: HashSet<usize> = view.faults().filter_map(|fault| fault.worker).collect();
+    let cluster = &planned.cluster;
+    let plan = &planned.plan;
+    let rejected: HashSet<usize> = view.faults().filter_map(|problem| problem.worker).collect();
     let mut updates = Vec::new();
     let mut add = |pool, image, version, index, outcome: &'v Outcome<'a>| {
         if outcome.cause().is_some() {
             updates.push(PendingUpdate { view, planned, pool, image, version, index, outcome });
         }
     };
-    if !view.faults().any(|fault| fault.path.after(["spec", "kubernetes"]).is_some()) {
+    if !view.faults().any(|problem| problem.path.after(["spec", "kubernetes"]).is_some()) {
         let step = &plan.kubernetes;
         add(None, None, cluster.kubernetes, step.current, &step.outcome);
     }
@@ -50,7 +51,8 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
         }
         let image_step = plan.images.as_ref().ok().and_then(|steps| steps.get(index));
         if let (Some(image), Some(step)) = (pool.image, image_step) {
-            let (name, version) = (Some(image.name), image.version);
+            let name = Some(image.name);
+            let version = image.version;
             add(Some(index), name, version, step.current, &step.outcome);
         }
         if let (Some(version), Some(step)) = (pool.kubernetes, plan.workers_kubernetes.get(index)) {
@@ -144,7 +146,7 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     /// Explains why no newer version can be the target, as a clause.
-    pub(crate) fn explain_failure(&self, fault: UpdateFailure) -> String {
+    pub(crate) fn explain_failure(&self, problem: UpdateFailure) -> String {
         let now = self.view.settings.now;
         let excluded = self.view.maintenance.and_then(|prepared| match self.image {
             Some(_) => prepared.find_excluded_images(
@@ -154,13 +156,13 @@ impl<'a> PendingUpdate<'_, 'a> {
             ),
             None => prepared.find_excluded_kubernetes(self.version, now),
         });
-        maintenance::explain_missing_upgrade_path(fault, excluded.as_ref(), QuoteStyle::Quoted)
+        maintenance::explain_missing_upgrade_path(problem, excluded.as_ref(), QuoteStyle::Quoted)
     }
 }
 
 /// Returns the help for a version without an upgrade path.
-pub(super) fn upgrade_path_help(fault: UpdateFailure) -> &'static str {
-    match fault {
+pub(super) fn upgrade_path_help(problem: UpdateFailure) -> &'static str {
+    match problem {
         UpdateFailure::NoHigherMinor => {
             "add a newer version with the same major version to the profile"
         }

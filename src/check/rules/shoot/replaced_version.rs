@@ -32,7 +32,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     let kubernetes = |version: &str| catalog.kubernetes(version).map(|listed| listed.version.span);
     let shoot = &view.judged.shoot;
-    let (written, resolved) = (view.written.kubernetes_version, *shoot.kubernetes_version);
+    let written = view.written.kubernetes_version;
+    let resolved = *shoot.kubernetes_version;
     let mut describe = |path: &Path<'_>,
                         subject: &str,
                         written: Spanned<&str>,

@@ -34,7 +34,8 @@ pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
 
 /// Builds the edits that convert the field to `cloudProfile`, unless that is already set.
 fn convert_to_reference(view: &ShootView<'_>) -> Option<Vec<Edit>> {
-    let (tree, text) = (&view.item.document.tree, view.item.text);
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
     let spec = tree.get(view.item.object.node, "spec")?.value;
     let entry = tree
         .get(spec, "cloudProfileName")

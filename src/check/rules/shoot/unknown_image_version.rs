@@ -26,7 +26,8 @@ pub(crate) fn report(
     let (supported, expired): (Vec<&str>, Vec<&str>) =
         supported.iter().copied().partition(is_active);
     let names = || catalog.image_names();
-    let (name, version) = (messages::quoted(image), view.quoted_value());
+    let name = messages::quoted(image);
+    let version = view.quoted_value();
     let subject = if has_image {
         format!("version {version} of image {name}")
     } else {

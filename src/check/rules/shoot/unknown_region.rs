@@ -22,7 +22,8 @@ pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
 }
 
 pub(crate) fn report_unchecked_restrictions(view: &ErrorView<'_>) -> FindingBuilder {
-    let (profile, region) = (view.profile_name(), view.quoted_value());
+    let profile = view.profile_name();
+    let region = view.quoted_value();
     let message = format!(
         "the API server cannot check the access restrictions: {profile} has no region {region}"
     );

@@ -24,8 +24,9 @@ pub(crate) fn report(view: &ErrorView<'_>, malformed: bool) -> FindingBuilder {
     let catalog = view.catalog();
     let supported = catalog.into_iter().flat_map(|catalog| {
         let now = catalog.now;
-        let listed = catalog.active_kubernetes().iter();
-        listed
+        catalog
+            .active_kubernetes()
+            .iter()
             .filter(move |version| version.classification_at(now) == Classification::Supported)
             .map(|version| *version.version)
     });

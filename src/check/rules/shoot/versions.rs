@@ -32,7 +32,8 @@ pub(in crate::check::rules) fn report_dropped(
     condition: &str,
     now: Time,
 ) -> FindingBuilder {
-    let (version, name) = (entry.version, *entry.version.version);
+    let version = entry.version;
+    let name = *entry.version.version;
     let owner =
         entry.image.map_or(VersionOwner::Kubernetes, |(_, image)| VersionOwner::Image(image));
     let current = version.classification_at(now).as_str();
@@ -67,7 +68,8 @@ pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<
 /// Lists the usable versions. The others that the API server lists as `supported` follow, with the
 /// reason not to choose them.
 pub(super) fn describe_choices(view: &ErrorView<'_>, supported: &[&str]) -> String {
-    let (usable, now) = (list_usable(view), view.settings.now);
+    let usable = list_usable(view);
+    let now = view.settings.now;
     let is_active = |version: &&str| {
         let entry = view.catalog().and_then(|catalog| catalog.kubernetes(version));
         entry.is_some_and(|entry| entry.classification_at(now).is_active())
@@ -97,9 +99,12 @@ fn describe_available(versions: &[&ExpirableVersion<'_>], now: Time) -> String {
     }
     let shown: Vec<String> = versions
         .iter()
-        .map(|entry| match entry.classification_at(now) == Classification::Preview {
-            true => format!("{} (preview)", *entry.version),
-            false => (*entry.version).to_owned(),
+        .map(|entry| {
+            if entry.classification_at(now) == Classification::Preview {
+                format!("{} (preview)", *entry.version)
+            } else {
+                (*entry.version).to_owned()
+            }
         })
         .collect();
     format!("available versions: {}", messages::quoted_list(shown.iter().map(String::as_str)))

@@ -83,11 +83,13 @@ impl<'a> ShootView<'a> {
     /// checks for no-op updates.
     pub(super) fn is_changed(&self) -> bool {
         let Some(old) = self.old else { return true };
-        let (new, old) = (self.item.cursor(), old.cursor());
+        let new = self.item.cursor();
+        let old = old.cursor();
         let differs = |current: Cursor<'a>, other: Cursor<'a>, name: &str| {
             !current.field(name).same_as(other.field(name))
         };
-        let (meta, old_meta) = (new.field("metadata"), old.field("metadata"));
+        let meta = new.field("metadata");
+        let old_meta = old.field("metadata");
         // Other metadata is managed by the API server and omitted from manifests.
         differs(new, old, "spec")
             || ["labels", "annotations", "finalizers"]
@@ -121,14 +123,14 @@ impl<'a> ShootView<'a> {
 
     /// Starts a report for an admission error.
     pub(in crate::check::rules) fn report(
-        fault: &ShootError<'_>,
+        problem: &ShootError<'_>,
         message: impl Into<String>,
     ) -> FindingBuilder {
-        let mut report = FindingBuilder::new(fault.span, &fault.path, message);
-        if let Some(error) = fault.error {
+        let mut report = FindingBuilder::new(problem.span, &problem.path, message);
+        if let Some(error) = problem.error {
             report = report.error(error);
         }
-        if fault.value.is_empty() { report } else { report.value(fault.value) }
+        if problem.value.is_empty() { report } else { report.value(problem.value) }
     }
 
     /// Attaches a fix with the most similar of `names`, if that is unambiguous.

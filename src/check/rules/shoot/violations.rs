@@ -127,8 +127,10 @@ pub(crate) fn report_violation_as(
 
 /// Returns the title and edits of a fix that removes or replaces a field.
 fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String, Vec<Edit>)> {
-    let (remedy, path) = (violation.remedy?, &violation.manifest_path);
-    let (tree, text) = (&item.document.tree, item.text);
+    let remedy = violation.remedy?;
+    let path = &violation.manifest_path;
+    let tree = &item.document.tree;
+    let text = item.text;
     let map = find_owner(path, item)?;
     let name = path.last_name();
     let entry = tree.get(map, name)?;
@@ -164,7 +166,8 @@ fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
 
 /// Removes a field together with the sections that would become empty.
 fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
-    let (tree, map) = (&item.document.tree, find_owner(path, item)?);
+    let tree = &item.document.tree;
+    let map = find_owner(path, item)?;
     if tree.entries(map).nth(1).is_some() {
         return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
     }

@@ -49,7 +49,8 @@ fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<St
     let item = profile.item;
     let spec = item.body.profile().filter(|_| item.is_decoded())?;
     let sizes = image_version_sizes(item)?;
-    let (mut removable, mut freed) = (0, 0);
+    let mut removable = 0;
+    let mut freed = 0;
     let mut tally = |kind, image, version: &ExpirableVersion<'_>, bytes: u64| {
         let is_unused = || {
             profile.listed(EntryKey { what: kind, image, name: *version.version }).is_some_and(

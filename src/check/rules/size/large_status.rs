@@ -15,7 +15,8 @@ rule!(
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
-    let (own, parent) = (view.own.item, family.parent.item);
+    let own = view.own.item;
+    let parent = family.parent.item;
     // Rendering the status is expensive, and most profiles are far below the limit.
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;

@@ -111,7 +111,8 @@ pub(super) fn report_size(
     size: u64,
     mut message: String,
 ) -> FindingBuilder {
-    let (parts, total) = (measure_parts(item), item.size());
+    let parts = measure_parts(item);
+    let total = item.size();
     // Parts below 5% are not worth shrinking.
     let largest: Vec<String> = parts
         .iter()

@@ -43,11 +43,12 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
             );
             let report = FindingBuilder::new(selector.span, "", message);
             let comment = !matches!(suppression.reach, SuppressionScope::Object { .. });
-            match comment && are_all_unused {
-                true => report
+            if comment && are_all_unused {
+                report
                     .help("remove the comment")
-                    .safe_fix("remove the comment", vec![remove_comment(view)]),
-                false => report.help(format!("remove `{name}` from the list")),
+                    .safe_fix("remove the comment", vec![remove_comment(view)])
+            } else {
+                report.help(format!("remove `{name}` from the list"))
             }
         };
         reporter.report(report);
@@ -57,17 +58,16 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
 /// Builds the edit that removes the comment with its leading whitespace, or its whole line if it is
 /// alone.
 fn remove_comment(view: &SuppressionView<'_>) -> Edit {
-    let (source, span) = (view.source, view.silence.place.span);
+    let source = view.source;
+    let span = view.silence.place.span;
     let line = source.line_index(span.start);
     let line_start = source.line_span(line).start as usize;
     let before = source.text().get(line_start..span.start as usize).unwrap_or_default();
     let next = source.line_starts().get(line + 1).copied().unwrap_or(span.end);
-    let span = match before.trim_start_matches('\u{feff}').trim().is_empty() {
-        true => Span::new(
-            line_start + if before.starts_with('\u{feff}') { 3 } else { 0 },
-            next as usize,
-        ),
-        false => Span::new(line_start + before.trim_end().len(), span.end as usize),
+    let span = if before.trim_start_matches('\u{feff}').trim().is_empty() {
+        Span::new(line_start + if before.starts_with('\u{feff}') { 3 } else { 0 }, next as usize)
+    } else {
+        Span::new(line_start + before.trim_end().len(), span.end as usize)
     };
     Edit { span, text: String::new() }
 }

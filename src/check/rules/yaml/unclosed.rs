@@ -75,7 +75,8 @@ impl OpenDelimiters {
         let mut open = Self::default();
         let mut quoted: Option<u8> = None;
         // Whether a value can start here, and the previous byte.
-        let (mut fresh, mut before) = (true, b'\n');
+        let mut fresh = true;
+        let mut before = b'\n';
         let mut skip = false;
         for (offset, byte) in text.bytes().enumerate().skip(start) {
             if std::mem::take(&mut skip) {
@@ -96,7 +97,9 @@ impl OpenDelimiters {
                 (Some(_), _) => {}
                 (None, b'#') if before.is_ascii_whitespace() => quoted = Some(b'#'),
                 (None, b'"' | b'\'') if fresh => {
-                    (quoted, open.quote, fresh) = (Some(byte), Some(offset), false);
+                    quoted = Some(byte);
+                    open.quote = Some(offset);
+                    fresh = false;
                 }
                 (None, b'[' | b'{') if fresh => open.brackets.push(offset),
                 (None, b']' | b'}') if !open.brackets.is_empty() => {

@@ -13,8 +13,7 @@ rule!(
 );
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
-    let mut all_problems = view.document.problems.iter();
-    let stops_at_tab = all_problems.any(|problem| match &problem.kind {
+    let stops_at_tab = view.document.problems.iter().any(|problem| match &problem.kind {
         ProblemKind::Syntax(reason) => find_stopping_tab(view, reason, problem.span).is_some(),
         _ => false,
     });

@@ -241,13 +241,14 @@ fn record_edit(
     edits.record(addition.profile.file, addition.text, report.describe_edit(addition, related));
     report.remedies().for_each(|remedy| edits.add_hint(remedy));
     if args.deprecate_previous && report.deprecated.is_empty() {
-        edits.warn(match related.stays_in_preview {
-            true => format!(
+        edits.warn(if related.stays_in_preview {
+            format!(
                 "note: {} stays in preview in {profile}, so nothing is deprecated; use \
                  --classification supported to release it",
                 report.name
-            ),
-            false => format!("warning: {profile} has no previous version to deprecate"),
+            )
+        } else {
+            format!("warning: {profile} has no previous version to deprecate")
         });
     }
     if report.provider_unknown {

@@ -76,7 +76,8 @@ impl LoadedChange {
         loader: &mut Loader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<Self> {
-        let (reader, cwd) = (&loader.reader.clone(), io.cwd.clone());
+        let reader = &loader.reader.clone();
+        let cwd = io.cwd.clone();
         let repository = Repository::discover(&cwd)?;
         let revision = find_base(&repository, args.base.as_deref(), io)?;
         let base = revision.commit;

@@ -61,7 +61,8 @@ impl<'a> ExportComparison<'a> {
     }
 
     pub(super) fn compare(&self) -> ExportChange {
-        let (base, head) = (self.base, self.head);
+        let base = self.base;
+        let head = self.head;
         let base_requests = self.list_base_requests();
         let old: BTreeSet<&str> =
             base_requests.iter().flat_map(|request| self.list_files(base, request)).collect();
@@ -69,8 +70,7 @@ impl<'a> ExportComparison<'a> {
         for request in &self.plan.requests {
             // A pipeline may write a fresh export into the checkout, which is no part of the change.
             let is_committed = !self.list_files(base, request).is_empty();
-            let files = self.list_files(head, request).into_iter();
-            added.extend(files.filter(|path| {
+            added.extend(self.list_files(head, request).into_iter().filter(|path| {
                 !base.contains(path) && (is_committed || head.object_id(path).is_some())
                     || !old.contains(path) && base.contains(path) && !base.is_unchanged(head, path)
             }));
@@ -88,8 +88,10 @@ impl<'a> ExportComparison<'a> {
             });
         }
         let summarize = |requests: &[ExportRequest]| -> Vec<_> {
-            let requests = requests.iter();
-            requests.map(|request| (request.origin.clone(), request.landscape.clone())).collect()
+            requests
+                .iter()
+                .map(|request| (request.origin.clone(), request.landscape.clone()))
+                .collect()
         };
         let differs = !change.policy_changes.is_empty()
             || summarize(&base_requests) != summarize(&self.plan.requests);
@@ -132,8 +134,9 @@ impl<'a> ExportComparison<'a> {
             })
         };
         for landscape in &config.landscapes {
-            let paths = landscape.stored.iter();
-            requests.extend(paths.filter_map(|path| to_request(path, Some(&landscape.name))));
+            requests.extend(
+                landscape.stored.iter().filter_map(|path| to_request(path, Some(&landscape.name))),
+            );
         }
         requests.extend(config.stored.iter().filter_map(|path| to_request(path, None)));
         let with = config.with.iter().filter_map(|path| to_request(path, None));

@@ -13,7 +13,7 @@ use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::{ChangedFile, Definitions};
-use crate::ops::check::slips::{LandscapeFiles, LandscapeSlips, compare_landscapes};
+use crate::ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::ops::diff::ServerDryRun;
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
@@ -46,12 +46,12 @@ impl LandscapeCheck<'_> {
         revisions: RevisionManifests,
         io: &mut Io<'_>,
     ) -> CliResult<CheckResult> {
-        let (args, reader) = (self.args, &loader.reader);
+        let args = self.args;
+        let reader = &loader.reader;
         let manifests = revisions.landscapes.iter();
         let definitions: Vec<_> = manifests
-            .map(|manifests| match manifests.is_removed {
-                true => Definitions::default(),
-                false => manifests.definitions(),
+            .map(|manifests| {
+                if manifests.is_removed { Definitions::default() } else { manifests.definitions() }
             })
             .collect();
         let mut landscapes = loader.load_revisions(revisions, io)?;
@@ -72,11 +72,12 @@ impl LandscapeCheck<'_> {
             })
             .collect();
         let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
-        let slips = find_slips(&landscapes, policy);
+        let mistakes = find_mistakes(&landscapes, policy);
         let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&client));
-        for ((loaded, duplicates), slips) in landscapes.iter_mut().zip(duplicates).zip(slips) {
+        for ((loaded, duplicates), mistakes) in landscapes.iter_mut().zip(duplicates).zip(mistakes)
+        {
             // What a rejected copy would do to the original is only a consequence of that error.
             loaded.primary.retain(|input| !duplicates.is_rejected(input.file));
             let base_gates = configure_base(args, reader, self.base_settings, loaded);
@@ -105,7 +106,7 @@ impl LandscapeCheck<'_> {
                 assessment.add_unsent_files(self.unread_files);
             }
             assessment.add_duplicates(duplicates);
-            slips.add_to(&mut assessment, request);
+            mistakes.add_to(&mut assessment, request);
             report.add_landscape(&assessment, sources)?;
         }
         let mut files = self.changed_files.to_vec();
@@ -151,7 +152,8 @@ fn configure_base(
     loaded: &mut LoadedInputs<'_>,
 ) -> Gates {
     let reader = base_config.map_or_else(|| reader.clone(), |config| reader.with_config(config));
-    let (reader, flags) = (reader.for_landscape(loaded.landscape()), &args.settings.gates);
+    let reader = reader.for_landscape(loaded.landscape());
+    let flags = &args.settings.gates;
     let inputs = [&loaded.old[..], &loaded.context].concat();
     let mut sources = loaded.sources.clone();
     let base = configure_server(flags, reader.config(), &inputs, &mut sources);
@@ -164,10 +166,10 @@ fn configure_base(
     base.map_or(loaded.settings.gates, |(gates, _)| gates)
 }
 
-fn find_slips(
+fn find_mistakes(
     landscapes: &[LoadedInputs<'_>],
     policy: Option<&CheckPolicy>,
-) -> Vec<LandscapeSlips> {
+) -> Vec<LandscapeMistakes> {
     let files = landscapes.iter().map(|loaded| LandscapeFiles {
         name: loaded.landscape().unwrap_or_default(),
         sources: &loaded.sources,

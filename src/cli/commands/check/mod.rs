@@ -25,11 +25,13 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &[]).with_rules(&args.settings)
     };
     let mut loader = Loader::new(&request, io)?;
-    let change = match args.rendered.is_empty() {
-        true => LoadedChange::from_branch(args, &destinations, &mut loader, io)?,
-        false => LoadedChange::from_rendered(args, &destinations, &mut loader, io)?,
+    let change = if args.rendered.is_empty() {
+        LoadedChange::from_branch(args, &destinations, &mut loader, io)?
+    } else {
+        LoadedChange::from_rendered(args, &destinations, &mut loader, io)?
     };
-    let (revisions, mut review) = (change.revisions, change.review);
+    let revisions = change.revisions;
+    let mut review = change.review;
     let check = LandscapeCheck {
         args,
         base_label: &change.base_label,

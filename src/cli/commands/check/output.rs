@@ -129,7 +129,8 @@ fn format_report(
         CheckFormat::Gitlab => FindingFormat::Gitlab,
         CheckFormat::Junit => FindingFormat::Junit,
     };
-    let (checkout, mut bytes) = (find_checkout(&io.cwd), Vec::new());
+    let checkout = find_checkout(&io.cwd);
+    let mut bytes = Vec::new();
     let options = FindingDisplayOptions {
         checkout: checkout.as_ref(),
         quiet,

@@ -38,7 +38,8 @@ impl BashRequest {
                 _ => request.words.push(word),
             }
             if index <= cursor {
-                (request.cursor, request.prefix) = (request.words.len() - 1, prefix);
+                request.cursor = request.words.len() - 1;
+                request.prefix = prefix;
             }
             after_separator = is_separator;
         }

@@ -169,10 +169,11 @@ fn destination_completer(cwd: PathBuf) -> impl Fn(&OsStr) -> Vec<CompletionCandi
     move |current| {
         let current = current.to_string_lossy();
         match current.split_once('=') {
-            Some((format, file)) => {
-                let files = files.complete(OsStr::new(file)).into_iter();
-                files.map(|file| file.add_prefix(format!("{format}="))).collect()
-            }
+            Some((format, file)) => files
+                .complete(OsStr::new(file))
+                .into_iter()
+                .map(|file| file.add_prefix(format!("{format}=")))
+                .collect(),
             None => filter_by_prefix(
                 possible_value_candidates(
                     FindingFormat::value_variants()

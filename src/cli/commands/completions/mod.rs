@@ -108,8 +108,8 @@ fn complete_for_shell(
         let mut command = candidates::attach_candidates(cli, &request.words, request.cursor, io);
         request.complete(&mut command, io)?.into_bytes()
     } else {
-        let (mut command, mut reply) =
-            (candidates::attach_candidates(cli, &words, cursor, io), Vec::new());
+        let mut command = candidates::attach_candidates(cli, &words, cursor, io);
+        let mut reply = Vec::new();
         shell.write_complete(&mut command, words, Some(&io.cwd), &mut reply)?;
         // Zsh, fish and Elvish quote candidates themselves.
         if shell.name() == "powershell" {

@@ -130,8 +130,7 @@ pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
         for (sources, inputs) in [(&sources, &inputs), (&exports.sources, &exports.shoots)] {
             let files = parse_files(sources, inputs);
             let landscape = Landscape::new(&files);
-            let items = landscape.items.iter();
-            let shoots = items.filter(|item| item.body.profile().is_none());
+            let shoots = landscape.items.iter().filter(|item| item.body.profile().is_none());
             names.extend(shoots.map(|shoot| shoot.object.qualified()));
         }
         to_candidates(names)
@@ -145,8 +144,7 @@ fn sample_exports(line: &CommandLine, reader: &InputReader<'_>) -> ExportSample 
 
 pub(super) fn complete_landscapes(line: &CommandLine) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_FILE_SIZE, |reader, _| {
-        let landscapes = reader.landscapes().iter();
-        to_candidates(landscapes.map(|landscape| landscape.name.clone()).collect())
+        to_candidates(reader.landscapes().iter().map(|landscape| landscape.name.clone()).collect())
     })
 }
 
@@ -205,10 +203,8 @@ fn load_candidates(
             |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
         let names_profile = paths.iter().all(|path| line.cwd.join(path).is_file())
             && manifests.items.iter().any(is_cloud_profile);
-        let exports = match names_profile {
-            true => ExportSample::default(),
-            false => sample_exports(line, reader),
-        };
+        let exports =
+            if names_profile { ExportSample::default() } else { sample_exports(line, reader) };
         let stored_files = parse_files(&exports.sources, &exports.profiles);
         let stored = Landscape::new(&stored_files);
         let items: Vec<_> = manifests.items.iter().chain(&stored.items).collect();
@@ -225,7 +221,8 @@ fn list_names(
     let is_selected =
         |item: &DecodedObject<'_>| selected.iter().any(|name| *name == *item.object.meta.name);
     let by_name = items.iter().copied().any(is_selected);
-    let (mut seen, mut candidates) = (HashSet::new(), Vec::new());
+    let mut seen = HashSet::new();
+    let mut candidates = Vec::new();
     for item in items.iter().filter(|item| !by_name || is_selected(item)) {
         let Some(profile) = item.body.profile() else {
             continue;

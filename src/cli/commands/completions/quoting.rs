@@ -7,7 +7,8 @@ pub(super) fn is_plain(character: char) -> bool {
 
 /// Removes shell quoting. Also returns the quote that is still open at the end, if any.
 pub(super) fn remove_quotes(text: &str) -> (String, Option<char>) {
-    let (mut unquoted, mut open) = (String::new(), None);
+    let mut unquoted = String::new();
+    let mut open = None;
     let mut characters = text.chars();
     while let Some(character) = characters.next() {
         match (open, character) {

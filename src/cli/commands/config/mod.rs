@@ -168,8 +168,8 @@ impl EffectiveSettings<'_> {
 
     fn add_input_settings(&mut self, args: &SettingsArgs) {
         let file = self.config.map(|config| &config.file);
-        let with = args.context.with.iter();
-        let with: Vec<String> = with.map(|path| path.display().to_string()).collect();
+        let with: Vec<String> =
+            args.context.with.iter().map(|path| path.display().to_string()).collect();
         self.add_list("with", file.map_or(&[], |file| &file.with), &with);
         self.add_list("exclude", file.map_or(&[], |file| &file.exclude), &[]);
         let baseline = file.and_then(|file| file.baseline.as_ref());

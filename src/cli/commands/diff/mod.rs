@@ -43,7 +43,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         input_errors::print_failures(&loaded.failures, io);
     }
     for_each_landscape(&landscapes, io, &mut |loaded, io| {
-        let (sources, settings) = (&loaded.sources, &loaded.settings);
+        let sources = &loaded.sources;
+        let settings = &loaded.settings;
         let revisions = ParsedRevisions {
             sources,
             old: parse_files(sources, &loaded.old),
@@ -95,7 +96,8 @@ fn print_assessment(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let (quiet, now) = (args.display.quiet, assessment.policy.now);
+    let quiet = args.display.quiet;
+    let now = assessment.policy.now;
     let report = |expand| ChangeReport::from_assessment(assessment, sources, expand);
     let text = match args.format {
         DiffFormat::Human => {

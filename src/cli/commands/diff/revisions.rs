@@ -22,7 +22,8 @@ pub(super) struct DiffInputs {
 
 impl DiffInputs {
     pub(crate) fn load(args: &DiffArgs, loader: &Loader<'_>, io: &mut Io<'_>) -> CliResult<Self> {
-        let (mut inputs, reader) = (Self::default(), &loader.reader);
+        let mut inputs = Self::default();
+        let reader = &loader.reader;
         // Configured context is read from the revision if it exists there; `--with` always from disk.
         inputs.revisions.context_paths = reader.configured_context_paths(&io.cwd);
         inputs.revisions.are_complete = reader.renders();
@@ -116,7 +117,8 @@ impl DiffInputs {
                 "expected two files or directories, OLD and NEW, or --git BASE...HEAD",
             ));
         };
-        let (options, cwd) = (reader.options(), io.cwd.clone());
+        let options = reader.options();
+        let cwd = io.cwd.clone();
         let roots = [old, new].map(|path| normalize_path(&cwd.join(path)));
         let trees = roots
             .iter()

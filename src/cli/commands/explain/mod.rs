@@ -186,7 +186,8 @@ mod tests {
     use crate::output::TerminalOptions;
 
     fn render(text: &str) -> String {
-        let (width, color) = (30, true);
+        let width = 30;
+        let color = true;
         format_block(text).text(TerminalOptions { width, color })
     }
 

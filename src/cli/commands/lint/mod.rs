@@ -80,17 +80,17 @@ fn lint_and_report(
         let mut sources = sources.clone();
         sources.deployment_mut().landscapes = names.map(str::to_owned).collect();
         let stream = FindingsStream::Output;
-        match write_findings(args, deny, destinations, (&outcome, &sources), stream, io)? {
-            true => exit_code(&outcome, deny),
-            false => Exit::Failure,
+        if write_findings(args, deny, destinations, (&outcome, &sources), stream, io)? {
+            exit_code(&outcome, deny)
+        } else {
+            Exit::Failure
         }
     };
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
 pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
-    let mut findings = outcome.findings.iter();
-    Exit::from_findings(findings.any(|finding| finding.severity >= deny))
+    Exit::from_findings(outcome.findings.iter().any(|finding| finding.severity >= deny))
 }
 
 /// Implements `--fix` and `--diff`.
@@ -231,7 +231,8 @@ fn reject_overwriting_inputs(
     destinations: &[Destination],
     cwd: &Path,
 ) -> CliResult<()> {
-    let (rule_args, config) = (&args.settings, loaded.reader.config());
+    let rule_args = &args.settings;
+    let config = loaded.reader.config();
     let baseline = baseline::configured_path(rule_args, config, cwd);
     let config_path = config.map(|config| PathBuf::from(config.name()));
     let input_paths: Vec<&PathBuf> = args
@@ -311,7 +312,8 @@ fn write_findings(
         failing: deny,
         checkout: checkout.as_ref(),
     };
-    let (options, plain) = (build_options(terminal), build_options(false));
+    let options = build_options(terminal);
+    let plain = build_options(false);
     if destinations.iter().any(|destination| destination.format == FindingFormat::Sarif)
         && let Some(warning) = findings::sarif_truncation_warning(outcome)
     {
@@ -323,7 +325,8 @@ fn write_findings(
         .iter()
         .filter_map(|destination| Some((destination.format, destination.file.as_ref()?)))
     {
-        let (absolute, mut bytes) = (io.cwd.join(path), Vec::new());
+        let absolute = io.cwd.join(path);
+        let mut bytes = Vec::new();
         let result = findings::write(format, outcome, sources, plain, &mut bytes)
             .and_then(|()| disk::write_output(&absolute, &bytes));
         if let Err(error) = result {

@@ -41,7 +41,8 @@ pub(super) fn withdraw_failing_fixes(
             result.outcome.findings.iter().map(key).collect()
         })
     };
-    let (after_safe, after_unsafe) = (list_remaining(false), list_remaining(true));
+    let after_safe = list_remaining(false);
+    let after_unsafe = list_remaining(true);
     for finding in &mut outcome.findings {
         let Some(mut fix) = finding.fix.take() else {
             continue;

@@ -14,8 +14,8 @@ pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, loaded: &LoadedInpu
         return;
     }
     let sources = &loaded.sources;
-    let (input, context) =
-        (parse_files(sources, &loaded.primary), parse_files(sources, &loaded.context));
+    let input = parse_files(sources, &loaded.primary);
+    let context = parse_files(sources, &loaded.context);
     let manifests = Manifests::new(&input, &context);
     let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
     let uses = snapshot.index_references();

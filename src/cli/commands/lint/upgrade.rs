@@ -61,10 +61,12 @@ fn configure_target(
             "--target-gardener {target} is older than the current release {earliest}; set that with --gardener-version"
         )));
     }
-    let (mut flags, mut sources) = (args.settings.gates.clone(), loaded.sources.clone());
+    let mut flags = args.settings.gates.clone();
+    let mut sources = loaded.sources.clone();
     flags.release.gardener_version = Some(target);
     sources.deployment_mut().previous_release = Some(current);
-    let (reader, inputs) = (&loaded.reader, loaded.current_files());
+    let reader = &loaded.reader;
+    let inputs = loaded.current_files();
     let settings = Settings {
         gates: reader.configure_server(&flags, &inputs, &mut sources, io)?,
         ..settings.clone()

@@ -63,7 +63,8 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Maintain, Preview::default());
     let may_have_sections = request.per_landscape && args.input.landscapes.landscape.is_none();
-    let (mut has_skipped, mut has_forecast) = (false, false);
+    let mut has_skipped = false;
+    let mut has_forecast = false;
     let exit = args.shoots.run(command, &request, io, |loaded, snapshot, problems, io| {
         loaded.selection.warn_about_shared_file(io);
         let lists_profiles = !has_shoots || lacks_shoots(args, snapshot.input);
@@ -93,18 +94,14 @@ fn select_subject(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult<CommandSubj
     }
     let reader = InputReader::new(&args.input, &args.context.with, io)?;
     let has_export = reader.exports().paths().iter().any(|path| path.exists());
-    Ok(match has_export {
-        true => CommandSubject::Shoots,
-        false => CommandSubject::Profiles,
-    })
+    Ok(if has_export { CommandSubject::Shoots } else { CommandSubject::Profiles })
 }
 
 /// Returns whether the input has profiles, but no Shoots to forecast.
 fn lacks_shoots(args: &MaintainArgs, landscape: &Landscape<'_>) -> bool {
-    let mut items = landscape.items.iter();
     !args.shoots.is_set()
         && !landscape.items.is_empty()
-        && items.all(|item| item.body.profile().is_some())
+        && landscape.items.iter().all(|item| item.body.profile().is_some())
         && input_errors::files_with_syntax_problems(&[landscape]).is_empty()
 }
 
@@ -136,7 +133,8 @@ fn forecast_landscape(
 ) -> CliResult {
     let sources = &loaded.sources;
 
-    let (landscape, context) = (snapshot.input, snapshot.context);
+    let landscape = snapshot.input;
+    let context = snapshot.context;
     let rules = &loaded.settings.provider_rules;
     let run =
         MaintainCommand { args, sources, landscapes: [landscape, context], start, now: io.now };
@@ -191,8 +189,8 @@ fn warn_about_unmatched_shoots(snapshot: &Snapshot<'_>, io: &mut Io<'_>) {
 
 /// Maintenance updates the running Shoot, so its forecast may change once the manifest is applied.
 fn warn_about_pending_manifests(landscape: &Landscape<'_>, io: &mut Io<'_>) {
-    let manifests = landscape.other_forms().iter();
-    let manifests: HashMap<_, _> = manifests.map(|item| (item.key(), item)).collect();
+    let manifests: HashMap<_, _> =
+        landscape.other_forms().iter().map(|item| (item.key(), item)).collect();
     let pending = landscape.items.iter().filter(|stored| {
         let manifest = manifests.get(&stored.key());
         manifest.is_some_and(|manifest| has_pending_entries(manifest, stored))
@@ -241,10 +239,10 @@ impl MaintainCommand<'_> {
             ));
         }
         shoots::print_profile_decoding_errors(&forecast.profiles, self.sources, io);
-        for (item, faults) in &forecast.shoots {
+        for (item, problems) in &forecast.shoots {
             input_errors::print_decoding_error(item, self.sources, io);
-            for fault in faults {
-                shoots::warn_about_defaulting_error(item, fault, self.sources, io);
+            for problem in problems {
+                shoots::warn_about_defaulting_error(item, problem, self.sources, io);
             }
         }
 
@@ -269,8 +267,8 @@ impl MaintainCommand<'_> {
             return Ok(Exit::Failure);
         }
         self.print(forecast, io)?;
-        let mut profiles = forecast.report.profiles.iter();
-        let has_missing_path = profiles.any(|profile| !profile.stuck.is_empty());
+        let has_missing_path =
+            forecast.report.profiles.iter().any(|profile| !profile.stuck.is_empty());
         Ok(shoots::exit_code(true, has_missing_path))
     }
 
@@ -323,7 +321,8 @@ impl MaintainCommand<'_> {
     }
 
     fn print(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
-        let (args, report) = (self.args, &forecast.report);
+        let args = self.args;
+        let report = &forecast.report;
         let summary = || self.summary(forecast);
         let DisplayArgs { color, quiet } = args.display;
         let text = match args.format {

@@ -66,8 +66,9 @@ fn show_matches(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let (sources, parents, preview) =
-        (snapshot.sources, snapshot.parents(), args.preview.enabled());
+    let sources = snapshot.sources;
+    let parents = snapshot.parents();
+    let preview = args.preview.enabled();
     let mut selected = select_profiles(args, source, loaded, snapshot, problems, io)?;
     if selected.is_empty() {
         return Ok(Exit::Failure);
@@ -314,7 +315,8 @@ fn select_profiles<'a>(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<EffectiveProfile<'a>>> {
-    let (sources, parents) = (snapshot.sources, snapshot.parents());
+    let sources = snapshot.sources;
+    let parents = snapshot.parents();
     let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
     let decoded = (snapshot, Landscape::empty());
     let selection = source.select(snapshot.input, parents, sources, &loaded.selection);

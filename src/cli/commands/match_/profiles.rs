@@ -76,7 +76,8 @@ impl ProfileSource {
         // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
         let children = (!self.is_implicit() || by_kind(ObjectKind::CloudProfile).next().is_none())
             .then(|| by_kind(ObjectKind::NamespacedCloudProfile));
-        let (mut profiles, mut orphans) = (Vec::new(), Vec::new());
+        let mut profiles = Vec::new();
+        let mut orphans = Vec::new();
         for item in by_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
             match EffectiveProfile::new(item, parents, sources) {
                 Some(Ok(profile)) => profiles.push(profile),
@@ -122,7 +123,8 @@ pub(super) fn narrow_by_query<'a>(
     args: &MatchArgs,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<EffectiveProfile<'a>>> {
-    let (query, total) = (args.query(), profiles.len());
+    let query = args.query();
+    let total = profiles.len();
     let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
         let regions = profile.regions();
         args.regions.iter().all(|region| regions.contains(&region.as_str()))

@@ -46,7 +46,9 @@ fn migrate_landscape(
 ) -> CliResult {
     loaded.selection.require_whole_files()?;
     let sources = &loaded.sources;
-    let (inputs, context, settings) = (&loaded.primary, &loaded.context, &loaded.settings);
+    let inputs = &loaded.primary;
+    let context = &loaded.context;
+    let settings = &loaded.settings;
 
     // An unreadable NamespacedCloudProfile may need further capability values.
     let is_incomplete = check_before_editing(AnalysisCommand::Migrate, loaded, io);

@@ -63,7 +63,8 @@ fn render_profiles(
     let sources = &loaded.sources;
 
     let old_files = parse_files(sources, &loaded.old);
-    let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
+    let landscape = snapshot.input;
+    let stored = Manifests::new(&old_files, &[]).input;
     // A broken context file matters only if it hides a parent, which is reported separately.
     problems.add_old_objects(&stored, loaded);
 
@@ -74,7 +75,8 @@ fn render_profiles(
         .run();
     let rejection_counts = count_rejections(&outcome);
     let mut has_ambiguous_parent = false;
-    let (mut rendered, mut missing_parents) = (Vec::new(), Vec::new());
+    let mut rendered = Vec::new();
+    let mut missing_parents = Vec::new();
     // An unparsable file may contain a NamespacedCloudProfile.
     let mut unreadable: Vec<FileId> =
         input_errors::files_with_syntax_problems(&[landscape, &stored]);
@@ -219,7 +221,8 @@ fn print_diagnostics(
     args: &RenderArgs,
     io: &mut Io<'_>,
 ) {
-    let (rendered, name) = (&object.rendered, report::name(object.rendered.item, &loaded.sources));
+    let rendered = &object.rendered;
+    let name = report::name(object.rendered.item, &loaded.sources);
     if !args.display.quiet {
         print_notes(rendered, &name, loaded, args.diff, io);
     }
@@ -245,10 +248,8 @@ fn print_notes(
     io: &mut Io<'_>,
 ) {
     if rendered.namesakes > 0 {
-        let (parent, file) = (
-            *rendered.parent.item.object.meta.name,
-            loaded.sources.get(rendered.parent.item.file).name(),
-        );
+        let parent = *rendered.parent.item.object.meta.name;
+        let file = loaded.sources.get(rendered.parent.item.file).name();
         io.complain(&format!(
             "{name}: {} CloudProfiles are named `{parent}`; using the nearest one, in {file}",
             rendered.namesakes + 1

@@ -34,10 +34,7 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         profiles_are_context: true,
         per_landscape: args.format == Default::default(),
         // A stored Shoot has no manifest to print.
-        subject: match args.write {
-            true => CommandSubject::Manifests,
-            false => CommandSubject::Shoots,
-        },
+        subject: if args.write { CommandSubject::Manifests } else { CommandSubject::Shoots },
         reports_coverage: !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
@@ -124,7 +121,8 @@ fn print_shoots(
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let (preview, width) = (args.preview.enabled(), io.columns());
+    let preview = args.preview.enabled();
+    let width = io.columns();
     let explain = |shoot: &ResolvedShoot<'_>, out: &mut Document| {
         if args.explain {
             view::explain_pools(shoot, snapshot, preview, width, out);

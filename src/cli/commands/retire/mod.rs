@@ -145,7 +145,8 @@ impl RetireRun<'_, '_> {
         let original = EditInputs { sources: &loaded.sources, inputs: &inputs, asked: primary };
         // While one patch version is in its notice period, the others remain as upgrade targets.
         let needs_notice = |request: &RetireRequest<'_>| {
-            let (options, settings) = ((true, None), &loaded.settings);
+            let options = (true, None);
+            let settings = &loaded.settings;
             plan_retirement(original, *request, options, settings, |plan, _, _| {
                 plan.is_before_expiration()
             })
@@ -181,7 +182,8 @@ impl RetireRun<'_, '_> {
         assessment: Option<&Assessment<'_>>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
-        let (args, edits) = (self.args, &mut *self.edits);
+        let args = self.args;
+        let edits = &mut *self.edits;
         let changes =
             assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = plan.forecast(details, self.loaded.settings.now);
@@ -203,9 +205,10 @@ impl RetireRun<'_, '_> {
 
 /// Returns a request for each entry that `request` covers. A prefix never postpones an expiration.
 fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<RetireRequest<'r>> {
-    let names = match target.is_incomplete {
-        true => vec![request.entry.name],
-        false => target.matching_entries(request.entry),
+    let names = if target.is_incomplete {
+        vec![request.entry.name]
+    } else {
+        target.matching_entries(request.entry)
     };
     let to_request = |name: &'r str| {
         let current = target.expiration_dates.get(name);
@@ -307,7 +310,8 @@ fn record_edit(
     report: &RetireReport<'_>,
     edits: &mut PendingEdits,
 ) {
-    let (name, profile) = (plan.entry.name, messages::describe_object(plan.profile));
+    let name = plan.entry.name;
+    let profile = messages::describe_object(plan.profile);
     if !plan.is_editable {
         edits.is_blocked = true;
         return edits.warn(format!(
@@ -336,8 +340,8 @@ fn record_edit(
             ));
         }
     }
-    let comments = plan.lost.iter();
-    comments
+    plan.lost
+        .iter()
         .map(|comment| format!("the edit deletes the comment `{comment}`"))
         .chain(report.unannounced_removal_warning())
         .chain(report.upgrade_path_warning())

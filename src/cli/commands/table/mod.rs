@@ -85,9 +85,11 @@ fn tabulate_landscape(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let (sources, filters) = (&loaded.sources, args.filters());
+    let sources = &loaded.sources;
+    let filters = args.filters();
 
-    let (mut profiles, mut errors) = (Vec::new(), Vec::new());
+    let mut profiles = Vec::new();
+    let mut errors = Vec::new();
     for item in snapshot.input.items.iter().filter(|item| {
         item.body.profile().is_some() && item.document.readable() && loaded.selection.includes(item)
     }) {
@@ -127,7 +129,8 @@ fn tabulate_landscape(
     };
     let mut tables = Vec::new();
     for (profile, written) in profiles.iter().copied().zip(&written) {
-        let (item, name) = (profile.item, profile.name());
+        let item = profile.item;
+        let name = profile.name();
         let subject = TableSubject {
             file: sources.get(item.file).name(),
             document: item.document.index,

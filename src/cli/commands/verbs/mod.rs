@@ -45,7 +45,8 @@ fn show_verbs(
     let sources = &loaded.sources;
 
     let old_files = parse_files(sources, &loaded.old);
-    let (landscape, stored) = (snapshot.input, Manifests::new(&old_files, &[]).input);
+    let landscape = snapshot.input;
+    let stored = Manifests::new(&old_files, &[]).input;
     // The verbs do not depend on the context.
     problems.add_old_objects(&stored, loaded);
 

@@ -19,8 +19,9 @@ pub(crate) fn list_uses<'t>(
     vocabulary: &Vocabulary<'t>,
     version: &ProviderVersion<'t>,
 ) -> Vec<ArchitectureUse<'t>> {
-    let uses = list_references(fields, vocabulary, version).into_iter();
-    uses.filter(|usage| fields.of_one_architecture.contains(&usage.field))
+    list_references(fields, vocabulary, version)
+        .into_iter()
+        .filter(|usage| fields.of_one_architecture.contains(&usage.field))
         .filter_map(|usage| {
             Some(ArchitectureUse {
                 field: usage.field,

@@ -179,8 +179,11 @@ impl<'a, 't> Catalog<'a, 't> {
             }
             SelectionOutcome::Nothing => {
                 let conflicts = rows.iter().map(|row| {
-                    let indices = self.layout.clashes(&[machine, row]).into_iter();
-                    indices.map(|index| self.layout.name(index).to_owned()).collect()
+                    self.layout
+                        .clashes(&[machine, row])
+                        .into_iter()
+                        .map(|index| self.layout.name(index).to_owned())
+                        .collect()
                 });
                 let spans = candidates.iter().map(|candidate| candidate.at);
                 let flavors = spans.zip(conflicts).collect();
@@ -219,10 +222,11 @@ impl<'a, 't> Catalog<'a, 't> {
             (_, _, [field]) if candidate.references.is_empty() => {
                 vec![(*field, Spanned::new("", candidate.at))]
             }
-            _ => {
-                let references = candidate.references.iter();
-                references.map(|reference| (reference.field, reference.value)).collect()
-            }
+            _ => candidate
+                .references
+                .iter()
+                .map(|reference| (reference.field, reference.value))
+                .collect(),
         }
     }
 

@@ -100,8 +100,8 @@ fn validate_controller_versions<'t>(
 ) {
     let mut seen = HashSet::new();
     for entry in versions.list(|entry| entry).iter() {
-        let (version, classification) =
-            (entry.field("version").string(), entry.field("classification").optional_string());
+        let version = entry.field("version").string();
+        let classification = entry.field("classification").optional_string();
         if let Some(value) = classification.value.filter(|value| !CLASSIFICATIONS.contains(value)) {
             let kind = WebhookErrorKind::NotKnown {
                 what: "firewall controller version classification",
@@ -159,7 +159,8 @@ fn validate_addresses<'t>(
 fn validate_isolation<'t>(isolation: Cursor<'t>, path: &Path<'_>, errors: &mut WebhookErrors<'t>) {
     let count = validate_addresses(isolation, "dnsServers", ValueFormat::Ip, path, errors);
     if count > MAX_DNS_SERVERS {
-        let (list, limit) = ("dnsServers", MAX_DNS_SERVERS);
+        let list = "dnsServers";
+        let limit = MAX_DNS_SERVERS;
         let kind = WebhookErrorKind::TooMany { list, limit, count };
         errors.add(&path.field(list), isolation.field(list).at(), kind);
     }

@@ -136,7 +136,8 @@ fn compare_firewall<'t>(
     ] {
         let value = firewall.field(name).string();
         if !allowed.is_empty() && is_unlisted(*value, &allowed) {
-            let (path, kind) = (path.field(name), not_allowed(noun, allowed));
+            let path = path.field(name);
+            let kind = not_allowed(noun, allowed);
             errors.add(Some(ErrorType::Invalid), None, &path, value, kind);
         }
     }
@@ -172,8 +173,10 @@ pub(crate) fn check_pools<'t>(
             worker.image.filter(|image| !image.name.is_empty() && !request.is_merged)
             && let Some(version) = image.version.value.filter(|version| !version.is_empty())
         {
-            let images = request.profile.machine_images.iter();
-            let mut versions = images
+            let mut versions = request
+                .profile
+                .machine_images
+                .iter()
                 .filter(|known| *known.name == *image.name)
                 .flat_map(|known| known.versions.iter());
             if !versions.any(|known| *known.version() == version) {

@@ -27,7 +27,8 @@ pub(crate) fn validate<'t>(config: Cursor<'t>, errors: &mut WebhookErrors<'t>) {
     errors.require_list(&POOLS, &floating_pools, "floatingPools");
     validate_pools(config, errors);
     for (index, pool) in floating_pools.iter().enumerate() {
-        let (path, field) = (POOLS.index(index), "loadBalancerClasses");
+        let path = POOLS.index(index);
+        let field = "loadBalancerClasses";
         validate_classes(pool.field(field), &path.field(field), errors);
     }
     validate_providers(constraints, errors);
@@ -121,8 +122,9 @@ fn validate_class<'t>(
             WebhookErrorKind::NotAllowed { what: "purpose", value: *purpose, allowed: PURPOSES };
         errors.add(path, purpose.span, kind);
     }
-    let (by_id, by_name, by_tags) =
-        (present("floatingSubnetID"), present("floatingSubnetName"), present("floatingSubnetTags"));
+    let by_id = present("floatingSubnetID");
+    let by_name = present("floatingSubnetName");
+    let by_tags = present("floatingSubnetTags");
     for (field, id) in present("floatingNetworkID").into_iter().chain(by_id) {
         if !is_uuid(*id) {
             errors.add_malformed(&path.field(field), id, ValueFormat::Uuid);

@@ -74,7 +74,8 @@ fn rank_groups<'t>(
     let allows = |group: &[FloatingPool<'_>]| {
         !constrains(group) || group.iter().any(|pool| pool.score(name).is_some())
     };
-    let (region_allows, domain_allows) = (allows(&regional), allows(&of_domain));
+    let region_allows = allows(&regional);
+    let domain_allows = allows(&of_domain);
     regional.retain(|_| domain_allows);
     of_domain.retain(|_| region_allows);
     vec![specific, regional, of_domain, general]

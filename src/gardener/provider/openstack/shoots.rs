@@ -125,8 +125,8 @@ fn check_load_balancer_provider<'t>(
     };
     let providers = constraints.field("loadBalancerProviders").list(|provider| provider);
     let names_in = |region: &str| -> Vec<&'t str> {
-        let providers = providers.iter();
         providers
+            .iter()
             .filter(|provider| *provider.field("region").string() == region)
             .map(|provider| *provider.field("name").string())
             .collect()

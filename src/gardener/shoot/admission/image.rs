@@ -224,7 +224,8 @@ impl<'a> PoolAdmission<'_, 'a> {
 }
 
 fn is_same_cri(new: &WorkerCri<'_>, old: &WorkerCri<'_>) -> bool {
-    let (runtimes, old_runtimes) = (&new.container_runtimes, &old.container_runtimes);
+    let runtimes = &new.container_runtimes;
+    let old_runtimes = &old.container_runtimes;
     *new.name == *old.name
         && runtimes.len() == old_runtimes.len()
         && runtimes.iter().zip(old_runtimes.iter()).all(|(new, old)| {

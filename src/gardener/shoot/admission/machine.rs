@@ -103,7 +103,8 @@ impl<'a> PoolAdmission<'_, 'a> {
     fn machine_type_causes(self, at: usize) -> Vec<MachineTypeCause<'a>> {
         let catalog = self.context.catalog;
         let machine = catalog.machine_at(at);
-        let (machine_type, pool) = (machine.machine_type, *self.architecture());
+        let machine_type = machine.machine_type;
+        let pool = *self.architecture();
         let mut causes = Vec::new();
         if self.has_known_architecture() && machine.architecture != Some(pool) {
             let written = machine_type

@@ -167,7 +167,8 @@ fn validate_region<'a>(
     errors: &mut ShootErrors<'a>,
 ) {
     let path = SPEC.field("region");
-    let (catalog, name) = (context.catalog, shoot.region);
+    let catalog = context.catalog;
+    let name = shoot.region;
     let entry = catalog.region(*name);
     // On create, an empty region is reported only by static validation.
     if entry.is_none() && context.old.map_or(!name.is_empty(), |old| *old.shoot.region != *name) {

@@ -146,7 +146,8 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
         let Some(machine) = self.context.catalog.find_machine(*self.worker.machine_type) else {
             return;
         };
-        let (machine, kubelet) = (machine.machine_type, self.kubelet.settings);
+        let machine = machine.machine_type;
+        let kubelet = self.kubelet.settings;
         let path = path.field("kubernetes");
         let path = path.field("kubelet");
         let resources = [

@@ -7,7 +7,8 @@ use crate::base::model::shoot::{UpdateStrategy, Worker};
 use crate::gardener::shoot::error::{RolloutBudgetError, ShootErrorReason, ShootErrors};
 
 pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
-    let (minimum, maximum) = (worker.minimum.unwrap_or(0), worker.maximum.unwrap_or(0));
+    let minimum = worker.minimum.unwrap_or(0);
+    let maximum = worker.maximum.unwrap_or(0);
     for (name, count) in [("minimum", worker.minimum), ("maximum", worker.maximum)] {
         if count.is_some_and(|count| count < 0) {
             errors.add_at(
@@ -29,13 +30,13 @@ fn validate_budgets<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
     const SURGE: &str = "maxSurge";
     const UNAVAILABLE: &str = "maxUnavailable";
     let manual = worker.strategy() == Some(UpdateStrategy::ManualInPlace);
-    let mut add = |name: &'static str, budget: Spanned<Option<IntOrString<'a>>>, fault| {
+    let mut add = |name: &'static str, budget: Spanned<Option<IntOrString<'a>>>, problem| {
         let text = if let Some(IntOrString::String(text)) = *budget { text } else { "" };
         errors.add(
             Invalid,
             &path.field(name),
             Spanned::new(text, budget.span),
-            ShootErrorReason::Budget(name, fault),
+            ShootErrorReason::Budget(name, problem),
         );
     };
     for (name, budget) in [(SURGE, worker.max_surge), (UNAVAILABLE, worker.max_unavailable)] {

@@ -60,12 +60,13 @@ pub(super) fn validate<'a>(
 
 fn validate_provider<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
     let provider = &shoot.provider;
-    let (path, name) = (PROVIDER.field("type"), provider.provider_type);
+    let path = PROVIDER.field("type");
+    let name = provider.provider_type;
     if name.is_empty() {
         errors.add_missing(&path, name.span, MissingShootField::ProviderType);
     } else {
-        for fault in label_faults(*name) {
-            let reason = ShootErrorReason::Name(NameKind::ProviderType, fault);
+        for problem in label_faults(*name) {
+            let reason = ShootErrorReason::Name(NameKind::ProviderType, problem);
             errors.add(Invalid, &path, name, reason);
         }
     }
@@ -97,7 +98,8 @@ fn validate_workers<'a>(
         errors.worker = Some(index);
         let path = WORKERS.index(index);
         pool::validate(shoot, worker, context, &path, errors);
-        let (path, name) = (path.field("name"), worker.name);
+        let path = path.field("name");
+        let name = worker.name;
         errors.require_unique(&mut seen, *name, &path, name, DuplicateKind::Worker);
     }
     errors.worker = None;

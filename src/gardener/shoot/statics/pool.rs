@@ -53,8 +53,8 @@ fn validate_name<'a>(
     path: &Path<'_>,
     errors: &mut ShootErrors<'a>,
 ) {
-    for fault in label_faults(*name) {
-        errors.add(Invalid, path, name, ShootErrorReason::Name(kind, fault));
+    for problem in label_faults(*name) {
+        errors.add(Invalid, path, name, ShootErrorReason::Name(kind, problem));
     }
     if name.len() > MAX_NAME_LENGTH {
         errors.add(TooLong, path, name, ShootErrorReason::NameTooLong(kind, MAX_NAME_LENGTH));
@@ -70,7 +70,8 @@ fn validate_machine<'a>(
     let path = path.field("machine");
     errors.require(&path.field("type"), worker.machine_type, MissingShootField::MachineType);
     if let Some(architecture) = read_if_set(worker.architecture) {
-        let (path, field) = (path.field("architecture"), EnumeratedField::Architecture);
+        let path = path.field("architecture");
+        let field = EnumeratedField::Architecture;
         errors.require_one_of(&path, architecture, field, ARCHITECTURES);
     }
     // An omitted image may still be defaulted from the profile.
@@ -81,7 +82,8 @@ fn validate_machine<'a>(
     let Some(image) = worker.image else {
         return errors.add_missing(&path, worker.at, MissingShootField::Image);
     };
-    let (name, version) = (image.name, read_or_empty(image.version));
+    let name = image.name;
+    let version = read_or_empty(image.version);
     errors.require(&path.field("name"), name, MissingShootField::ImageName);
     if context.images.is_managed() {
         errors.require(&path.field("version"), version, MissingShootField::ImageVersion);

@@ -29,13 +29,13 @@ pub(super) fn validate<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Sh
     validate_taints(worker, path, errors);
     validate_sysctls(worker, path, errors);
     if let Some(bundle) = worker.ca_bundle.value
-        && let Err(fault) = first_certificate(bundle)
+        && let Err(problem) = first_certificate(bundle)
     {
         errors.add_at(
             Invalid,
             &path.field("caBundle"),
             worker.ca_bundle.span,
-            ShootErrorReason::CaBundle(fault),
+            ShootErrorReason::CaBundle(problem),
         );
     }
     if worker.priority.is_some_and(|priority| priority < -1) {
@@ -70,21 +70,21 @@ fn add_out_of_range(
 fn validate_labels<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
     let labels = path.field("labels");
     for (key, value) in worker.labels.iter() {
-        for fault in qualified_name_faults(**key) {
-            errors.add(Invalid, &labels, *key, ShootErrorReason::LabelKey("label", fault));
+        for problem in qualified_name_faults(**key) {
+            errors.add(Invalid, &labels, *key, ShootErrorReason::LabelKey("label", problem));
         }
-        for fault in label_value_faults(**value) {
-            errors.add(Invalid, &labels, *value, ShootErrorReason::LabelValue(fault));
+        for problem in label_value_faults(**value) {
+            errors.add(Invalid, &labels, *value, ShootErrorReason::LabelValue(problem));
         }
     }
     let annotations = path.field("annotations");
     for (key, _) in worker.annotations.iter() {
-        for fault in annotation_key_faults(**key) {
+        for problem in annotation_key_faults(**key) {
             errors.add(
                 Invalid,
                 &annotations,
                 *key,
-                ShootErrorReason::LabelKey("annotation", fault),
+                ShootErrorReason::LabelKey("annotation", problem),
             );
         }
     }
@@ -104,23 +104,23 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
     let mut seen = BTreeMap::new();
     for (index, taint) in worker.taints.iter().enumerate() {
         let path = list.index(index);
-        for fault in qualified_name_faults(*taint.key) {
+        for problem in qualified_name_faults(*taint.key) {
             errors.add(
                 Invalid,
                 &path.field("key"),
                 taint.key,
-                ShootErrorReason::LabelKey("taint", fault),
+                ShootErrorReason::LabelKey("taint", problem),
             );
         }
         if *taint.key == RESERVED_TAINT {
             errors.add(Forbidden, &path.field("key"), taint.key, ShootErrorReason::ReservedTaint);
         }
-        if let Some(fault) = label_value_faults(*taint.value).into_iter().next() {
+        if let Some(problem) = label_value_faults(*taint.value).into_iter().next() {
             errors.add(
                 Invalid,
                 &path.field("value"),
                 taint.value,
-                ShootErrorReason::LabelValue(fault),
+                ShootErrorReason::LabelValue(problem),
             );
         }
         let effect = path.field("effect");
@@ -129,7 +129,8 @@ fn validate_taints<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut ShootE
         } else {
             errors.require_one_of(&effect, taint.effect, EnumeratedField::TaintEffect, &EFFECTS);
         }
-        let (key, value) = ((*taint.key, *taint.effect), Spanned::new(*taint.key, taint.at));
+        let key = (*taint.key, *taint.effect);
+        let value = Spanned::new(*taint.key, taint.at);
         errors.require_unique(&mut seen, key, &path, value, DuplicateKind::Taint);
     }
 }
@@ -138,16 +139,16 @@ fn validate_sysctls<'a>(worker: &Worker<'a>, path: &Path<'_>, errors: &mut Shoot
     let path = path.field("sysctls");
     for (key, value) in worker.sysctls.iter() {
         let path = path.field(**key);
-        let mut fault =
-            |error, fault| errors.add(error, &path, *key, ShootErrorReason::Sysctl(fault));
+        let mut problem =
+            |error, problem| errors.add(error, &path, *key, ShootErrorReason::Sysctl(problem));
         if !is_sysctl(**key) {
-            fault(Invalid, SysctlError::Malformed);
+            problem(Invalid, SysctlError::Malformed);
         }
         if key.len() > MAX_SYSCTL_LENGTH {
-            fault(TooLong, SysctlError::TooLong);
+            problem(TooLong, SysctlError::TooLong);
         }
         for _ in key.split('.').filter(|part| part.len() > MAX_SYSCTL_SEGMENT) {
-            fault(Invalid, SysctlError::PartTooLong);
+            problem(Invalid, SysctlError::PartTooLong);
         }
         errors.require(&path, *value, MissingShootField::SysctlValue);
     }
@@ -218,7 +219,8 @@ fn validate_machine_controller<'a>(
         }
     }
     if settings.max_evict_retries.is_some_and(|count| count < 0) {
-        let (name, span) = ("maxEvictRetries", settings.max_evict_retries.span);
+        let name = "maxEvictRetries";
+        let span = settings.max_evict_retries.span;
         add_out_of_range(path, name, span, AllowedRange::NotNegative, errors);
     }
     if settings.disable_health_timeout.value == Some(true) && !in_place {

@@ -167,7 +167,8 @@ fn reject_image_downgrade<'a>(
 ) {
     let version = |worker: &Worker<'a>| worker.image.and_then(|image| *image.version);
     let span = worker.image.map_or(worker.at, |image| image.version.span);
-    let (new, old) = (version(worker), version(old));
+    let new = version(worker);
+    let old = version(old);
     let new_text = Spanned::new(new.unwrap_or_default(), span);
     let path = path.field("machine");
     let path = path.field("image");

@@ -79,7 +79,8 @@ const API_SERVER: &[CheckRow] = &[
 ];
 
 pub(super) fn validate_api_server(context: &ValidationContext<'_, '_>) {
-    let (server, version) = (context.new.api_server, context.new.version);
+    let server = context.new.api_server;
+    let version = context.new.version;
     if version.is_malformed {
         context
             .new

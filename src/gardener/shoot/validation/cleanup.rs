@@ -109,8 +109,11 @@ fn replace_dns_secrets(providers: Cursor<'_>, edits: &mut Vec<CleanupEdit>) {
 }
 
 fn list_unavailable_gates(gates: Cursor<'_>, minor: u64) -> impl Iterator<Item = &str> {
-    let names = gates.map(|name, _| *name).value.into_iter();
-    names.filter(move |name| !is_available(FEATURE_GATES, name, minor))
+    gates
+        .map(|name, _| *name)
+        .value
+        .into_iter()
+        .filter(move |name| !is_available(FEATURE_GATES, name, minor))
 }
 
 fn is_available(table: &[KubernetesFeature], name: &str, minor: u64) -> bool {

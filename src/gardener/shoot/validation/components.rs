@@ -140,7 +140,8 @@ const WHOLE_AMOUNTS: &[CheckRow] = &[
 ];
 
 pub(super) fn validate_components(context: &ValidationContext<'_, '_>) {
-    let (kubernetes, version) = (context.new.kubernetes, context.new.version);
+    let kubernetes = context.new.kubernetes;
+    let version = context.new.version;
     if !kubernetes.read().has_others(&["version"]) {
         return;
     }
@@ -279,9 +280,10 @@ fn validate_expander(expander: ShootField<'_>) {
 fn validate_vpa_feature_gates(gates: ShootField<'_>) {
     for (_, gate) in gates.entries().filter(|(name, _)| !VPA_FEATURE_GATES.contains(name)) {
         let predicate = "is not a known vertical pod autoscaler feature gate";
-        let violation = match gate.collector.is_newer_release() {
-            true => gate.warn(UnknownFeature, predicate),
-            false => gate.invalid(UnknownFeature, predicate),
+        let violation = if gate.collector.is_newer_release() {
+            gate.warn(UnknownFeature, predicate)
+        } else {
+            gate.invalid(UnknownFeature, predicate)
         };
         violation.at_key(gate).help(format!("known gates: {}", VPA_FEATURE_GATES.join(", ")));
     }

@@ -12,7 +12,7 @@ use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::release::Behavior;
 use crate::base::revisions::Revisions;
-use crate::gardener::field_standing::FieldClassifier;
+use crate::gardener::field_support::FieldClassifier;
 use crate::gardener::provider::shoots::ShootWebhook;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 
@@ -95,8 +95,10 @@ pub(super) struct ShootSections<'a> {
 
 impl<'a> ShootSections<'a> {
     fn new(root: ShootField<'a>, defaulted: &'a Shoot<'a>) -> Self {
-        let (metadata, spec) = (root.get("metadata"), root.get("spec"));
-        let (kubernetes, provider) = (spec.get("kubernetes"), spec.get("provider"));
+        let metadata = root.get("metadata");
+        let spec = root.get("spec");
+        let kubernetes = spec.get("kubernetes");
+        let provider = spec.get("provider");
         let version = kubernetes.get("version");
         // An unreadable version is defaulted like an omitted one, so the result means nothing.
         let text = if version.is_unknown() {

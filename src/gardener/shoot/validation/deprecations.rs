@@ -125,7 +125,8 @@ fn for_each_removed_field(
     context: &ValidationContext<'_, '_>,
     check: &dyn Fn(ShootField<'_>, &RemovedField),
 ) {
-    let (shoot, release) = (&context.new, context.request.deployment.release);
+    let shoot = &context.new;
+    let release = context.request.deployment.release;
     // A release that supports the target of an upgrade also has its restrictions.
     let has_target = context.request.deployment.target_kubernetes.is_some();
     let visit = |section: ShootField<'_>, table: &[RemovedField]| {

@@ -127,8 +127,8 @@ fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
     let Some((kind, name)) = provider.credentials else {
         return;
     };
-    let (secret, reference) =
-        (provider.field.get("secretName"), provider.field.get("credentialsRef"));
+    let secret = provider.field.get("secretName");
+    let reference = provider.field.get("credentialsRef");
     let reference_name = reference.get("name");
     if !reference.is_set() {
         // The server copies `secretName` into a reference and validates that.
@@ -176,7 +176,8 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
 }
 
 fn validate_domain_change(context: &ValidationContext<'_, '_>, previous: ShootField<'_>) {
-    let (new, gates) = (&context.new, &context.request.deployment.other_gates);
+    let new = &context.new;
+    let gates = &context.request.deployment.other_gates;
     let domain = new.spec.get("dns.domain");
     let has_gate = context.has_behavior(Behavior::MutableDomainsGate) && !domain.is_empty();
     if !has_gate || !gates.contains("MutableShootDomains") {

@@ -45,9 +45,10 @@ fn find_available_feature<'a>(
             None => format!("Gardener 1.{NEWEST_MINOR} does not know it; a newer release may"),
         };
         let report = || field.invalid(UnknownFeature, format!("is not a known {noun}")).help(help);
-        return match is_incomplete || field.collector.is_newer_release() {
-            true => (None, field.collector.report_in(ValidationPhase::Warning, report)),
-            false => (None, report()),
+        return if is_incomplete || field.collector.is_newer_release() {
+            (None, field.collector.report_in(ValidationPhase::Warning, report))
+        } else {
+            (None, report())
         };
     };
     let feature = table[index];
@@ -155,7 +156,8 @@ fn is_pod_security_configuration(config: ShootField<'_>) -> bool {
     };
     let version =
         config.get("apiVersion").text().strip_prefix("pod-security.admission.config.k8s.io/");
-    let (defaults, exemptions) = (config.get("defaults"), config.get("exemptions"));
+    let defaults = config.get("defaults");
+    let exemptions = config.get("exemptions");
     let is_mode = |key: &str| {
         matches!(key.strip_suffix("-version").unwrap_or(key), "enforce" | "audit" | "warn")
     };

@@ -18,7 +18,7 @@ use crate::base::model::spelling;
 use crate::base::release::GardenerRelease;
 use crate::base::revisions::Revisions;
 use crate::base::yaml::{NodeId, NodeValue};
-use crate::gardener::field_standing::{FieldClassifier, FieldStanding, UnknownField};
+use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
 
 /// Identifies the values of a manifest that could not be read.
 pub trait UnknownValues {
@@ -52,7 +52,7 @@ pub(super) struct ViolationCollector<'a> {
     /// Classifies the unknown fields of the new Shoot.
     pub fields: FieldClassifier<'a>,
     /// The unknown fields that the extensions have, or may have.
-    pub unchecked: RefCell<Vec<(UnknownField, FieldStanding)>>,
+    pub unchecked: RefCell<Vec<(UnknownField, FieldSupport)>>,
 }
 
 impl<'a> ViolationCollector<'a> {
@@ -123,7 +123,8 @@ impl<'a> ViolationCollector<'a> {
         to: impl Into<FieldPath>,
         check: impl FnOnce(),
     ) {
-        let (start, to): (usize, FieldPath) = (self.count(), to.into());
+        let start: usize = self.count();
+        let to: FieldPath = to.into();
         self.isolate(check);
         for violation in &mut self.violations.borrow_mut()[start..] {
             if let Some(rest) = violation.reported_path.below(&from.path()) {
@@ -134,7 +135,8 @@ impl<'a> ViolationCollector<'a> {
 
     /// Runs `check` as part of another phase, whose violations have no field errors.
     pub(crate) fn report_in<T>(&self, phase: ValidationPhase, check: impl FnOnce() -> T) -> T {
-        let (current, has_failed) = (self.phase.replace(phase), self.phase_failed.get());
+        let current = self.phase.replace(phase);
+        let has_failed = self.phase_failed.get();
         let is_deferred = self.deferred.replace(false);
         let start = self.count();
         let result = self.isolate(check);
@@ -222,7 +224,8 @@ impl<'a> ShootField<'a> {
         };
         while cursor.node().is_some() && !rest.is_empty() {
             let (name, tail) = split_path(rest);
-            (cursor, rest) = (cursor.field(name), tail);
+            cursor = cursor.field(name);
+            rest = tail;
         }
         self.child(cursor, TrailStep::Names(names))
     }
@@ -484,7 +487,8 @@ impl<'a> ShootField<'a> {
     /// Reports each of the fields below this one that differs from its counterpart below `old`.
     pub(crate) fn require_unchanged(&self, old: ShootField<'_>, paths: &[&'static str]) {
         for path in paths {
-            let (new, old) = (self.get(path), old.get(path));
+            let new = self.get(path);
+            let old = old.get(path);
             self.collector.isolate(|| new.differs(old).then(|| new.immutable(old)));
         }
     }

@@ -136,7 +136,8 @@ fn validate_seed_selector(selector: ShootField<'_>) {
     }
     for expression in selector.get("matchExpressions").items() {
         check_rows(expression, MATCH_EXPRESSION);
-        let (operator, values) = (expression.get("operator").text(), expression.get("values"));
+        let operator = expression.get("operator").text();
+        let values = expression.get("values");
         if matches!(operator, "In" | "NotIn") && values.is_empty() {
             values.required(format!("is required for the operator `{operator}`"));
         } else if matches!(operator, "Exists" | "DoesNotExist") && !values.is_empty() {
@@ -148,7 +149,8 @@ fn validate_seed_selector(selector: ShootField<'_>) {
 fn validate_tolerations(tolerations: ShootField<'_>) {
     let mut seen = HashMap::new();
     for toleration in tolerations.items() {
-        let (key, value) = (toleration.get("key"), toleration.get("value"));
+        let key = toleration.get("key");
+        let value = toleration.get("value");
         QUALIFIED_NAME.require(key);
         LABEL_VALUE.check(value);
         let identity = (key.text(), value.optional_text());
@@ -162,7 +164,8 @@ fn validate_tolerations(tolerations: ShootField<'_>) {
 fn validate_resources(resources: ShootField<'_>) {
     let mut names = SeenValues::default();
     for resource in resources.items() {
-        let (name, reference) = (resource.get("name"), resource.get("resourceRef"));
+        let name = resource.get("name");
+        let reference = resource.get("resourceRef");
         if name.is_empty() {
             name.required("is required");
         } else {
@@ -209,8 +212,8 @@ fn validate_control_plane(control_plane: ShootField<'_>) {
 
 fn validate_bindings(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
-    let (secret, credentials) =
-        (shoot.spec.get("secretBindingName"), shoot.spec.get("credentialsBindingName"));
+    let secret = shoot.spec.get("secretBindingName");
+    let credentials = shoot.spec.get("credentialsBindingName");
     if secret.is_empty() != credentials.is_empty()
         || shoot.is_workerless()
         || shoot.control_plane_pool().is_some()

@@ -94,8 +94,8 @@ fn validate_kubelet(kubelet: ShootField<'_>, version: VersionGuard, is_cluster_w
 
 /// The thresholds have defaults only in the cluster-wide settings.
 fn validate_image_gc(kubelet: ShootField<'_>, is_cluster_wide: bool) {
-    let (low, high) =
-        (kubelet.get("imageGCLowThresholdPercent"), kubelet.get("imageGCHighThresholdPercent"));
+    let low = kubelet.get("imageGCLowThresholdPercent");
+    let high = kubelet.get("imageGCHighThresholdPercent");
     if let Some(low_value) = low.integer().or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_LOW))
         && let Some(high_value) =
             high.integer().or(is_cluster_wide.then_some(DEFAULT_IMAGE_GC_HIGH))

@@ -120,7 +120,8 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
         return;
     }
     let (size, ipv6_size) = effective_mask_sizes(context);
-    let (mask, ipv6_mask) = (shoot.spec.get(MASK), shoot.spec.get(IPV6_MASK));
+    let mask = shoot.spec.get(MASK);
+    let ipv6_mask = shoot.spec.get(IPV6_MASK);
     let family = shoot.single_ip_family();
     let is_ipv6 = family == Some("IPv6");
     let has_workers = !shoot.is_workerless();
@@ -211,7 +212,8 @@ pub(super) fn validate_networking_update(context: &ValidationContext<'_, '_>) {
         new.networking.require_unchanged(old.networking, &["type"]);
     }
     context.require_unchanged_ranges(old);
-    let (families, previous) = (new.networking.get("ipFamilies"), old.networking.get("ipFamilies"));
+    let families = new.networking.get("ipFamilies");
+    let previous = old.networking.get("ipFamilies");
     let can_migrate =
         |list: ShootField<'_>| ["IPv4", "IPv6"].starts_with(&list.texts().collect::<Vec<_>>());
     if families.differs(previous) && !(can_migrate(families) && can_migrate(previous)) {

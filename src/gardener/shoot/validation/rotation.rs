@@ -53,7 +53,8 @@ pub(super) fn warn_about_rotation(context: &ValidationContext<'_, '_>) {
         {
             warn(entry, format!("`{name}` has not been rotated in {INTERVAL_DAYS} days"), start);
         }
-        let (prepared, days) = (entry.get("lastInitiationFinishedTime"), INTERVAL_DAYS / 3);
+        let prepared = entry.get("lastInitiationFinishedTime");
+        let days = INTERVAL_DAYS / 3;
         if is_older(prepared, days) == Some(true)
             && time(entry.get("lastCompletionTriggeredTime")) <= time(prepared)
         {

@@ -125,7 +125,8 @@ fn validate_annotation_keys(annotations: ShootField<'_>) {
 
 fn validate_pool_size(shoot: &ShootSections<'_>, pool: ShootField<'_>, defaulted: &Worker<'_>) {
     let availability = shoot.spec.get("controlPlane.highAvailability");
-    let (minimum, maximum) = (pool.get("minimum"), pool.get("maximum"));
+    let minimum = pool.get("minimum");
+    let maximum = pool.get("maximum");
     if minimum.integer() != Some(1) || maximum.integer() != Some(1) {
         minimum.invalid(OutOfRange, "and `maximum` must both be 1 in the control plane pool");
     }
@@ -151,7 +152,8 @@ fn validate_pool_size(shoot: &ShootSections<'_>, pool: ShootField<'_>, defaulted
 
 fn validate_backup(shoot: &ShootSections<'_>, backup: ShootField<'_>) {
     check_rows(backup, BACKUP);
-    let (region, reference) = (backup.get("region"), backup.get("credentialsRef"));
+    let region = backup.get("region");
+    let reference = backup.get("credentialsRef");
     if region.is_empty() && backup.get("provider").text() != shoot.provider.get("type").text() {
         region.required("is required when the backup uses a different provider");
     }

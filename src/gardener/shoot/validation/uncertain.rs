@@ -8,7 +8,7 @@ use super::extensions::{self, ConfigSection};
 use super::violation::{ValidationPhase, Violation, ViolationKind};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
-use crate::gardener::field_standing::{FieldStanding, UnknownField};
+use crate::gardener::field_support::{FieldSupport, UnknownField};
 
 /// A violation that an unknown field may void.
 #[derive(Debug)]
@@ -28,7 +28,8 @@ pub(super) fn take_uncertain(
         return Vec::new();
     }
     let existing = find_existing_violations(context);
-    let (mut uncertain, count) = (Vec::new(), violations.len());
+    let mut uncertain = Vec::new();
+    let count = violations.len();
     violations.retain(|violation| {
         let mut causes = fields
             .iter()
@@ -44,7 +45,7 @@ pub(super) fn take_uncertain(
             }
             Some(existing) if existing.contains(&identify(violation)) => true,
             // The field was there before, so it is this update that causes the violation.
-            Some(_) if causes.clone().all(|(_, standing)| *standing == FieldStanding::InBase) => {
+            Some(_) if causes.clone().all(|(_, support)| *support == FieldSupport::InBase) => {
                 return true;
             }
             Some(_) if is_malformed(violation) => return true,
@@ -57,7 +58,7 @@ pub(super) fn take_uncertain(
             }
             Some(_) => false,
             None if is_malformed(violation)
-                && causes.clone().all(|(_, standing)| *standing == FieldStanding::Confirmed) =>
+                && causes.clone().all(|(_, support)| *support == FieldSupport::Confirmed) =>
             {
                 return true;
             }

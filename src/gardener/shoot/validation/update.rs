@@ -135,7 +135,8 @@ fn validate_pending_pools(context: &ValidationContext<'_, '_>, old: &ShootSectio
             .forbidden(BlockedUpdate, "must be valid while in-place updates are pending");
         return;
     }
-    let (pending, old_pools) = (context.pending_pools(), old.pools_by_name());
+    let pending = context.pending_pools();
+    let old_pools = old.pools_by_name();
     let version_changed = *new.defaulted.kubernetes_version != *old.defaulted.kubernetes_version;
     let kubelet_changed =
         is_section_changed(new.kubernetes.get("kubelet"), old.kubernetes.get("kubelet"));

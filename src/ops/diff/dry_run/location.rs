@@ -64,9 +64,12 @@ fn select_entry<'t>(field: Cursor<'t>, selector: &str) -> Option<Cursor<'t>> {
 
 /// Returns the innermost field that contains all edits, unless that is the whole object.
 pub(super) fn locate_edits(old: Cursor<'_>, new: Cursor<'_>) -> Option<Span> {
-    let (mut old, mut new, mut found) = (old, new, None);
+    let mut old = old;
+    let mut new = new;
+    let mut found = None;
     loop {
-        let (before, after) = (old.list(|entry| entry).value, new.list(|entry| entry).value);
+        let before = old.list(|entry| entry).value;
+        let after = new.list(|entry| entry).value;
         let mut children = new.map(|key, value| (old.field(key.value), value)).value;
         if before.len() == after.len() {
             children.extend(before.into_iter().zip(after));
@@ -75,7 +78,9 @@ pub(super) fn locate_edits(old: Cursor<'_>, new: Cursor<'_>) -> Option<Span> {
         let [(old_child, new_child)] = children[..] else {
             return found;
         };
-        (old, new, found) = (old_child, new_child, Some(locate(new_child)));
+        old = old_child;
+        new = new_child;
+        found = Some(locate(new_child));
     }
 }
 

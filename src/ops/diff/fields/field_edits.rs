@@ -335,7 +335,8 @@ fn absent_value(parent: Cursor<'_>) -> Cursor<'_> {
 
 /// Pairs the fields of two maps, in alphabetical order.
 fn pair_fields<'t>(maps: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
-    let (mut fields, neither) = (BTreeMap::new(), maps.map(absent_value));
+    let mut fields = BTreeMap::new();
+    let neither = maps.map(absent_value);
     for side in Side::BOTH {
         for (name, value) in maps[side].map(|name, value| (*name, value)).value {
             fields.entry(name).or_insert(neither)[side] = value;
@@ -346,7 +347,8 @@ fn pair_fields<'t>(maps: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<C
 
 /// Pairs the entries of two lists by name.
 fn pair_entries<'t>(lists: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
-    let (mut entries, neither) = (BTreeMap::new(), lists.map(absent_value));
+    let mut entries = BTreeMap::new();
+    let neither = lists.map(absent_value);
     for side in Side::BOTH {
         for entry in lists[side].list(|entry| entry).value {
             entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;
@@ -358,12 +360,12 @@ fn pair_entries<'t>(lists: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions
 /// Whether every entry of a list has a name of its own.
 fn has_named_entries(list: Cursor<'_>) -> bool {
     let mut seen = HashSet::new();
-    let mut names = list.list(entry_name).value.into_iter();
-    names.all(|name| !name.is_empty() && seen.insert(name))
+    list.list(entry_name).value.into_iter().all(|name| !name.is_empty() && seen.insert(name))
 }
 
 fn entry_name(entry: Cursor<'_>) -> &str {
-    let mut names = ["name", "version", "key", "type", "region"].into_iter();
-    let name = names.find_map(|key| *entry.field(key).optional_string());
+    let name = ["name", "version", "key", "type", "region"]
+        .into_iter()
+        .find_map(|key| *entry.field(key).optional_string());
     name.unwrap_or_default()
 }

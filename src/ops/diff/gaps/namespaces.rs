@@ -25,7 +25,8 @@ pub(crate) fn exclude_unclear_moves(
         let shoot = pair.item().filter(|item| is_unpaired && item.is_shoot())?;
         pair.is_selected.then_some((*shoot.object.meta.name, *pair))
     });
-    let (mut gaps, mut excluded) = (Diagnostics::default(), HashSet::new());
+    let mut gaps = Diagnostics::default();
+    let mut excluded = HashSet::new();
     for (_, namesakes) in group_by_key(unpaired) {
         let &[one, other] = namesakes.as_slice() else {
             continue;

@@ -16,7 +16,7 @@ use crate::ops::diff::gaps::stored_coverage::report_gap;
 use crate::ops::diff::pairs::objects::ObjectPair;
 use crate::ops::diff::pairs::recreated::RecreatedShoots;
 use crate::ops::diff::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::ops::diff::results::edited_value::is_within_any;
+use crate::ops::diff::results::edited_value::{is_within_any, remove_subscripts};
 
 const MAX_LISTED: usize = 3;
 
@@ -130,16 +130,17 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             let old = old.map(DecodedObject::list_placeholder_syntax);
             let old = KnownValues::new(&old.unwrap_or_default());
             let is_deployed = new.document.tree.substitution < Substitution::Expressions;
-            let (cause, help) = match is_deployed {
-                true => (
+            let (cause, help) = if is_deployed {
+                (
                     "nothing replaces this placeholder when the manifest is deployed",
                     "write the value, or define the variable where the deployer reads it",
-                ),
-                false => (
+                )
+            } else {
+                (
                     "no file in the repository replaces this placeholder",
                     "write the value. If a pipeline supplies it, set it in the `variables` of a \
                      landscape in .cpcap.yaml",
-                ),
+                )
             };
             for value in new.list_placeholder_syntax() {
                 if new.document.tree.is_unknown_text(value.text) {
@@ -201,7 +202,8 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         new: &'a DecodedObject<'a>,
         profile: Option<&'a DecodedObject<'a>>,
     ) -> Option<Diagnostic> {
-        let (own, old) = (new.list_placeholders(), self.find_previous(pair));
+        let own = new.list_placeholders();
+        let old = self.find_previous(pair);
         let before = old.map(DecodedObject::list_placeholders).unwrap_or_default();
         if own.is_empty() && before.is_empty() && profile.is_none() {
             return None;
@@ -213,7 +215,8 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         let mut edited: Vec<_> = edits.map(|edit| find_group(&edit)).collect();
         edited.sort_unstable();
         edited.dedup();
-        let (old_values, new_values) = (KnownValues::new(&before), KnownValues::new(&own));
+        let old_values = KnownValues::new(&before);
+        let new_values = KnownValues::new(&own);
         let is_read = |value: &PlaceholderValue<'a>| {
             let field = remove_subscripts(&value.path.to_string());
             new.is_shoot() && edited.iter().any(|group| depends_on(*group, &field))
@@ -293,13 +296,6 @@ fn describe_values(values: &[&PlaceholderValue<'_>], owner: Option<&DecodedObjec
         _ => "are placeholders",
     };
     format!("{paths}{} {predicate}", owner.unwrap_or_default())
-}
-
-/// Turns `a[0].b` and `a[name].b` into `a.b`.
-pub(crate) fn remove_subscripts(path: &str) -> String {
-    let parts = path.split('[');
-    let parts = parts.map(|part| part.split_once(']').map_or(part, |(_, rest)| rest));
-    parts.collect()
 }
 
 /// Returns the position of a field's group in [`GROUPS`].

@@ -141,15 +141,15 @@ pub(crate) fn report_outdated_exports(
     let changed: HashMap<_, _> =
         changed.filter_map(ObjectPair::item).map(|item| (item.key(), item)).collect();
     if let Some(&first) = outdated.outdated.first().filter(|_| !changed.is_empty()) {
-        let positions = outdated.outdated.iter();
-        let names = positions.map(|position| describe_object(&exports[*position]));
+        let names = outdated.outdated.iter().map(|position| describe_object(&exports[*position]));
         let message = format!(
             "the stored objects lack edits that the base has made to {}; cpcap assumed that they \
              have been deployed since",
             join_truncated(names, MAX_LISTED, MAX_LISTED)
         );
         let place = exports[first].name_at();
-        let (code, origin) = (OUTDATED_EXPORT, Origin::Input);
+        let code = OUTDATED_EXPORT;
+        let origin = Origin::Input;
         notes.push(Diagnostic::remark(Finding::without_rule(
             code,
             Severity::Note,

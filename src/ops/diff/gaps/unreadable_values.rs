@@ -25,7 +25,8 @@ pub(crate) fn find_unreadable_values<'a>(
     errors: &[Finding],
     mut review: Option<&mut PlaceholderReview<'_, 'a>>,
 ) -> Vec<OpenQuestion> {
-    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
+    let before = &revisions.snapshots.old;
+    let after = &revisions.snapshots.new;
     let mut objects = after.objects().iter().copied().chain(&before.input.items);
     if objects.all(required_fields::is_fully_readable) {
         return Vec::new();
@@ -61,16 +62,18 @@ pub(crate) fn find_unreadable_values<'a>(
             let is_new = pair.old.is_none();
             let parent = profile_of(item).filter(|_| pair.new.is_some());
             values.extend(parent.and_then(|parent| {
-                let path = match is_new {
-                    true => first_unreadable_field(parent),
-                    false => required.first_of(parent),
-                };
+                let path =
+                    if is_new { first_unreadable_field(parent) } else { required.first_of(parent) };
                 Some((parent, path?))
             }));
             if let Some(old) = pair.old {
                 users.extend(after.unreadable_users(item, &required));
-                let former_users = before.unreadable_users(old, &required).into_iter();
-                users.extend(former_users.filter(|(user, _)| removed.contains(&user.object_id())));
+                users.extend(
+                    before
+                        .unreadable_users(old, &required)
+                        .into_iter()
+                        .filter(|(user, _)| removed.contains(&user.object_id())),
+                );
             }
         }
         if let Some(review) = review.as_deref_mut() {
@@ -91,11 +94,13 @@ pub(crate) fn find_unreadable_values<'a>(
                 if owner.key() == item.key() {
                     return value;
                 }
-                let (kind, name) = (owner.object.kind.as_str(), owner.object.qualified());
+                let kind = owner.object.kind.as_str();
+                let name = owner.object.qualified();
                 format!("{value} of {kind} {name}")
             };
             // Both revisions of an object can have the value.
-            let (names, mut named) = (values.iter().map(name), HashSet::new());
+            let names = values.iter().map(name);
+            let mut named = HashSet::new();
             let names = names.filter(|name| named.insert(name.clone()));
             questions.push(OpenQuestion {
                 why: OpenReason::Unreadable(names.collect()),

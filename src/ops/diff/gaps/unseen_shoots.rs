@@ -39,7 +39,8 @@ pub(crate) fn find_unseen_users<'a>(
     revisions: &ComparedRevisions<'a>,
     rejections: &[Finding],
 ) -> Diagnostics {
-    let (sources, after) = (revisions.sources, &revisions.snapshots.new);
+    let sources = revisions.sources;
+    let after = &revisions.snapshots.new;
     let mut gaps = Diagnostics::default();
     if has_whole_fleet(sources) {
         return gaps;
@@ -67,8 +68,8 @@ pub(crate) fn find_unseen_users<'a>(
         });
         let Some(namespaces) = describe_partial_fleet(item, sources) else {
             // With `--live`, the namespace of this NamespacedCloudProfile was read.
-            let mut exports = sources.deployment().exports.iter();
-            let is_read = exports.any(|export| export.namespaces.is_some());
+            let is_read =
+                sources.deployment().exports.iter().any(|export| export.namespaces.is_some());
             if let Some(rollout) = rollout.filter(|_| !is_read && !has_users(item, revisions)) {
                 let message = format!("{rollout}; the input has no Shoots of this profile");
                 let help = "to see which Shoots, use `--stored FILE` or `--live`";
@@ -185,7 +186,8 @@ fn describe_replaced_images(changes: &[Change<'_>], has_provider_images: bool) -
 
 /// Says why maintenance would update the image of some pools, and thereby replace their nodes.
 fn describe_rollout(old: &CloudProfile<'_>, new: &CloudProfile<'_>, now: Time) -> Option<String> {
-    let (mut targets, mut strategies) = (Vec::new(), Vec::new());
+    let mut targets = Vec::new();
+    let mut strategies = Vec::new();
     for image in new.machine_images.iter() {
         let mut previous = old.machine_images.iter();
         let Some(previous) = previous.find(|previous| *previous.name == *image.name) else {
@@ -232,9 +234,10 @@ fn find_new_targets<'a>(
         });
         preferred.filter_map(|entry| Version::parse(*entry.version())).collect()
     };
-    let (before, after) = (list_preferred(old), list_preferred(new));
-    let running = old.versions.iter();
-    let running: Vec<_> = running.filter_map(|entry| Version::parse(*entry.version())).collect();
+    let before = list_preferred(old);
+    let after = list_preferred(new);
+    let running: Vec<_> =
+        old.versions.iter().filter_map(|entry| Version::parse(*entry.version())).collect();
     let strategy = Strategy::of(*new.update_strategy);
     let is_same_minor = |a: &Version<'_>, b: &Version<'_>| (a.major, a.minor) == (b.major, b.minor);
     let reaches = |from: &Version<'_>, to: &Version<'_>| match strategy {

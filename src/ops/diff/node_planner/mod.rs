@@ -79,15 +79,16 @@ impl<'a> NodePlan<'a> {
         details: &mut [ObjectDetails<'_>],
         snapshot: &Snapshot<'a>,
     ) {
-        let shoots = self.shoots.iter();
-        let shoots: HashMap<_, _> = shoots.map(|shoot| (shoot.item.object_id(), shoot)).collect();
+        let shoots: HashMap<_, _> =
+            self.shoots.iter().map(|shoot| (shoot.item.object_id(), shoot)).collect();
         let profiles: HashSet<_> = self
             .pools()
             .filter(|pool| pool.is_caused_by_profile())
             .filter_map(|pool| Some(pool.shoot.changed_profile?.object_id()))
             .collect();
         for (object, details) in objects.iter_mut().zip(details) {
-            let (id, fields) = (object.item.object_id(), &mut details.unanalyzed);
+            let id = object.item.object_id();
+            let fields = &mut details.unanalyzed;
             let is_profile_field = |section: &str| PROFILE_FIELDS.contains(&section);
             let shoot = shoots.get(&id);
             let is_known = |field: &mut FieldEdit| {

@@ -17,14 +17,16 @@ pub(super) fn find_renamed_pools<'a>(
 ) -> Vec<Revisions<String>> {
     let [removed, added] = [(old, new), (new, old)].map(|(shoot, other)| {
         let names: HashSet<&str> = other.pools.iter().map(|pool| pool.name).collect();
-        let pools = shoot.pools.iter();
-        pools.filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name)).collect::<Vec<_>>()
+        shoot
+            .pools
+            .iter()
+            .filter(|pool| pool.size.maximum > 0 && !names.contains(pool.name))
+            .collect::<Vec<_>>()
     });
     let pairs = pair_by_keys(removed, added, 3, |pool, pass| {
         ((pass < 2).then_some(pool.machine_type), (pass == 0).then(|| pool.zones.clone()))
     });
-    let names = pairs.into_iter();
-    names.map(|pools| pools.map(|pool| pool.name.to_owned())).collect()
+    pairs.into_iter().map(|pools| pools.map(|pool| pool.name.to_owned())).collect()
 }
 
 /// Pairs each removed Shoot with an added one in the same region that has the same pool names and
@@ -40,7 +42,8 @@ pub(super) fn find_renamed_shoots(
     let added = select(|event| matches!(event, ShootEvent::Created));
     pair_by_keys(removed, added, 3, |index, pass| {
         let plan = &shoots[index];
-        let (shoot, meta) = (Shoot::read(plan.item.cursor()), &plan.item.object.meta);
+        let shoot = Shoot::read(plan.item.cursor());
+        let meta = &plan.item.object.meta;
         let pools = || shoot.workers.iter().map(|worker| *worker.name).collect();
         let (scope, pools): (String, Vec<&str>) = match pass {
             0 => ((*meta.name).to_owned(), pools()),

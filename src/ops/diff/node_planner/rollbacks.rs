@@ -19,7 +19,8 @@ pub(super) fn find_image_rollbacks(
 ) -> Vec<ImageRollback> {
     let written = old_manifest.map(|item| PoolState::read_all(&Shoot::read(item.cursor())));
     let written = written.unwrap_or_default();
-    let (written, running) = (index_pools(&written), index_pools(&stored.pools));
+    let written = index_pools(&written);
+    let running = index_pools(&stored.pools);
     let rollbacks = applied.pools.iter().filter_map(|pool| {
         let running = running.get(pool.name)?;
         let is_lowered = written.get(pool.name).is_some_and(|old| is_older(pool, old));

@@ -202,8 +202,8 @@ fn find_reached_shoots<'a>(
 }
 
 fn sends_partial_version(shoot: &DecodedObject<'_>, sources: &Sources) -> bool {
-    let (versions, kept) =
-        (ShootVersions::read(shoot.cursor()), KeptFields::for_object(shoot, sources));
+    let versions = ShootVersions::read(shoot.cursor());
+    let kept = KeptFields::for_object(shoot, sources);
     let is_sent = |field: &VersionField<'_>| !kept.contains(field.path().steps());
     versions.fields.iter().any(|field| field.is_partial() && is_sent(field))
 }
@@ -396,8 +396,10 @@ fn updated_states<'m>(
     if let (ProfileAvailability::Offer(catalog), Some(profile)) = (profiles.new, new.profile)
         && requests_maintenance(&after)
     {
-        let (item, shoot) = (new.content, &default_shoot(&sent, profiles.new).shoot);
-        let (maintenance, now) = (Maintenance::new(catalog.matcher), revisions.settings.now);
+        let item = new.content;
+        let shoot = &default_shoot(&sent, profiles.new).shoot;
+        let maintenance = Maintenance::new(catalog.matcher);
+        let now = revisions.settings.now;
         let forecaster = Forecaster::new(profile, &maintenance, catalog, (now, now));
         if let Some(window) = forecaster.forecast_next_window(ForecastSubject { item, shoot }) {
             after.maintained_pools = list_maintenance_effects(

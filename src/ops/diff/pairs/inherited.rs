@@ -116,12 +116,12 @@ impl ChildEntries<'_> {
 pub(crate) fn child_entries<'a>(item: &'a DecodedObject<'a>) -> ChildEntries<'a> {
     let mut entries = ChildEntries::default();
     if let ObjectSpec::NamespacedCloudProfile(child) = &item.body {
-        let types = child.spec.machine_types.iter();
-        entries.types.extend(types.map(|machine| *machine.name));
+        entries.types.extend(child.spec.machine_types.iter().map(|machine| *machine.name));
         for image in child.spec.machine_images.iter() {
             entries.images.insert(*image.name);
-            let versions = image.versions.iter();
-            entries.versions.extend(versions.map(|version| (*image.name, *version.version())));
+            entries
+                .versions
+                .extend(image.versions.iter().map(|version| (*image.name, *version.version())));
         }
     }
     entries

@@ -375,7 +375,8 @@ impl<'a> ComparedRevisions<'a> {
 fn find_duplicate_keys<'a>(
     items: impl Iterator<Item = &'a DecodedObject<'a>>,
 ) -> BTreeSet<ObjectKey<'a>> {
-    let (mut seen, mut duplicates) = (BTreeSet::new(), BTreeSet::new());
+    let mut seen = BTreeSet::new();
+    let mut duplicates = BTreeSet::new();
     for item in items {
         if !seen.insert(item.key()) {
             duplicates.insert(item.key());
@@ -524,7 +525,8 @@ impl<'a> OldReferences<'a> {
         old: &DecodedObject<'a>,
         after: &UsageIndex<'a>,
     ) -> DanglingReferences<'a> {
-        let (kind, meta) = (old.object.kind, &old.object.meta);
+        let kind = old.object.kind;
+        let meta = &old.object.meta;
         let old_uses =
             self.uses.profiles.iter().find(|uses| uses.item.object_id() == old.object_id());
         let users = old_uses.into_iter().flat_map(|uses| {

@@ -27,8 +27,7 @@ impl<'a> RecreatedShoots<'a> {
         let edited = added.filter_map(|pair| {
             let new = pair.new.filter(|new| new.is_create_only(sources))?;
             let candidates = by_key.get(&new.key())?;
-            let mut in_place = candidates.iter();
-            let old = in_place.find(|old| old.source.place() == new.source.place());
+            let old = candidates.iter().find(|old| old.source.place() == new.source.place());
             Some((new.object_id(), *old.or(candidates.first())?))
         });
         Self(edited.collect())

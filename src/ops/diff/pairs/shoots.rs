@@ -40,8 +40,10 @@ pub(crate) struct ShootComparer<'s, 'm> {
 impl<'s, 'm> ShootComparer<'s, 'm> {
     pub(crate) fn new(sides: &'s Revisions<ReferencedProfiles<'m>>, now: Time) -> Self {
         let forecasters = sides.as_ref().map(|side| {
-            let profiles = side.revisions.iter();
-            profiles.map(|(index, profile)| (*index, profile.forecaster(now))).collect()
+            side.revisions
+                .iter()
+                .map(|(index, profile)| (*index, profile.forecaster(now)))
+                .collect()
         });
         Self { sides, forecasters }
     }

@@ -96,8 +96,8 @@ pub(crate) fn predict_apply<'a>(
         existing
             .extend(findings.extract_if(.., |finding| untouched.contains(&finding.subject_id())));
     }
-    let manifests = simulation.objects.iter();
-    let manifests: Vec<_> = manifests.map(|object| object.request.manifest).collect();
+    let manifests: Vec<_> =
+        simulation.objects.iter().map(|object| object.request.manifest).collect();
     fold_repeated_errors(&mut findings, &manifests);
     fold_repeated_errors(&mut existing, &manifests);
     let files = new.files().iter().chain(context.files());

@@ -183,9 +183,8 @@ pub(crate) fn drop_risks_of_rejected_images(
         let rejected: HashSet<_> =
             own.filter_map(|error| find_image_version(object.item, error)).collect();
         details.risks.retain(|risk| {
-            let mut entries = risk.entries.iter();
             risk.kind != RiskKind::NoArtifact
-                || !entries.any(|entry| rejected.contains(&(entry.of, &*entry.name)))
+                || !risk.entries.iter().any(|entry| rejected.contains(&(entry.of, &*entry.name)))
         });
         details.changes.retain(|change| match (&change.entry, &change.after) {
             (Some(from), Some(ChangeValue::Target(to))) if change.what.missing().is_some() => {

@@ -48,3 +48,10 @@ pub(crate) fn is_within_any(path: &str, fields: &[&str]) -> bool {
     let mut suffixes = fields.iter().filter_map(|field| path.strip_prefix(field));
     suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with('.'))
 }
+
+/// Turns `a[0].b` and `a[name].b` into `a.b`.
+pub(crate) fn remove_subscripts(path: &str) -> String {
+    let parts = path.split('[');
+    let parts = parts.map(|part| part.split_once(']').map_or(part, |(_, rest)| rest));
+    parts.collect()
+}

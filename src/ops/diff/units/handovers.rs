@@ -27,10 +27,7 @@ struct Handover<'u> {
 impl<'u> Handover<'u> {
     /// Names one of the two units. If they share a name, it is their generators that differ.
     fn name(self, unit: &'u ApplyUnit) -> &'u UnitId {
-        match self.to.is_some_and(|to| to.id == self.from.unit.id) {
-            true => unit.owner(),
-            false => &unit.id,
-        }
+        if self.to.is_some_and(|to| to.id == self.from.unit.id) { unit.owner() } else { &unit.id }
     }
 }
 
@@ -67,15 +64,13 @@ fn is_still_written(old: &DecodedObject<'_>, sources: &Sources) -> bool {
     }
     let (kind, _, name) = old.key();
     let own = [old.file];
-    let files = old.source.rendered_from().unwrap_or(&own).iter();
-    let files = files.filter(|file| {
+    let files = old.source.rendered_from().unwrap_or(&own).iter().filter(|file| {
         sources.change_of(**file).is_none() && sources.get(**file).text().contains(name)
     });
     let inputs: Vec<_> = files.map(|&file| InputFile { file, fault: None }).collect();
     let files = parse_files(sources, &inputs);
     let landscape = Landscape::new(&files);
-    let mut objects = landscape.items.iter();
-    objects.any(|item| item.object.kind == kind && *item.object.meta.name == name)
+    landscape.items.iter().any(|item| item.object.kind == kind && *item.object.meta.name == name)
 }
 
 /// Returns the Shoots that can be deleted by renaming or removing their unit, or by moving them out.

@@ -113,7 +113,8 @@ impl<'a> UnitEffects<'a> {
         selection: FileSelection<'_>,
         sources: &Sources,
     ) -> Self {
-        let (units, mut effects) = (&*sources.units, Self::default());
+        let units = &*sources.units;
+        let mut effects = Self::default();
         if units.is_empty() {
             return effects;
         }
@@ -159,7 +160,8 @@ impl<'a> UnitEffects<'a> {
         units: &LandscapeUnits,
     ) {
         let exists = forms.old.is_some() || forms.export.is_some();
-        let (unit, key) = (found.unit, &found.member.key);
+        let unit = found.unit;
+        let key = &found.member.key;
         if found.is_updated() || !exists && found.is_created() {
             if forms.is_edited() {
                 self.add_edit(new, forms, found, units);
@@ -193,8 +195,9 @@ impl<'a> UnitEffects<'a> {
         Membership { unit, member }: Membership<'_>,
         units: &LandscapeUnits,
     ) {
-        let mut dependencies = units.new.list_dependencies(unit).into_iter();
-        if let Some(suspended) = dependencies.find(|other| other.is_suspended) {
+        if let Some(suspended) =
+            units.new.list_dependencies(unit).into_iter().find(|other| other.is_suspended)
+        {
             let message = format!(
                 "the manifest is not applied for now, because {} waits for the suspended {}",
                 unit.id, suspended.id

@@ -40,8 +40,7 @@ pub(super) fn report_pinned_versions(
         let existing = existing.map_or_else(Vec::new, |(old, before)| list_pinned(old, before));
         // Another pool with the same problem is no news.
         let is_new = |field: &VersionField<'_>| {
-            let mut existing = existing.iter();
-            !existing.any(|other| other.image.is_some() == field.image.is_some())
+            !existing.iter().any(|other| other.image.is_some() == field.image.is_some())
         };
         if let Some(field) = list_pinned(new, found).into_iter().find(is_new) {
             version_drift::report_self_healing(new, &field, &found.unit.id, &mut notes);

@@ -30,8 +30,8 @@ pub(super) struct CapabilityKeywords {
 /// Returns the requested and defined capabilities, followed by the other well-known ones.
 pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<CapabilityKeywords> {
     let is_assigned = |name: &str| context.assignments.iter().any(|set| set.axis == name);
-    let definitions = context.spec.machine_capabilities.iter();
-    let defined: Vec<CapabilitySpec> = definitions.map(CapabilitySpec::from_definition).collect();
+    let defined: Vec<CapabilitySpec> =
+        context.spec.machine_capabilities.iter().map(CapabilitySpec::from_definition).collect();
     let mut collected: Vec<CapabilityKeywords> = Vec::new();
     let contains = |collected: &[CapabilityKeywords], name: &str| {
         collected.iter().any(|keywords| keywords.capability.name == name)
@@ -69,11 +69,12 @@ impl CapabilityKeywords {
         // If the value of unsuffixed versions is preferred, a merge does not change their images.
         let mut values = to_strings(well_known.values);
         values.stable_sort_by_key(|value| value != well_known.plain);
-        let keywords = well_known.words.iter();
         Self {
             capability: CapabilitySpec { name: well_known.name.to_owned(), values },
             default_value: Some(well_known.plain.to_owned()),
-            values: keywords
+            values: well_known
+                .words
+                .iter()
                 .map(|(keyword, value)| ((*keyword).to_owned(), (*value).to_owned()))
                 .collect(),
             machine_type_keywords: to_strings(well_known.of_machine_types),

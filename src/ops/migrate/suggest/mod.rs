@@ -147,8 +147,12 @@ fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySugge
     if context.accelerates || !context.spec.machine_capabilities.is_empty() {
         return None;
     }
-    let accelerated = extension.part.as_ref()?.config.machine_types.iter();
-    let names: Vec<String> = accelerated
+    let names: Vec<String> = extension
+        .part
+        .as_ref()?
+        .config
+        .machine_types
+        .iter()
         .filter(|machine| machine.accelerated_networking.value == Some(true))
         .map(|machine| (*machine.name).to_owned())
         .collect();

@@ -60,7 +60,8 @@ impl ImageVersions<'_> {
         for (position, version) in self.versions.iter().enumerate() {
             let subject = || format!("version {} of image {}", quoted(version), quoted(self.name));
             let mut matched = BTreeSet::new();
-            let (mut bare, mut has_neighbour) = ((*version).to_owned(), false);
+            let mut bare = (*version).to_owned();
+            let mut has_neighbour = false;
             for keyword in suffix_keywords(version, &known) {
                 let Some(base) = strip_keyword(version, &keyword) else {
                     continue;
@@ -133,7 +134,8 @@ impl ImageVersions<'_> {
             return;
         }
         let suggestion = find_or_add(suggestions, &keywords.capability);
-        let (image, capability) = (quoted(self.name), &keywords.capability.name);
+        let image = quoted(self.name);
+        let capability = &keywords.capability.name;
         if let Some(position) = unsuffixed {
             let is_used = |value: &String| variants.iter().any(|(_, used)| used == value);
             let Some(value) = keywords.remaining_value(is_used) else {
@@ -179,7 +181,8 @@ impl ImageVersions<'_> {
 
     /// Finds a field whose values prevent merging two versions.
     fn conflicting_field(&self, left: usize, right: usize) -> Option<String> {
-        let (item, tree) = (self.context.item, &self.context.item.document.tree);
+        let item = self.context.item;
+        let tree = &self.context.item.document.tree;
         let image = FieldPath::from("spec.machineImages").index(self.index);
         let versions = tree.items(item.find_node(&image.field("versions"))?);
         let left = tree.to_json(*versions.get(left)?);

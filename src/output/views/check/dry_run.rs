@@ -66,8 +66,9 @@ pub(super) fn describe_dry_run(results: &[DryRunJson]) -> String {
         count(DryRunOutcome::Failed, "failed"),
     ];
     let counts: Vec<String> = counts.into_iter().flatten().collect();
-    match counts.is_empty() {
-        true => "Server dry run: no profile or Shoot to send".to_owned(),
-        false => format!("Server dry run: {}", counts.join(", ")),
+    if counts.is_empty() {
+        "Server dry run: no profile or Shoot to send".to_owned()
+    } else {
+        format!("Server dry run: {}", counts.join(", "))
     }
 }

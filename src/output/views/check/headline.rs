@@ -6,7 +6,7 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{
-    Category, FailureKind, FailureScope, Failures, Slip, Summary, Verdict,
+    Category, FailureKind, FailureScope, Failures, LikelyMistake, Summary, Verdict,
 };
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
@@ -56,8 +56,7 @@ impl CheckOutcome<'_> {
                 Some(clause) => format!("{clause}; the rest is unknown, because {reasons}"),
             };
         };
-        let entries = self.entries.iter();
-        let problems = entries.filter(|entry| entry.marker == EntryMarker::Failure);
+        let problems = self.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure);
         let clause = describe_consequence(kind, scope);
         match problems.count() + unknown.len() + usize::from(unapplied.is_some()) {
             0 | 1 => clause,
@@ -72,7 +71,7 @@ impl CheckOutcome<'_> {
         }
         let accepted = self.failures.most_important_accepted();
         warnings.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
-        warnings.extend(self.summary.slips.first().map(describe_slip));
+        warnings.extend(self.summary.mistakes.first().map(describe_mistake));
         let line = PassingLine {
             summary: self.summary,
             entries: self.entries,
@@ -101,19 +100,21 @@ impl CheckOutcome<'_> {
     }
 }
 
-fn describe_slip(slip: &Slip) -> String {
-    match slip {
-        Slip::ProviderImage(reference) => {
+fn describe_mistake(mistake: &LikelyMistake) -> String {
+    match mistake {
+        LikelyMistake::ProviderImage(reference) => {
             // The last segment of a path names the image, unless it is only a version.
             let name =
                 reference.rsplit('/').next().filter(|name| name.contains(char::is_alphabetic));
             format!("provider image {} may be the wrong one", name.unwrap_or(reference))
         }
-        Slip::MachineType(name) => format!("machine type {name} may have wrong values"),
-        Slip::MemoryWithoutUnit(number) => format!("a machine type has {number} bytes of memory"),
-        Slip::Design(summary) => summary.clone(),
-        Slip::EmptyRegion(name) => format!("the new region {name} has no provider images"),
-        Slip::EarlyPromotion(version) => {
+        LikelyMistake::MachineType(name) => format!("machine type {name} may have wrong values"),
+        LikelyMistake::MemoryWithoutUnit(number) => {
+            format!("a machine type has {number} bytes of memory")
+        }
+        LikelyMistake::Design(summary) => summary.clone(),
+        LikelyMistake::EmptyRegion(name) => format!("the new region {name} has no provider images"),
+        LikelyMistake::EarlyPromotion(version) => {
             format!("{version} becomes supported while it is a preview in another landscape")
         }
     }

@@ -65,7 +65,8 @@ impl CheckReport {
         assessment: &Assessment<'_>,
         sources: &Sources,
     ) -> serde_json::Result<()> {
-        let (summary, name) = (&assessment.summary, assessment.policy.landscape);
+        let summary = &assessment.summary;
+        let name = assessment.policy.landscape;
         let entries = diff::list_entries(assessment, sources, self.expand);
         let failures = Failures::new(assessment);
         let counts = assessment.comparison.coverage.clone().unwrap_or_default();

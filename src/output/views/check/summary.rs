@@ -36,7 +36,8 @@ impl CheckReport {
                 .any(|file| matches!(file.reach, Reach::Unrelated(Evidence::TemplatesAllowed))),
             touches_objects: self.files.iter().any(ChangedFile::feeds_objects),
         };
-        let (status, headline) = (outcome.status(), outcome.describe("Passed", "Failed"));
+        let status = outcome.status();
+        let headline = outcome.describe("Passed", "Failed");
         let mut report = ChangeReport {
             command: "cpcap check",
             status,
@@ -107,8 +108,7 @@ impl CheckReport {
     }
 
     fn landscape_names(&self) -> Vec<String> {
-        let landscapes = self.landscapes.iter();
-        landscapes.filter_map(|landscape| landscape.name.clone()).collect()
+        self.landscapes.iter().filter_map(|landscape| landscape.name.clone()).collect()
     }
 
     /// Says how many Shoots were considered. Landscapes whose fleets were read share a line.
@@ -128,8 +128,8 @@ impl CheckReport {
             _ => None,
         };
         let Some(source) = source else {
-            let lines = fleets.iter();
-            return lines
+            return fleets
+                .iter()
                 .map(|fleet| format!("[{}] Considered {}", fleet.landscape, fleet.counts))
                 .collect();
         };

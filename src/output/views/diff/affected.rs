@@ -19,8 +19,8 @@ pub(crate) struct AffectedShoot {
 
 impl AffectedShoot {
     pub(super) fn list(pools: &[AffectedPool<'_>], sources: &Sources) -> Vec<Self> {
-        let shoots = list_shoots(pools, sources).into_iter();
-        shoots
+        list_shoots(pools, sources)
+            .into_iter()
             .map(|(name, pools)| Self {
                 landscape: None,
                 name,

@@ -35,8 +35,8 @@ fn fold_mistakes(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
         // The findings of one object are about different things.
         ((entry.section, mistake.ok_or(index)), entry)
     });
-    let groups = group_by_key(keyed).into_iter();
-    groups
+    group_by_key(keyed)
+        .into_iter()
         .flat_map(|(_, mut entries)| {
             let first = entries[0].object.clone();
             let others = entries.extract_if(.., |entry| entry.object != first).collect();
@@ -96,7 +96,8 @@ fn condense_existing(mut entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
         let objects = group_by_key(problems.map(|entry| (entry.object.clone(), entry)));
         if objects.len() > MAX_UNGROUPED {
             let count = objects.iter().map(|(_, problems)| problems.len()).sum();
-            let (first, others) = (&objects[0].0, pluralize(objects.len() - 1, "other object"));
+            let first = &objects[0].0;
+            let others = pluralize(objects.len() - 1, "other object");
             let text =
                 format!("{} in {first} and {others} (use --expand)", pluralize(count, "problem"));
             entries.push(ReportEntry::new(section, "", text));

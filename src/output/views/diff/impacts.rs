@@ -63,8 +63,10 @@ impl<'a> ChangeDescription<'a> {
 
     fn difference(&self) -> String {
         let change = self.change;
-        let (entry, values) = (self.entry(), self.values());
-        let (machines, images) = (self.machine_types(), self.images());
+        let entry = self.entry();
+        let values = self.values();
+        let machines = self.machine_types();
+        let images = self.images();
         match &change.what {
             ImpactDetail::Removed if change.entry.is_none() => {
                 format!(
@@ -90,9 +92,10 @@ impl<'a> ChangeDescription<'a> {
                 format!("provider image is missing for {}", self.artifact_changes())
             }
             ImpactDetail::Default => {
-                let scope = match is_general_default(self.object, change) && !self.expand {
-                    true => String::new(),
-                    false => format!(" for {}", self.labelled_machine_types()),
+                let scope = if is_general_default(self.object, change) && !self.expand {
+                    String::new()
+                } else {
+                    format!(" for {}", self.labelled_machine_types())
                 };
                 match change.images.first() {
                     Some((image, _)) => {
@@ -127,7 +130,8 @@ impl<'a> ChangeDescription<'a> {
 
     /// Describes why a worker pool becomes invalid although its entries are still listed.
     fn restriction(&self) -> String {
-        let (change, entry) = (self.change, self.entry());
+        let change = self.change;
+        let entry = self.entry();
         let pair = format!("{} with {}", self.machine_types(), self.images());
         match (&change.before, &change.after) {
             _ if change.rejection_scope() == Some(RejectionScope::Change) => {
@@ -151,14 +155,18 @@ impl<'a> ChangeDescription<'a> {
         if before == after {
             return format!("automatic updates: {}", self.values());
         }
-        let components = ["Kubernetes version", "machine images"].into_iter();
-        let changes =
-            components.zip(before).zip(after).filter(|((_, before), after)| before != after).map(
-                |((component, _), after)| match after {
-                    true => format!("{component}: off → on"),
-                    false => format!("{component}: on → off"),
-                },
-            );
+        let changes = ["Kubernetes version", "machine images"]
+            .into_iter()
+            .zip(before)
+            .zip(after)
+            .filter(|((_, before), after)| before != after)
+            .map(|((component, _), after)| {
+                if after {
+                    format!("{component}: off → on")
+                } else {
+                    format!("{component}: on → off")
+                }
+            });
         format!("automatic updates for {}", changes.collect::<Vec<_>>().join("; "))
     }
 
@@ -308,8 +316,13 @@ impl<'a> ChangeDescription<'a> {
         } else {
             "the API server converts the profile's architectures to capabilities"
         };
-        let changes = self.object.details.changes.iter();
-        match changes.filter(|change| change.causes.contains(&ImpactCause::FirstMigration)).count()
+        match self
+            .object
+            .details
+            .changes
+            .iter()
+            .filter(|change| change.causes.contains(&ImpactCause::FirstMigration))
+            .count()
         {
             1 => format!("{conversion}. Compatibility and known provider images are unchanged"),
             _ => conversion.to_owned(),
@@ -449,7 +462,8 @@ impl<'a> ChangeDescription<'a> {
     }
 
     fn lifecycles(&self) -> String {
-        let (before, after) = (&self.change.before, &self.change.after);
+        let before = &self.change.before;
+        let after = &self.change.after;
         if let (Some(ChangeValue::Lifecycle(before)), Some(ChangeValue::Lifecycle(after))) =
             (before, after)
             && before.later.is_empty()
@@ -483,9 +497,11 @@ impl<'a> ChangeDescription<'a> {
     }
 
     fn images(&self) -> String {
-        let images = self.change.images.iter();
-        let names =
-            images.map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
+        let names = self
+            .change
+            .images
+            .iter()
+            .map(|(image, version)| format!("{image} {version}").trim_end().to_owned());
         name_list(names, "image version", self.expand)
     }
 

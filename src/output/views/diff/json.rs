@@ -517,7 +517,8 @@ fn image_versions<'v>(impact: &'v Impact<'v>) -> Vec<ImageVersion<'v>> {
         .collect();
     for replacement in impact.moves() {
         if let Some(version) = versions.get_mut(replacement.image) {
-            let (before, after) = (replacement.before.as_deref(), replacement.after.as_deref());
+            let before = replacement.before.as_deref();
+            let after = replacement.after.as_deref();
             version.artifacts.push(Artifact { region: replacement.region, before, after });
         }
     }

@@ -60,7 +60,8 @@ impl ChangeReport {
             "\n#### Timeline\n\n| When | What happens | {heading} |\n| --- | --- | --- |\n"
         );
         for (index, row) in timeline.rows.iter().enumerate() {
-            let (when, what) = (escape_comment_cell(&row.when), join_lines(&row.lines()));
+            let when = escape_comment_cell(&row.when);
+            let what = join_lines(&row.lines());
             let line = format!("| {when} | {what} | {} |\n", join_lines(&row.shoots_by_landscape));
             if out.len() + line.len() > budget {
                 return out + &self.note_omitted(timeline.rows.len() - index);
@@ -106,7 +107,8 @@ impl ChangeReport {
 
 /// Returns how many leading entries fit in `budget` bytes, including their object headings.
 fn count_within(entries: &[&ReportEntry], is_table: bool, budget: usize) -> usize {
-    let (mut objects, mut size) = (HashSet::new(), 0);
+    let mut objects = HashSet::new();
+    let mut size = 0;
     for (index, entry) in entries.iter().enumerate() {
         if objects.insert(entry.object.as_str()) {
             size += object_heading(&entry.object, is_table).len();

@@ -29,7 +29,9 @@ pub(crate) struct CellChange {
 impl ChangeMatrix {
     /// Returns `None` if no impact applies to a particular combination.
     pub(super) fn new(object: String, impacts: &[Change<'_>]) -> Option<Self> {
-        let (mut columns, mut changes, mut machines) = (Vec::new(), Vec::new(), Vec::new());
+        let mut columns = Vec::new();
+        let mut changes = Vec::new();
+        let mut machines = Vec::new();
         let mut column_indexes = HashMap::new();
         for impact in impacts {
             let kind = impact.kind();
@@ -49,13 +51,13 @@ impl ChangeMatrix {
                 cells.push((column, change));
             }
             if !cells.is_empty() {
-                let names = impact.machine_types.iter();
-                machines.extend(names.map(|name| (*name, changes.len())));
+                machines.extend(impact.machine_types.iter().map(|name| (*name, changes.len())));
                 changes.push(cells);
             }
         }
-        let by_machine = group_by_key(machines).into_iter();
-        let groups = group_by_key(by_machine.map(|(name, indexes)| (indexes, name.to_owned())));
+        let groups = group_by_key(
+            group_by_key(machines).into_iter().map(|(name, indexes)| (indexes, name.to_owned())),
+        );
         (!groups.is_empty()).then_some(Self { object, columns, changes, groups })
     }
 

@@ -31,12 +31,9 @@ pub(crate) fn merge_entries(
         let position = (expand || entry.edits.is_empty() || !has_name).then_some(index);
         ((entry.section, entry.edits.clone(), position), entry)
     });
-    let groups = group_by_key(keyed).into_iter();
-    let entries = groups.map(|(_, entries)| merge_group(entries, landscapes));
-    match expand {
-        true => entries.collect(),
-        false => condense_entries(entries.collect(), timeline),
-    }
+    let entries =
+        group_by_key(keyed).into_iter().map(|(_, entries)| merge_group(entries, landscapes));
+    if expand { entries.collect() } else { condense_entries(entries.collect(), timeline) }
 }
 
 /// `entries` is not empty.
@@ -119,14 +116,16 @@ fn absorb_detail(details: &mut Vec<EntryDetail>, detail: EntryDetail) {
 
 /// Lists each Shoot once, with the landscapes in order of first appearance.
 fn unite_shoots(shoots: Vec<AffectedShoot>) -> Vec<AffectedShoot> {
-    let (mut united, mut positions) = (Vec::<AffectedShoot>::new(), HashMap::new());
+    let mut united = Vec::<AffectedShoot>::new();
+    let mut positions = HashMap::new();
     for shoot in shoots {
         let key = (shoot.landscape.clone(), shoot.name.clone());
         let position = *positions.entry(key).or_insert(united.len());
         match united.get_mut(position) {
             Some(known) => {
-                let pools = std::mem::take(&mut known.pools).into_iter();
-                known.pools = collect_distinct(pools.chain(shoot.pools));
+                known.pools = collect_distinct(
+                    std::mem::take(&mut known.pools).into_iter().chain(shoot.pools),
+                );
             }
             None => united.push(shoot),
         }
@@ -169,8 +168,7 @@ fn describe_objects(entries: &[&ReportEntry]) -> String {
     }
     let mut subjects = collect_distinct(entries.iter().filter_map(|entry| entry.subject.as_ref()));
     subjects.stable_sort_by(|first, second| compare_naturally(&first.name, &second.name));
-    let subjects = subjects.into_iter();
-    let kinds = group_by_key(subjects.map(|EntrySubject { kind, name }| (kind, name)));
+    let kinds = group_by_key(subjects.into_iter().map(|EntrySubject { kind, name }| (kind, name)));
     let kinds = kinds.iter().map(|(kind, names)| match names.len() {
         1 => format!("{kind} {}", names[0]),
         2..=MAX_NAMES => format!("{kind}s {}", join_with_and(names)),

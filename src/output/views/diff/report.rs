@@ -118,8 +118,7 @@ pub(crate) fn list_entries(
     let context = ReportContext { assessment, sources, expand };
     let mut entries = context.finding_entries();
     entries.extend(risks::list_entries(context));
-    let items = assessment.items.iter();
-    entries.extend(items.filter_map(|item| context.entry(item)));
+    entries.extend(assessment.items.iter().filter_map(|item| context.entry(item)));
     entries.extend(routine::list_entries(context));
     entries.extend(fields::list_entries(context));
     let landscape = assessment.policy.landscape.map(str::to_owned);
@@ -144,8 +143,9 @@ pub(crate) fn list_matrices(assessment: &Assessment<'_>, sources: &Sources) -> V
 /// Returns one finding for each item, except for the routine and unanalyzed changes.
 pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> Vec<ReportFinding> {
     let context = ReportContext { assessment, sources, expand: false };
-    let items = assessment.items.iter();
-    items
+    assessment
+        .items
+        .iter()
         .filter(|item| !matches!(item.category, Category::Routine | Category::Unanalyzed))
         .filter_map(|item| context.finding(item))
         .collect()
@@ -204,8 +204,8 @@ impl<'a> ReportContext<'a> {
     /// Describes the same finding about several files. `findings` is not empty.
     fn repeated_entry(self, category: Category, findings: &[&Finding]) -> ReportEntry {
         let mut entry = self.finding_entry(category, findings[0]);
-        let others = findings[1..].iter();
-        let others: Vec<_> = others.map(|finding| self.location(Some(finding.place))).collect();
+        let others: Vec<_> =
+            findings[1..].iter().map(|finding| self.location(Some(finding.place))).collect();
         if !others.is_empty() {
             let detail = EntryDetail { label: "also", ..EntryDetail::from(others.join(", ")) };
             entry.details.insert(0, detail);

@@ -126,11 +126,13 @@ fn describe_risks<'a>(
         let list = name_list(&names, "pool", context.expand);
         entry.add_detail("worker pools", (!names.is_empty()).then_some(list));
     }
-    let kinds = group_by_key(risks.iter().map(|risk| (risk.kind, ()))).into_iter();
-    let kinds = kinds.map(|(kind, risks)| match risks.len() {
-        count @ 2.. if context.expand => format!("{} ({count})", kind.code()),
-        _ => kind.code().to_owned(),
-    });
+    let kinds =
+        group_by_key(risks.iter().map(|risk| (risk.kind, ()))).into_iter().map(|(kind, risks)| {
+            match risks.len() {
+                count @ 2.. if context.expand => format!("{} ({count})", kind.code()),
+                _ => kind.code().to_owned(),
+            }
+        });
     entry.add_detail("risk", Some(kinds.collect::<Vec<_>>().join(", ")));
     let reasons = collect_distinct(
         risks.iter().filter_map(|risk| describe_acceptance(context, risk.kind, &risk.decision)),
@@ -193,7 +195,8 @@ fn add_explanation<'a>(
     first: &RiskEffect<'a>,
     risks: &[&AssessedRisk<'a>],
 ) {
-    let (object, change) = (risks[0].object, first.changes.first().copied());
+    let object = risks[0].object;
+    let change = first.changes.first().copied();
     if let Some(change) = change.filter(|_| first.risk.reason.is_none()) {
         let change = CombinedChange::new(&[change]);
         let description = ChangeDescription::new(object, &change, context.expand);

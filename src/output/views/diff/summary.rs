@@ -78,7 +78,8 @@ pub(crate) fn describe_effects(summary: &Summary, drained: &NodeTotals) -> Vec<S
 
 /// The verdict on a change that the API server accepts, including what was not checked.
 fn describe_acceptance(assessment: &Assessment<'_>) -> String {
-    let (summary, objects) = (&assessment.summary, &assessment.comparison.diff.objects);
+    let summary = &assessment.summary;
+    let objects = &assessment.comparison.diff.objects;
     let effects = describe_effects(summary, &summary.nodes);
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
@@ -104,9 +105,10 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
         headline += &format!("; {clause}");
     }
     if let Verdict::Passed(_) = summary.verdict() {
-        headline += match summary.lacks_shoots {
-            true => "; there were no Shoots to check",
-            false => "; no new risks to the Shoots in the input",
+        headline += if summary.lacks_shoots {
+            "; there were no Shoots to check"
+        } else {
+            "; no new risks to the Shoots in the input"
         };
     }
     if objects.iter().any(|object| object.item.object.kind == ObjectKind::Shoot) {
@@ -158,8 +160,13 @@ pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
         (ChangeState::Renamed, "renamed"),
     ];
     let objects = states.into_iter().filter_map(|(state, verb)| {
-        let objects = assessment.comparison.diff.objects.iter();
-        let count = objects.filter(|object| object.state == state).count();
+        let count = assessment
+            .comparison
+            .diff
+            .objects
+            .iter()
+            .filter(|object| object.state == state)
+            .count();
         (count > 0).then(|| format!("{} {verb}", pluralize(count, "object")))
     });
     let problems = format_counts(&[
@@ -177,8 +184,8 @@ pub(super) fn format_totals(assessment: &Assessment<'_>) -> String {
 
 fn describe_affected(assessment: &Assessment<'_>) -> String {
     let affected = AffectedCounts::new(assessment);
-    let (shoots, pools) =
-        (pluralize(affected.shoots, "Shoot"), pluralize(affected.pools, "worker pool"));
+    let shoots = pluralize(affected.shoots, "Shoot");
+    let pools = pluralize(affected.pools, "worker pool");
     match affected.shoots_with_pools {
         _ if affected.shoots == 0 => String::new(),
         0 => format!("{shoots} affected"),
@@ -205,7 +212,8 @@ impl AffectedCounts {
             ItemContent::NodeRisk(risk) => &risk.pools,
             _ => &[],
         });
-        let (mut shoots, mut pools) = (HashSet::new(), HashSet::new());
+        let mut shoots = HashSet::new();
+        let mut pools = HashSet::new();
         for pool in changes.flat_map(|change| &change.pools).chain(at_risk) {
             shoots.insert(pool.at);
             if !pool.pool.is_empty() {

@@ -47,8 +47,7 @@ impl ChangeReport {
         if counts_nodes {
             header.insert(2, "Nodes");
         }
-        let header = header.into_iter();
-        let header = header.map(|heading| TableCell::new(heading, TextStyle::DIMMED));
+        let header = header.into_iter().map(|heading| TableCell::new(heading, TextStyle::DIMMED));
         let mut table = DocumentTable {
             indent: 2,
             padding: (0, 2),

@@ -131,7 +131,8 @@ fn describe_time(time: EventTime) -> String {
 
 fn describe_event(event: TimelineEvent<'_>) -> String {
     let nodes = event.nodes();
-    let (replaced, in_place) = (nodes.replaced.describe(), nodes.updated_in_place.describe());
+    let replaced = nodes.replaced.describe();
+    let in_place = nodes.updated_in_place.describe();
     let update = match event.kind {
         EventKind::Update(update) => update,
         EventKind::DeleteShoot => return format!("deletes the cluster, with {replaced}"),
@@ -167,8 +168,9 @@ fn describe_flavors(event: TimelineEvent<'_>) -> Vec<String> {
 
 fn count_drained(event: TimelineEvent<'_>) -> String {
     let nodes = event.nodes();
-    let counts = [(nodes.replaced, ""), (nodes.updated_in_place, " in place")].into_iter();
-    let counts = counts.filter(|(nodes, _)| event.update().is_some() && nodes.maximum > 0);
+    let counts = [(nodes.replaced, ""), (nodes.updated_in_place, " in place")]
+        .into_iter()
+        .filter(|(nodes, _)| event.update().is_some() && nodes.maximum > 0);
     let counts: Vec<String> = counts.map(|(nodes, suffix)| format!("{nodes}{suffix}")).collect();
     counts.join(", ")
 }

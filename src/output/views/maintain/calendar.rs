@@ -67,7 +67,8 @@ type Row<'c, 'v> = (Option<&'c VersionTimeline<'v>>, Option<&'c VersionTimeline<
 
 /// The versions that differ between two revisions, list by list.
 pub(crate) fn render_calendar_changes([old, new]: &[VersionCalendar<'_>; 2]) -> Document {
-    let (before, after) = (old.keyed_timelines(), new.keyed_timelines());
+    let before = old.keyed_timelines();
+    let after = new.keyed_timelines();
     let others: HashMap<_, _> = before.iter().copied().collect();
     let is_removed = |(_, timeline): &&(_, &VersionTimeline<'_>)| {
         timeline.difference == Some(TimelineChange::Removed)

@@ -68,10 +68,12 @@ fn format_cells(details: &VersionDetails<'_>) -> [String; 4] {
 pub fn profiles(profiles: &[ProfileForecast<'_>]) -> String {
     let mut out = format!("{PROFILES}\n");
     for profile in profiles {
-        let (file, name) = (profile.place.file, profile.name.qualified());
+        let file = profile.place.file;
+        let name = profile.name.qualified();
         for transition in &profile.transitions {
             let image = transition.image.unwrap_or_default();
-            let (from, to) = (transition.from.as_str(), transition.to.as_str());
+            let from = transition.from.as_str();
+            let to = transition.to.as_str();
             write_record(
                 &mut out,
                 &[

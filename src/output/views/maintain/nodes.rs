@@ -47,8 +47,7 @@ struct JsonPoolUpdate<'a> {
 
 impl<'a> MaintainJson<'a> {
     pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
-        let updates = forecast.pool_updates().into_iter();
-        let nodes = updates.map(|update| JsonPoolUpdate {
+        let nodes = forecast.pool_updates().into_iter().map(|update| JsonPoolUpdate {
             shoot: update.shoot.qualified_name(),
             pool: update.pool,
             date: update.window.date,

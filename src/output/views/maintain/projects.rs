@@ -146,14 +146,13 @@ impl<'a> ProjectUpdates<'a> {
 
 impl<'a> AffectedProject<'a> {
     fn updates(&self) -> impl Iterator<Item = (&UpdatedShoot<'a>, &ShootUpdate<'a>)> {
-        let shoots = self.shoots.iter();
-        shoots.flat_map(|shoot| shoot.updates.iter().map(move |update| (shoot, update)))
+        self.shoots.iter().flat_map(|shoot| shoot.updates.iter().map(move |update| (shoot, update)))
     }
 
     /// The creators are no column, because an address can be as wide as all others together.
     fn list_creators(&self) -> Option<String> {
-        let shoots = self.shoots.iter();
-        let creators = shoots.filter_map(|shoot| Some((shoot.created_by.as_deref()?, shoot.name)));
+        let creators =
+            self.shoots.iter().filter_map(|shoot| Some((shoot.created_by.as_deref()?, shoot.name)));
         let creators: Vec<_> = group_by_key(creators)
             .into_iter()
             .map(|(creator, names)| format!("{creator} ({})", names.join(", ")))

@@ -82,9 +82,11 @@ struct UpdateGroup<'a> {
 
 impl<'a> MaintenanceSummary<'a> {
     pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
-        let (shoots, unknown) = (&forecast.report.shoots, forecast.unanswered.len());
+        let shoots = &forecast.report.shoots;
+        let unknown = forecast.unanswered.len();
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
-        let (mut indices, mut reasons) = (HashMap::new(), HashSet::new());
+        let mut indices = HashMap::new();
+        let mut reasons = HashSet::new();
         for shoot in shoots {
             for update in list_updates(shoot) {
                 let index = *indices.entry(update.key()).or_insert(groups.len());

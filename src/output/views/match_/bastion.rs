@@ -31,7 +31,8 @@ pub(super) fn resolve_bastion<'m, 't>(
     view: &MatchView<'m, '_, 't>,
     bastion: &BastionSelection<'_>,
 ) -> Option<ResolvedBastion<'m, 't>> {
-    let (machine, index) = (bastion.machine?.index, bastion.version?.index);
+    let machine = bastion.machine?.index;
+    let index = bastion.version?.index;
     let image = *view.matcher.versions()[index].image.name;
     let version = bastion.version_text(view.matcher)?;
     let artifacts = artifacts::look_up_by_name(view, machine, image, &version);
@@ -132,7 +133,8 @@ pub(super) fn write(
         if let Some(error) = view.artifacts.and_then(|lookup| lookup.undecodable) {
             artifacts::write_decode_failure(error, out);
         } else {
-            let (pair, name) = ((resolved.machine, resolved.index), &resolved.version);
+            let pair = (resolved.machine, resolved.index);
+            let name = &resolved.version;
             artifacts::write_version(view, pair, name, &resolved.artifacts, options, out);
         }
     }

@@ -74,8 +74,7 @@ pub(crate) fn artifacts_by_region<'m>(
     machine: usize,
     version: usize,
 ) -> Vec<(Vec<&'m str>, MatchStatus, String)> {
-    let results = artifacts::look_up_artifacts(view, machine, version).into_iter();
-    let placed = results.map(|regional| {
+    let placed = artifacts::look_up_artifacts(view, machine, version).into_iter().map(|regional| {
         let (status, text) = artifacts::describe_lookup(view, (machine, version), &regional);
         (regional.regions, status, text)
     });

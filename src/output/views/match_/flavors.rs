@@ -35,7 +35,8 @@ pub(crate) fn render_flavor(
         write_status_line(&mut out, 2, MatchStatus::Yes, &text);
     }
     for (tied, machines) in &usage.ties {
-        let (names, tie) = (names(machines), artifacts::describe_ambiguity(tied));
+        let names = names(machines);
+        let tie = artifacts::describe_ambiguity(tied);
         if tied.contains(&flavor) {
             let text = format!("for {names}: {tie}");
             write_status_line(&mut out, 2, MatchStatus::Caveat, &text);

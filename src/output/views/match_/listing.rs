@@ -210,10 +210,8 @@ fn exclusion_reason(
     }
     if let Some(idle) = image.groups.iter().find(|group| group.verdict == PairVerdict::Fits) {
         let version = idle.versions[0];
-        let (name, state) = (
-            *matcher.versions()[version].version.version(),
-            matcher.current(version, view.answers.now),
-        );
+        let name = *matcher.versions()[version].version.version();
+        let state = matcher.current(version, view.answers.now);
         return format!("only inactive versions are compatible, such as {name}, which is {state}");
     }
     let compared = matcher.compare(view.origins, group.machines[0], newest.versions[0]);

@@ -49,8 +49,7 @@ pub(super) fn machine_names(
     view: &MatchView<'_, '_, '_>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<String> {
-    let machines = group.machines.iter();
-    machines.map(|index| machine_name(view.matcher, *index)).collect()
+    group.machines.iter().map(|index| machine_name(view.matcher, *index)).collect()
 }
 
 /// Formats values as a YAML flow sequence.
@@ -72,8 +71,8 @@ pub(super) fn describe_incompatibility(
     let common: Vec<String> = (0..comparison.capabilities.len())
         .filter(everywhere)
         .map(|index| {
-            let (name, machine) =
-                (comparison.capabilities[index], &comparison.machine[index].values);
+            let name = comparison.capabilities[index];
+            let machine = &comparison.machine[index].values;
             let requested = comparison.worker.as_ref().and_then(|requested| requested[index]);
             if let Some(requested) = requested {
                 if machine.contains(&requested) {
@@ -182,7 +181,8 @@ fn describe_step(
     step: &EliminationStep<'_>,
 ) -> String {
     let matcher = view.matcher;
-    let (capability, value) = (step.bit.capability, step.bit.value);
+    let capability = step.bit.capability;
+    let value = step.bit.value;
     let lists = if step.kept.len() == 1 { "lists" } else { "list" };
     let not = match step.dropped.len() {
         1 => "does not and is eliminated",
@@ -255,12 +255,13 @@ pub(super) fn describe_default(
         Ok(DefaultImageVersion::Chosen { version, only_deprecated, .. }) => {
             (version, *only_deprecated)
         }
-        Err(fault) => {
-            let reason = describe_rejection(fault, image.is_some());
+        Err(problem) => {
+            let reason = describe_rejection(problem, image.is_some());
             return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));
         }
     };
-    let (matcher, machine) = (view.matcher, group.machines[0]);
+    let matcher = view.matcher;
+    let machine = group.machines[0];
     let state = version.version.expirable.classification_at(view.answers.now);
     let (status, caveat) =
         if state == Classification::Expired || state == Classification::Unavailable {
@@ -285,7 +286,8 @@ pub(super) fn describe_default(
         } else {
             (MatchStatus::Yes, String::new())
         };
-    let (image, version) = (*version.image.name, *version.version.version());
+    let image = *version.image.name;
+    let version = *version.version.version();
     Some((status, format!("{pool} gets {image} {version}{caveat}.")))
 }
 
@@ -311,8 +313,8 @@ fn describe_start_failure(
     }
 }
 
-fn describe_rejection(fault: &DefaultFault, has_image: bool) -> String {
-    match fault {
+fn describe_rejection(problem: &DefaultFault, has_image: bool) -> String {
+    match problem {
         DefaultFault::NoImages => "the profile has no images".to_owned(),
         DefaultFault::NoSuchImage => "the image is not in the profile".to_owned(),
         DefaultFault::NoImageFits => "no image has a compatible version".to_owned(),

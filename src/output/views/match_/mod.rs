@@ -152,7 +152,8 @@ pub(crate) fn render_text(
             continue;
         }
         write_machine_types(&regions::describe_machine_types(view), options.expand, &mut out);
-        let (machines, images) = (view.answers.machines.len(), view.image_count());
+        let machines = view.answers.machines.len();
+        let images = view.image_count();
         match view.answers.asked {
             _ if options.explain => pairs::write(view, options, &mut out),
             QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
@@ -232,8 +233,10 @@ fn quiet_versions(
     out: &mut String,
 ) {
     let matcher = view.matcher;
-    let groups = view.answers.machines.iter();
-    let mut machines: Vec<_> = groups
+    let mut machines: Vec<_> = view
+        .answers
+        .machines
+        .iter()
         .flat_map(|group| group.machines.iter().map(move |machine| (group, machine)))
         .collect();
     machines.stable_sort_by_key(|(_, machine)| **machine);

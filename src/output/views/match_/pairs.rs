@@ -57,10 +57,7 @@ fn write_pair(
     if image.groups.is_empty() {
         return;
     }
-    let same = match view.matcher.vocabulary().is_empty() {
-        true => "architectures",
-        false => "flavors",
-    };
+    let same = if view.matcher.vocabulary().is_empty() { "architectures" } else { "flavors" };
     for versions in &image.groups {
         out.blank();
         let status = group_status(view, group, versions);
@@ -158,7 +155,8 @@ pub(super) fn write_comparison(
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let (machine, version) = (group.machines[0], versions.versions[0]);
+    let machine = group.machines[0];
+    let version = versions.versions[0];
     let matcher = view.matcher;
     let legacy = matcher.vocabulary().is_empty();
     let compared = matcher.compare(view.origins, machine, version);

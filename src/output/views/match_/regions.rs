@@ -33,8 +33,13 @@ pub(super) fn describe_machine_types<'t>(
     });
     let mut machines: Vec<usize> = groups.flat_map(|group| &group.machines).copied().collect();
     machines.sort_unstable();
-    let regions = view.matcher.profile().regions.iter();
-    let regions: Vec<_> = regions.filter(|region| view.regions.contains(&*region.name)).collect();
+    let regions: Vec<_> = view
+        .matcher
+        .profile()
+        .regions
+        .iter()
+        .filter(|region| view.regions.contains(&*region.name))
+        .collect();
     let describe =
         |index: usize| MachineTypeDetails::new(&view.matcher.machines()[index], &regions);
     machines.into_iter().map(describe).collect()
@@ -66,7 +71,8 @@ pub(super) fn can_start(
 
 /// Explains why no machine can start in the requested regions.
 pub(super) fn describe_unavailable(view: &MatchView<'_, '_, '_>, machine: usize) -> String {
-    let (requested, without_type) = (view.regions, regions_without_type(view, machine));
+    let requested = view.regions;
+    let without_type = regions_without_type(view, machine);
     let names = requested.join(", ");
     if requested.is_empty() {
         "unavailable: the profile has none of the requested regions".to_owned()

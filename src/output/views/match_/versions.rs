@@ -43,7 +43,8 @@ pub(super) fn write(
     indent: usize,
     out: &mut Document,
 ) {
-    let (matcher, now) = (view.matcher, view.answers.now);
+    let matcher = view.matcher;
+    let now = view.answers.now;
     let mut lines = Vec::new();
     // Group by classification, most useful first.
     let mut states: Vec<CurrentClassification<'_>> = Vec::new();

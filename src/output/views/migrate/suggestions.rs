@@ -64,12 +64,13 @@ pub struct MemberReport<'a> {
 
 impl<'a> SuggestionReport<'a> {
     pub(super) fn new(suggestion: &'a CapabilitySuggestion) -> Self {
-        let types = suggestion.machine_types.iter();
         Self {
             name: &suggestion.axis.name,
             values: &suggestion.axis.values,
             taken: suggestion.is_taken,
-            machine_types: types
+            machine_types: suggestion
+                .machine_types
+                .iter()
                 .map(|(value, names)| MachineTypesReport { value, names })
                 .collect(),
             united: suggestion.united.iter().map(UnitedReport::new).collect(),
@@ -80,11 +81,14 @@ impl<'a> SuggestionReport<'a> {
 
 impl<'a> UnitedReport<'a> {
     fn new(group: &'a VersionMerge) -> Self {
-        let members = group.members.iter();
         Self {
             image: &group.image,
             version: &group.version,
-            members: members.map(|(version, value)| MemberReport { version, value }).collect(),
+            members: group
+                .members
+                .iter()
+                .map(|(version, value)| MemberReport { version, value })
+                .collect(),
             users: &group.users,
         }
     }
@@ -107,9 +111,11 @@ pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: 
             ));
         }
         for merge in suggestion.united.iter().take(MAX_LISTED) {
-            let members = merge.members.iter();
-            let members: Vec<String> =
-                members.map(|(version, value)| format!("`{version}` ({value})")).collect();
+            let members: Vec<String> = merge
+                .members
+                .iter()
+                .map(|(version, value)| format!("`{version}` ({value})"))
+                .collect();
             lines.push(format!(
                 "  image {}: {} become flavors of version `{}`",
                 messages::quoted(&merge.image),

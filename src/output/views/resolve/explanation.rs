@@ -28,7 +28,8 @@ pub(crate) fn explain_pools(
     let regions = [shoot.region];
     for (pool, worker) in shoot.pools.iter().zip(manifest.workers.iter()) {
         out.blank();
-        let (image, version) = (pool.image.value, pool.version.value);
+        let image = pool.image.value;
+        let version = pool.version.value;
         let title = format!("Pool {}: {} × {image} {version}", pool.name, pool.machine_type);
         out.paragraph(0, StyledText::new(title.trim_end(), TextStyle::BOLD));
         let requirements = preview
@@ -53,7 +54,8 @@ pub(crate) fn explain_pools(
                     bastion: false,
                     now: shoot.now,
                 };
-                let (lookup, file) = ((&matcher, catalog.as_ref()), shoot.profile_place.file);
+                let lookup = (&matcher, catalog.as_ref());
+                let file = shoot.profile_place.file;
                 let view = MatchView::new((profile, &written), lookup, entries, query, file);
                 for pair in explanations::list_pairs(&view) {
                     pair.write_selection(&view, width, out);

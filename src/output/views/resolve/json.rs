@@ -190,7 +190,8 @@ fn convert_shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
 }
 
 fn convert_pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
-    let (pool, fallback) = (&shoot.pools[index], shoot.flavor_fallback(index));
+    let pool = &shoot.pools[index];
+    let fallback = shoot.flavor_fallback(index);
     let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), SelectionOutcome::parts);
     JsonPool {
         name: pool.name,

@@ -50,7 +50,8 @@ impl RetireReport<'_> {
         let mut names = self.failing_users();
         names.retain(|name| !self.failing_shoots.contains(name));
         (!names.is_empty()).then(|| {
-            let (version, shoots) = (self.name, list_names(&names));
+            let version = self.name;
+            let shoots = list_names(&names);
             format!("warning: maintenance fails to update {shoots} from {version}")
         })
     }

@@ -80,7 +80,7 @@ impl PlanGroups {
         for (key, plans) in group_by_key(self.plans) {
             match key {
                 GroupKey::Steps(steps) if plans.len() > 1 => {
-                    documents.push(render_group(&steps, plans, self.listing))
+                    documents.push(render_group(&steps, plans, self.listing));
                 }
                 _ => documents.extend(plans.into_iter().map(|plan| plan.alone)),
             }

@@ -378,8 +378,7 @@ impl<'a> RetireReport<'a> {
             ));
         }
         if !plan.untold.is_empty() {
-            let fields = plan.untold.iter();
-            let values = fields.map(|field| describe_unreadable_field(field, plan));
+            let values = plan.untold.iter().map(|field| describe_unreadable_field(field, plan));
             let values = join_truncated(values, MAX_UNREADABLE_FIELDS, MAX_UNREADABLE_FIELDS);
             lines.push(format!(
                 "Cannot determine {values}, so the entry may be in use. Fix or exclude \
@@ -503,7 +502,8 @@ fn describe_unreadable_field(
     plan: &Retirement<'_>,
 ) -> String {
     let place = required_fields::field_location(item, path);
-    let (source, line) = (plan.sources.get(place.file), find_line(place, plan.sources));
+    let source = plan.sources.get(place.file);
+    let line = find_line(place, plan.sources);
     let object = describe_unquoted(item);
     let value = required_fields::field_label(item, path);
     format!("{value} of {object} ({}:{line})", source.name())

@@ -116,8 +116,12 @@ fn project_table(group: &[Notification]) -> DocumentTable {
     let mut table = DocumentTable::new(columns, ColumnWidths::Within);
     for item in group {
         let creator = item.ownership.created_by.as_deref().unwrap_or("—");
-        let cells = [item.shoot.clone(), item.entry.clone()].into_iter();
-        table.row(cells.chain(item.row.cells()).chain(has_creators.then(|| creator.to_owned())));
+        table.row(
+            [item.shoot.clone(), item.entry.clone()]
+                .into_iter()
+                .chain(item.row.cells())
+                .chain(has_creators.then(|| creator.to_owned())),
+        );
     }
     table
 }

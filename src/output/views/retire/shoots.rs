@@ -77,8 +77,8 @@ impl RetireReport<'_> {
 
     /// Names the Shoots that use the entry and whose maintenance fails.
     pub(super) fn failing_users(&self) -> Vec<String> {
-        let users = self.shoots.iter();
-        let failing = users.filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
+        let failing =
+            self.shoots.iter().filter(|user| matches!(self.outlook(user), ShootOutlook::Fails(..)));
         failing.map(|user| user.maintenance.qualified_name()).collect()
     }
 

@@ -104,9 +104,10 @@ impl RetireReport<'_> {
     fn describe_children_removal(&self, plan: &Retirement<'_>, when: &str) -> String {
         let children = plan.children.iter().copied();
         let names: Vec<String> = children.map(messages::describe_object).collect();
-        let write = match plan.children.iter().any(|child| child.source.is_stored()) {
-            true => " Those without a manifest must be edited in the cluster.",
-            false => self.mention_write(RetirementAction::Children),
+        let write = if plan.children.iter().any(|child| child.source.is_stored()) {
+            " Those without a manifest must be edited in the cluster."
+        } else {
+            self.mention_write(RetirementAction::Children)
         };
         format!(
             "{when}: remove it from {}. Otherwise the API server rejects the next step.{write}",
@@ -168,10 +169,8 @@ impl RetireReport<'_> {
             );
         }
         let names = list_names(&failing);
-        let automatic = match plan.user_count() > failing.len() {
-            true => " or by automatic updates",
-            false => "",
-        };
+        let automatic =
+            if plan.user_count() > failing.len() { " or by automatic updates" } else { "" };
         format!(
             "Until {day}: {manual}{automatic}. After {day}, maintenance fails for {names}: first \
              {ADD_VERSION}."
@@ -186,7 +185,9 @@ impl RetireReport<'_> {
                         type. Maintenance does not change machine types.";
             return (None, text.to_owned());
         }
-        let (mut next, mut later, mut manual) = (Vec::new(), false, Vec::new());
+        let mut next = Vec::new();
+        let mut later = false;
+        let mut manual = Vec::new();
         for user in &self.shoots {
             let name = user.maintenance.qualified_name();
             match self.outlook(user) {

@@ -101,7 +101,8 @@ fn write_artifacts(
         let availability = artifact.map_or(ArtifactAvailability::None, |artifact| artifact.found);
         let names = artifact.iter().flat_map(|artifact| artifact.names.iter().copied());
         let (fields, values): (Vec<&str>, Vec<&str>) = names.unzip();
-        let (fields, values) = (fields.join(" "), values.join(" "));
+        let fields = fields.join(" ");
+        let values = values.join(" ");
         let mut line = start.clone();
         csv::write_record(&mut line, &[region, availability.code(), &fields, &values]);
         out.write_all(line.as_bytes())?;
@@ -110,7 +111,8 @@ fn write_artifacts(
 }
 
 fn row_text(table: &ProfileTable<'_>, row: &TableRow<'_>) -> String {
-    let (profile, names) = (table.subject.name.qualified(), row.names.join(" "));
+    let profile = table.subject.name.qualified();
+    let names = row.names.join(" ");
     let mut fields = vec![table.subject.file, &profile, &names];
     if !matches!(table.kind, TableKind::MachineTypes | TableKind::VolumeTypes) {
         fields.push(row.architecture.unwrap_or_default());

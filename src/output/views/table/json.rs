@@ -353,8 +353,7 @@ fn flavor_column<'a>(table: &'a ProfileTable<'_>, column: &'a TableColumn<'_>) -
 }
 
 fn convert_capabilities<'a>(flavor: &'a FlavorText<'_>) -> Vec<JsonCapability<'a>> {
-    let capabilities = flavor.iter();
-    capabilities.map(|(name, values)| JsonCapability { name, values }).collect()
+    flavor.iter().map(|(name, values)| JsonCapability { name, values }).collect()
 }
 
 fn machine_rows<'a, Cell>(

@@ -132,9 +132,10 @@ pub(crate) fn flavor_text(flavor_values: &[(&str, Vec<&str>)]) -> String {
     }
     let describe = |(name, values): &(&str, Vec<&str>)| {
         let values: Vec<_> = values.iter().map(|value| escape_name(value)).collect();
-        match values.is_empty() {
-            true => format!("{} nothing", escape_name(name)),
-            false => format!("{} {}", escape_name(name), values.join(", ")),
+        if values.is_empty() {
+            format!("{} nothing", escape_name(name))
+        } else {
+            format!("{} {}", escape_name(name), values.join(", "))
         }
     };
     let capabilities: Vec<String> = flavor_values.iter().map(describe).collect();

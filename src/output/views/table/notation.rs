@@ -296,8 +296,8 @@ impl TableNotation {
         let mut legend: Vec<DefinitionEntry> =
             meanings.into_iter().map(|meaning| self.explain(meaning, table)).collect();
         let rows = table.rows.iter().flat_map(|row| &row.nth);
-        let columns = table.columns.iter();
-        let columns = columns.flat_map(|column| column.nth.iter().chain([&column.group_nth]));
+        let columns =
+            table.columns.iter().flat_map(|column| column.nth.iter().chain([&column.group_nth]));
         if rows.chain(columns).any(|nth| *nth > 1) {
             let text = "the nth occurrence of a duplicate name";
             legend.push(DefinitionEntry::symbol("#n", text));
@@ -313,7 +313,9 @@ impl TableNotation {
     }
 
     fn explain(&self, meaning: LegendItem, table: &ProfileTable<'_>) -> DefinitionEntry {
-        let (yes, no, taken) = (self.yes, self.no, self.selected);
+        let yes = self.yes;
+        let no = self.no;
+        let taken = self.selected;
         let selected = format!("{yes} flavor n");
         let differs = format!("{selected}{}m", self.instead_of);
         let differs_tied = format!("{differs},k");

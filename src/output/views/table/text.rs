@@ -173,8 +173,7 @@ impl<'p, 't> TableLayout<'p, 't> {
 
     /// The width of some columns, including their padding.
     fn columns_width(&self, columns: Range<usize>) -> usize {
-        let columns = self.columns[columns].iter();
-        columns.map(|column| column.width + PADDING).sum()
+        self.columns[columns].iter().map(|column| column.width + PADDING).sum()
     }
 
     /// Uses the spare width of each block to avoid wrapping the names of single-column groups.
@@ -276,7 +275,8 @@ impl<'p, 't> TableLayout<'p, 't> {
         if matches!(self.table.kind, TableKind::Images | TableKind::Regions) {
             return lines;
         }
-        let (mut start, mut first) = (self.label_width, block.start);
+        let mut start = self.label_width;
+        let mut first = block.start;
         for columns in self.table.columns[block].chunk_by(|left, right| left.group == right.group) {
             let available = self.columns_width(first..first + columns.len());
             self.write_group(columns[0].group, start, available, columns.len(), &mut lines);

@@ -18,10 +18,8 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
                 .or(uncertainty)
                 .map(|note| format!(" ({note})"))
                 .unwrap_or_default();
-            let (children, shoots) = (
-                messages::list_children(&entry.users, view),
-                messages::list_shoots(&entry.users, view),
-            );
+            let children = messages::list_children(&entry.users, view);
+            let shoots = messages::list_shoots(&entry.users, view);
             table.row([
                 messages::kind_noun(entry.key.what).to_owned(),
                 messages::entry_name(entry) + &note,

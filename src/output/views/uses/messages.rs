@@ -64,9 +64,10 @@ pub(super) fn format_subtitle(profile: &ProfileUses<'_>, view: &UsesView<'_>) ->
     }
     let place = format_document(file, profile.item.document.index);
     if users.is_empty() {
-        match profile.hides_users || profile.may_have_child {
-            true => format!("{place}: usage cannot be determined"),
-            false => format!("{place}: not used in the input"),
+        if profile.hides_users || profile.may_have_child {
+            format!("{place}: usage cannot be determined")
+        } else {
+            format!("{place}: not used in the input")
         }
     } else {
         format!("{place}: used by {}", users.join(" and "))
@@ -136,7 +137,8 @@ impl<'v> ObjectNamer<'v> {
 
 /// Lists the NamespacedCloudProfiles, then the Shoots.
 pub(super) fn list_users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String {
-    let (children, shoots) = (list_children(users, view), list_shoots(users, view));
+    let children = list_children(users, view);
+    let shoots = list_shoots(users, view);
     if children.is_empty() || shoots.is_empty() {
         children + &shoots
     } else {
@@ -146,9 +148,10 @@ pub(super) fn list_users(users: &[EntryUser<'_>], view: UsesView<'_>) -> String 
 
 /// Returns a sentence such as `Used by garden-x/a (pool1)`.
 pub(super) fn describe_usage(entry: &EntryUsage<'_>, view: UsesView<'_>) -> String {
-    let used = match entry.users.is_empty() {
-        true => "Not used in the input".to_owned(),
-        false => format!("Used by {}", list_users(&entry.users, view)),
+    let used = if entry.users.is_empty() {
+        "Not used in the input".to_owned()
+    } else {
+        format!("Used by {}", list_users(&entry.users, view))
     };
     match uncertainty_note(entry) {
         Some(note) => format!("{used}; {note}"),

@@ -82,10 +82,9 @@ impl ManifestLoader<'_> {
             };
             !name.starts_with("tests/") && texts().iter().any(may_feed)
         } else {
-            let mut charts = inventory.charts.iter();
             is_chart_metadata(path)
                 || !relative.starts_with("ci/")
-                    && charts.any(|chart| {
+                    && inventory.charts.iter().any(|chart| {
                         chart.reads_files && chart.inputs.iter().any(|input| input == path)
                     })
                 || texts().iter().any(|text| contains_gardener_objects(text))
@@ -98,7 +97,8 @@ impl ManifestLoader<'_> {
         base: &FileTree,
         inventory: &SourceInventory,
     ) -> Vec<EditedInput> {
-        let (head, cache) = (self.head, &self.cache);
+        let head = self.head;
+        let cache = &self.cache;
         let changed = head.changed_files(base);
         let mut deleted: Vec<DeletedFile<'_>> = changed
             .iter()

@@ -114,8 +114,7 @@ impl<'p, 'a> Prober<'p, 'a> {
 
     /// Returns whether any landscape reads a file.
     pub(crate) fn reads(&self, path: &str) -> bool {
-        let mut units = self.units.iter();
-        units.any(|unit| unit.unmodified.paths.contains(path))
+        self.units.iter().any(|unit| unit.unmodified.paths.contains(path))
     }
 
     /// Compares the objects of the newer revision with those that it would have with `files`.
@@ -240,7 +239,8 @@ impl<'p, 'a> Prober<'p, 'a> {
     /// Renders the jobs that the change affects a second time. Without this, a generated password
     /// would confirm every edit.
     fn find_volatile_fields(&mut self, landscape: Option<&LandscapeConfig>, first: &UnitContents) {
-        let (outputs, unaffected) = (self.cache.outputs.clone(), &self.cache.base_outputs);
+        let outputs = self.cache.outputs.clone();
+        let unaffected = &self.cache.base_outputs;
         self.cache.outputs.retain(|key, _| unaffected.contains(key));
         let second = self.load(self.original.head, landscape);
         self.cache.outputs = outputs;
@@ -257,9 +257,10 @@ impl<'p, 'a> Prober<'p, 'a> {
             return outcome;
         }
         if probed.errors.len() > unmodified.errors.len() {
-            return match probed.errors.iter().any(RenderError::is_defect) {
-                true => ProbeOutcome::Broken,
-                false => ProbeOutcome::Undetermined,
+            return if probed.errors.iter().any(RenderError::is_defect) {
+                ProbeOutcome::Broken
+            } else {
+                ProbeOutcome::Undetermined
             };
         }
         let removed = self.subtract(&unmodified.manifests, &probed.manifests);

@@ -36,9 +36,10 @@ impl ManifestLoader<'_> {
         self.add_embedded(&mut successors);
         for other in remaining {
             // An object that another garden already had only shares the name.
-            let namesakes = match other.is_same_garden {
-                true => BTreeSet::new(),
-                false => self.identities(&other.manifests.old),
+            let namesakes = if other.is_same_garden {
+                BTreeSet::new()
+            } else {
+                self.identities(&other.manifests.old)
             };
             let is_successor = |input: &&InputFile| !self.defines_only(**input, &namesakes);
             successors.extend(other.manifests.new.iter().filter(is_successor));

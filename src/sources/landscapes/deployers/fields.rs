@@ -45,7 +45,8 @@ fn list_unknown_fields<'v>(root: &'v Value, known: &[&str]) -> Vec<(String, &'v 
 
 /// Returns the gap for the field at `path` in the `spec` of `object`.
 pub(crate) fn unsupported_field(object: &Value, file: &str, path: &str, value: &Value) -> UnitGap {
-    let (kind, name) = (string_at(object, "/kind"), string_at(object, "/metadata/name"));
+    let kind = string_at(object, "/kind");
+    let name = string_at(object, "/metadata/name");
     UnitGap {
         file: file.to_owned(),
         problem: format!(

@@ -29,9 +29,11 @@ impl Deployer for Helmfile {
     fn find_definitions(&self, file: &str, documents: &[Value]) -> Vec<Definition> {
         let mut definitions = Vec::new();
         for document in documents {
-            let releases = list_at(document, "/releases").iter();
-            definitions
-                .extend(releases.filter_map(|release| read_release(file, document, release)));
+            definitions.extend(
+                list_at(document, "/releases")
+                    .iter()
+                    .filter_map(|release| read_release(file, document, release)),
+            );
         }
         definitions
     }
@@ -54,8 +56,8 @@ fn read_release(file: &str, helmfile: &Value, release: &Value) -> Option<Definit
     }
     definition.overrides =
         select_fields(release, &["set", "jsonPatches", "strategicMergePatches", "transformers"]);
-    let inline = list_at(release, "/values").iter();
-    let inline: Vec<&Value> = inline.filter(|values| values.is_object()).collect();
+    let inline: Vec<&Value> =
+        list_at(release, "/values").iter().filter(|values| values.is_object()).collect();
     if !inline.is_empty() {
         definition.overrides["values"] = json!(inline);
     }

@@ -29,15 +29,19 @@ impl Deployer for KustomizeCharts {
     fn find_definitions(&self, file: &str, documents: &[Value]) -> Vec<Definition> {
         let mut definitions = Vec::new();
         for document in documents {
-            let charts = list_at(document, "/helmCharts").iter();
-            definitions.extend(charts.map(|chart| read_chart(file, document, chart)));
+            definitions.extend(
+                list_at(document, "/helmCharts")
+                    .iter()
+                    .map(|chart| read_chart(file, document, chart)),
+            );
         }
         definitions
     }
 }
 
 fn read_chart(file: &str, kustomization: &Value, chart: &Value) -> Definition {
-    let (directory, name) = (split_path(file).0, string_at(chart, "/name"));
+    let directory = split_path(file).0;
+    let name = string_at(chart, "/name");
     let mut definition = Definition::new(CHART, file, name);
     let home = kustomization["helmGlobals"]["chartHome"].as_str().unwrap_or("charts");
     definition.add_target(directory, &format!("{home}/{name}"));

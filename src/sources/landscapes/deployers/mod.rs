@@ -47,8 +47,7 @@ pub(crate) fn has_deployer_marker(text: &str) -> bool {
 }
 
 pub(crate) fn is_source_object(object: &Value) -> bool {
-    let mut deployers = DEPLOYERS.iter();
-    deployers.any(|deployer| deployer.is_source_object(object))
+    DEPLOYERS.iter().any(|deployer| deployer.is_source_object(object))
 }
 
 impl DeployerKind {
@@ -103,8 +102,7 @@ impl Definition {
             definitions.extend(deployer.find_definitions(file, documents));
         }
         if definitions.is_empty() && text.contains("{{") {
-            let mut deployers = DEPLOYERS.iter();
-            let kind = deployers.find_map(|deployer| deployer.classify_template(file, text));
+            let kind = DEPLOYERS.iter().find_map(|deployer| deployer.classify_template(file, text));
             definitions.extend(kind.map(|kind| Self::from_template(kind, file, text)));
         }
         definitions

@@ -83,7 +83,8 @@ impl ObjectStore {
             let parts = other.split('/').zip(file.split('/'));
             parts.take_while(|(left, right)| left == right).count()
         };
-        let candidates = self.list(reference).into_iter();
-        candidates.max_by_key(|candidate| candidate.files.iter().map(count_shared).max())
+        self.list(reference)
+            .into_iter()
+            .max_by_key(|candidate| candidate.files.iter().map(count_shared).max())
     }
 }

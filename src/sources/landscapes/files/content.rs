@@ -84,9 +84,12 @@ pub(crate) fn contains_gardener_objects(text: &str) -> bool {
         let is_object = |content: &DocumentContent<'_>| {
             matches!(content, DocumentContent::Object(_)) || content.may_be_ours()
         };
-        let has_object = |document: &YamlDocument<'_>| match document.readable() {
-            true => classify_document(&document.tree, text).iter().any(is_object),
-            false => names_kind,
+        let has_object = |document: &YamlDocument<'_>| {
+            if document.readable() {
+                classify_document(&document.tree, text).iter().any(is_object)
+            } else {
+                names_kind
+            }
         };
         if yaml::read(text).iter().any(has_object) {
             return true;

@@ -64,7 +64,8 @@ pub(crate) struct TextChange {
 
 impl TextChange {
     pub(crate) fn new(old: &str, new: &str) -> Self {
-        let (old, new) = (CodeLines::new(old), CodeLines::new(new));
+        let old = CodeLines::new(old);
+        let new = CodeLines::new(new);
         let hunks = find_hunks(&old, &new);
         Self { old, new, hunks }
     }
@@ -75,8 +76,7 @@ impl TextChange {
 
     /// Returns the code of a hunk in both revisions.
     pub(crate) fn code(&self, hunk: &Hunk) -> impl Iterator<Item = &str> + use<'_> {
-        let lines = self.old.code[hunk.old.clone()].iter();
-        let lines = lines.chain(&self.new.code[hunk.new.clone()]);
+        let lines = self.old.code[hunk.old.clone()].iter().chain(&self.new.code[hunk.new.clone()]);
         lines.map(String::as_str).filter(|line| !line.is_empty())
     }
 
@@ -106,15 +106,18 @@ fn find_hunks(old: &CodeLines, new: &CodeLines) -> Vec<Hunk> {
     let old_code: Vec<&str> = old.significant().collect();
     let new_code: Vec<&str> = new.significant().collect();
     let mut hunks: Vec<Hunk> = Vec::new();
-    let (mut old_end, mut new_end) = (0, 0);
+    let mut old_end = 0;
+    let mut new_end = 0;
     for (tag, _) in diff_lines(&old_code, &new_code) {
         let old = old_end..old_end + usize::from(tag != ChangeTag::Insert);
         let new = new_end..new_end + usize::from(tag != ChangeTag::Delete);
-        (old_end, new_end) = (old.end, new.end);
+        old_end = old.end;
+        new_end = new.end;
         match hunks.last_mut() {
             _ if tag == ChangeTag::Equal => {}
             Some(last) if last.old.end == old.start && last.new.end == new.start => {
-                (last.old.end, last.new.end) = (old.end, new.end);
+                last.old.end = old.end;
+                last.new.end = new.end;
             }
             _ => hunks.push(Hunk { old, new }),
         }
@@ -131,15 +134,13 @@ fn find_hunks(old: &CodeLines, new: &CodeLines) -> Vec<Hunk> {
 /// Converts a range of the lines with code to a range of all lines.
 fn locate_lines(range: &Range<usize>, indices: &[usize]) -> Range<usize> {
     let end = range.end.checked_sub(1).map_or(0, |last| indices[last] + 1);
-    match range.is_empty() {
-        true => end..end,
-        false => indices[range.start]..end,
-    }
+    if range.is_empty() { end..end } else { indices[range.start]..end }
 }
 
 /// Removes the comments of Go and Jinja templates, but not their line ends.
 fn remove_template_comments(text: &str) -> String {
-    let (mut result, mut rest) = (String::new(), text);
+    let mut result = String::new();
+    let mut rest = text;
     while let Some(start) = rest.find('{') {
         result += &rest[..start];
         rest = &rest[start..];
@@ -181,9 +182,10 @@ fn normalize_line(line: &str) -> String {
         return line.to_owned();
     }
     let code = line.trim_start();
-    let indentation = match code.starts_with("{{-") || is_control_line(code) {
-        true => "",
-        false => &line[..line.len() - code.len()],
+    let indentation = if code.starts_with("{{-") || is_control_line(code) {
+        ""
+    } else {
+        &line[..line.len() - code.len()]
     };
     let mut code = code.split_whitespace().collect::<Vec<_>>().join(" ");
     // Trim markers stay, because they change the output.

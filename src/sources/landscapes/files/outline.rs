@@ -37,8 +37,11 @@ impl DocumentOutline {
             let outline = Self::read(tree, root, is_needed);
             match tree.get(root, "items") {
                 Some(items) if string_at(&outline.object, "/kind").ends_with("List") => {
-                    let items = tree.items(items.value).iter();
-                    outlines.extend(items.map(|item| Self::read(tree, *item, is_needed)));
+                    outlines.extend(
+                        tree.items(items.value)
+                            .iter()
+                            .map(|item| Self::read(tree, *item, is_needed)),
+                    );
                 }
                 _ => outlines.push(Self { span: Some(document.span), ..outline }),
             }
@@ -65,7 +68,8 @@ impl DocumentOutline {
     pub(crate) fn identity(&self) -> Option<[&str; 4]> {
         let field = |pointer| string_at(&self.object, pointer);
         let group = field("/apiVersion").split_once('/').unwrap_or_default().0;
-        let (kind, name) = (field("/kind"), field("/metadata/name"));
+        let kind = field("/kind");
+        let name = field("/metadata/name");
         (!kind.is_empty() && !name.is_empty())
             .then(|| [group, kind, field("/metadata/namespace"), name])
     }

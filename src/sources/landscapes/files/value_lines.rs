@@ -25,7 +25,8 @@ impl<'l> ValueLine<'l> {
             _ if line.trim_start().starts_with("- ") && !entry.ends_with(':') => ("", entry),
             _ => return None,
         };
-        let (key, value) = (key.trim_matches(['"', '\'']), value.trim_start());
+        let key = key.trim_matches(['"', '\'']);
+        let value = value.trim_start();
         let is_value = !value.is_empty() && !value.starts_with(['|', '>', '&']);
         (is_value && !matches!(key, "apiVersion" | "kind")).then(|| Self {
             key,
@@ -98,8 +99,7 @@ fn list_scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
     match value {
         Value::Array(items) => items.iter().flat_map(|item| list_scalars(key, item)).collect(),
         Value::Object(entries) => {
-            let entries = entries.iter();
-            entries.flat_map(|(key, item)| list_scalars(key, item)).collect()
+            entries.iter().flat_map(|(key, item)| list_scalars(key, item)).collect()
         }
         Value::String(text) => vec![(key, text.clone())],
         scalar => vec![(key, scalar.to_string())],

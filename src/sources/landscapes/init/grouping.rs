@@ -128,7 +128,8 @@ fn merge(
     if landscapes.iter().filter(|landscape| is_selected(landscape)).count() < 2 {
         return;
     }
-    let (mut sources, mut objects) = (Vec::new(), BTreeSet::new());
+    let mut sources = Vec::new();
+    let mut objects = BTreeSet::new();
     for mut part in landscapes.extract_if(.., |landscape| is_selected(landscape)) {
         sources.append(&mut part.sources);
         objects.append(&mut part.objects);
@@ -184,7 +185,8 @@ impl ManifestLoader<'_> {
         mut sources: Vec<ManifestSource>,
         untried: &HashSet<String>,
     ) -> Vec<ManifestSource> {
-        let (mut index, mut rejected) = (0, Vec::new());
+        let mut index = 0;
+        let mut rejected = Vec::new();
         while index < sources.len() {
             for pattern in list_patterns(&sources[index]) {
                 if rejected.contains(&pattern) {

@@ -81,7 +81,8 @@ struct Proposer<'a> {
 
 pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let tree = FileTree::from_directory(directory, MAX_FILE_SIZE);
-    let (mut sources, exclude) = (Sources::default(), Gitignore::empty());
+    let mut sources = Sources::default();
+    let exclude = Gitignore::empty();
     let mut proposer = Proposer::new(ManifestLoader {
         head: &tree,
         base: None,
@@ -129,8 +130,8 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         .filter(|file| exports.iter().all(|export| export.path != file.as_str()))
         .collect();
     rendered.extend(undeployed.iter().map(String::as_str));
-    let templates = inventory.foreign_templates.iter();
-    let templates = templates.filter(|path| proposer.loader.is_plain_template(path));
+    let templates =
+        inventory.foreign_templates.iter().filter(|path| proposer.loader.is_plain_template(path));
     let files = inventory.object_files.iter().chain(templates).map(String::as_str);
     let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
     let Proposer {
@@ -227,17 +228,19 @@ impl<'a> Proposer<'a> {
         let mut manifests = loaded.manifests;
         self.loader.add_embedded(&mut manifests);
         if let Some(failure) = self.loader.cache.failures.drain(..).next() {
-            return match failure.error.is_not_installed() {
-                true => TrialOutcome::RendererMissing,
-                false => TrialOutcome::Failed(failure.error.to_string()),
+            return if failure.error.is_not_installed() {
+                TrialOutcome::RendererMissing
+            } else {
+                TrialOutcome::Failed(failure.error.to_string())
             };
         }
         let texts = manifests.iter().map(|input| self.loader.sources.get(input.file).text());
         let texts: Vec<String> =
             texts.filter(|text| !object_identities(text).is_empty()).map(str::to_owned).collect();
-        match texts.is_empty() {
-            true => TrialOutcome::Empty,
-            false => TrialOutcome::Objects(self.loader.identities(&manifests), texts),
+        if texts.is_empty() {
+            TrialOutcome::Empty
+        } else {
+            TrialOutcome::Objects(self.loader.identities(&manifests), texts)
         }
     }
 
@@ -350,10 +353,12 @@ impl<'a> Proposer<'a> {
                 join_truncated(&skipped, 3, 3)
             ));
         }
-        let (defaults, mut is_used) = (self.render(&helm(&[])), false);
+        let defaults = self.render(&helm(&[]));
+        let mut is_used = false;
         let mut release_use = ReleaseUse::default();
         for values in candidates {
-            let (source, last) = (helm(&values), values[values.len() - 1]);
+            let source = helm(&values);
+            let last = values[values.len() - 1];
             let trial = self.render(&source);
             let is_own = is_within(last, chart.directory()) || referenced.contains(last);
             let is_useful = match &trial {
@@ -465,9 +470,10 @@ fn format_inputs(landscapes: &[ProposedLandscape], stored: &AssignedExports<'_>)
     let format_stored = |name: &str, indent: &str| {
         let exports = stored.get(name).into_iter().flatten();
         let paths: Vec<String> = exports.map(|export| quote_path(export.path)).collect();
-        match paths.is_empty() {
-            true => String::new(),
-            false => format!("{indent}stored: [{}]\n", paths.join(", ")),
+        if paths.is_empty() {
+            String::new()
+        } else {
+            format!("{indent}stored: [{}]\n", paths.join(", "))
         }
     };
     if landscapes.is_empty() {

@@ -25,8 +25,7 @@ pub(crate) struct FoundExport<'t> {
 
 impl FoundExport<'_> {
     pub(crate) fn may_have(&self, kind: ObjectKind) -> bool {
-        let mut objects = self.objects.iter();
-        self.objects.is_empty() || objects.any(|object| object["kind"] == kind.as_str())
+        self.objects.is_empty() || self.objects.iter().any(|object| object["kind"] == kind.as_str())
     }
 }
 
@@ -41,9 +40,10 @@ pub(crate) fn find_exports(tree: &FileTree) -> Vec<FoundExport<'_>> {
     });
     let read = |path| FoundExport {
         path,
-        objects: match is_manifest_name(path) {
-            true => parse_documents(&tree.read_lossy(path)),
-            false => Vec::new(),
+        objects: if is_manifest_name(path) {
+            parse_documents(&tree.read_lossy(path))
+        } else {
+            Vec::new()
         },
     };
     paths.into_iter().map(read).collect()

@@ -33,7 +33,8 @@ impl ManifestLoader<'_> {
             entries.push(path.to_owned());
         }
         let WalkResult(parts) = DeployerWalk::load(self, revision, deployer, &entries, variables);
-        let (mut result, mut names) = (LoadedSources::default(), Vec::new());
+        let mut result = LoadedSources::default();
+        let mut names = Vec::new();
         let selected = selected.map(normalize_destination);
         for (destination, loaded) in parts {
             let unit = list_object_units(&loaded).next();
@@ -46,8 +47,8 @@ impl ManifestLoader<'_> {
             let known = known.or_default();
             known.is_selected |= is_selected && revision.is_head;
             known.file.clone_from(&unit.file);
-            let texts = loaded.manifests.iter();
-            let texts = texts.map(|input| self.sources.get(input.file).text().to_owned());
+            let texts =
+                loaded.manifests.iter().map(|input| self.sources.get(input.file).text().to_owned());
             known.texts[revision.side()].extend(texts);
             if is_selected {
                 names.push((destination, unit.file.clone()));
@@ -84,7 +85,8 @@ impl ManifestLoader<'_> {
 
     /// Returns a source for each destination with Gardener objects, by the name of its landscape.
     pub(crate) fn propose_applications(&mut self) -> BTreeMap<String, ManifestSource> {
-        let (revision, mut outputs) = (self.head_revision(), Vec::new());
+        let revision = self.head_revision();
+        let mut outputs = Vec::new();
         let mut roots = find_roots(revision.tree, &self.inventory(revision, ""), &BTreeSet::new());
         roots.retain(|_, root| root.deployer.has_destinations());
         for (root, DeployerRoot { deployer, entries }) in &roots {

@@ -42,7 +42,8 @@ pub(crate) fn find_roots(
             && !definition.targets.is_empty()
             && !inventory.fragments.contains(&definition.file)
     });
-    let (mut roots, mut deployed) = (BTreeMap::new(), HashSet::new());
+    let mut roots = BTreeMap::new();
+    let mut deployed = HashSet::new();
     let whole = |directory: &str, deployer| {
         let entries = vec![directory.to_owned()];
         (directory.to_owned(), DeployerRoot { deployer, entries })
@@ -242,7 +243,8 @@ impl ManifestLoader<'_> {
                 .map(|(root, sides)| (root.clone(), self.identities(&sides[side].manifests)))
                 .collect()
         };
-        let (mut added, removed) = (only_in(Side::New), only_in(Side::Old));
+        let mut added = only_in(Side::New);
+        let removed = only_in(Side::Old);
         for (old, objects) in removed {
             let overlaps = added.iter().map(|(_, new)| new.intersection(&objects).count()).zip(0..);
             if let Some((1.., index)) = overlaps.max()

@@ -20,7 +20,8 @@ impl ManifestLoader<'_> {
         let fingerprints = |failures: &[SourceFailure]| -> HashSet<String> {
             failures.iter().map(|failure| failure.fingerprint.clone()).collect()
         };
-        let (in_head, in_base) = (fingerprints(&head), fingerprints(&base));
+        let in_head = fingerprints(&head);
+        let in_base = fingerprints(&base);
         let fatal = |failure: SourceFailure, revision: Option<&String>| {
             let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
             source.extend(revision.map(|revision| format!(" at {revision}")));

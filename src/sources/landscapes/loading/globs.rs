@@ -111,8 +111,7 @@ impl ManifestLoader<'_> {
                     return Err(RenderError::SecondPattern(release.values[index].clone()));
                 }
                 first.map(|(index, paths)| {
-                    let paths = paths.into_iter();
-                    paths.map(|path| with_values_file(release, index, path)).collect()
+                    paths.into_iter().map(|path| with_values_file(release, index, path)).collect()
                 })
             }
         };
@@ -128,16 +127,18 @@ impl ManifestLoader<'_> {
         target: PatternTarget,
     ) -> Option<BTreeSet<String>> {
         let pattern = SourcePattern::new(path)?;
-        let (literal, root) = (join_path(directory, path)?, join_path(directory, pattern.prefix)?);
+        let literal = join_path(directory, path)?;
+        let root = join_path(directory, pattern.prefix)?;
         let list = |tree: &FileTree| -> BTreeSet<String> {
-            let files = tree.files_in(&root).into_iter();
-            let matches = files.filter(|file| *file != root).filter_map(|file| {
-                let found = pattern.select(file[root.len()..].trim_start_matches('/'), target)?;
-                let is_component = matches!(target, PatternTarget::Kustomization)
-                    && top_level_value(&tree.read_lossy(file), "kind") == Some("Component");
-                (!is_component && !self.is_excluded(file))
-                    .then(|| format!("{}{found}", pattern.prefix))
-            });
+            let matches =
+                tree.files_in(&root).into_iter().filter(|file| *file != root).filter_map(|file| {
+                    let found =
+                        pattern.select(file[root.len()..].trim_start_matches('/'), target)?;
+                    let is_component = matches!(target, PatternTarget::Kustomization)
+                        && top_level_value(&tree.read_lossy(file), "kind") == Some("Component");
+                    (!is_component && !self.is_excluded(file))
+                        .then(|| format!("{}{found}", pattern.prefix))
+                });
             matches.collect()
         };
         if tree.has_files_in(&literal) {

@@ -88,7 +88,8 @@ impl LandscapeManifests {
             return Vec::new();
         }
         // The objects of a job share one list of origins, so its address is a cheap memoisation key.
-        let (mut paths, mut jobs) = (HashSet::new(), HashSet::new());
+        let mut paths = HashSet::new();
+        let mut jobs = HashSet::new();
         for input in self.old.iter().chain(&self.new) {
             let source = sources.get(input.file);
             let origins = source.rendered_from().filter(|origins| jobs.insert(origins.as_ptr()));
@@ -340,10 +341,8 @@ impl<'a> ManifestLoader<'a> {
         if self.is_pinned(revision) {
             return self.read_pinned(revision.tree, path);
         }
-        let revision = match revision.is_head || self.is_changed(path) {
-            true => revision,
-            false => self.head_revision(),
-        };
+        let revision =
+            if revision.is_head || self.is_changed(path) { revision } else { self.head_revision() };
         let key = (revision.is_head, path.to_owned());
         if let Some(cached) = self.cache.files.get(&key) {
             return cached.clone();
@@ -359,9 +358,10 @@ impl<'a> ManifestLoader<'a> {
         {
             let other = self.cache.files.get(&(!revision.is_head, path.to_owned()));
             let other = other.and_then(|other| Some(other.as_ref().ok()?.file));
-            match revision.is_head {
-                true => self.sources.record_change(other, Some(file)),
-                false => self.sources.record_change(Some(file), other),
+            if revision.is_head {
+                self.sources.record_change(other, Some(file));
+            } else {
+                self.sources.record_change(Some(file), other);
             }
         }
         self.cache.files.insert(key, input.clone());
@@ -435,10 +435,7 @@ impl<'a> ManifestLoader<'a> {
         }
         let name = self.display_name(path);
         let gap = &mut self.cache.gaps[position];
-        let effect = match is_blocking {
-            true => GapEffect::Blocking,
-            false => GapEffect::MayHideUsers,
-        };
+        let effect = if is_blocking { GapEffect::Blocking } else { GapEffect::MayHideUsers };
         if effect > gap.effect {
             gap.code = code;
             gap.effect = effect;
@@ -625,7 +622,8 @@ impl<'a> ManifestLoader<'a> {
         let name_suffix = if is_helm { &suffix } else { "" };
         // Clusters share a build, but each traces its values to its own deployer objects.
         let path_suffix = if is_helm || !job.definitions.is_empty() { &suffix } else { "" };
-        let (target, mut manifests) = (self.display_name_in(revision, &job.target), Vec::new());
+        let target = self.display_name_in(revision, &job.target);
+        let mut manifests = Vec::new();
         for mut text in split_documents(&output) {
             if let Some(namespace) = &job.namespace {
                 text = with_default_namespace(&text, namespace);
@@ -663,7 +661,8 @@ impl<'a> ManifestLoader<'a> {
         inputs: &[String],
     ) -> Arc<[FileId]> {
         let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
-        let (mut seen, has_secrets) = (HashSet::new(), job.may_hold_secrets(revision.tree));
+        let mut seen = HashSet::new();
+        let has_secrets = job.may_hold_secrets(revision.tree);
         let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
         let mut files = Vec::new();
         for path in paths.filter(|path| seen.insert(*path)) {

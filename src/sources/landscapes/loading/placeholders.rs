@@ -20,10 +20,8 @@ impl ManifestLoader<'_> {
     /// Records that a deployer sends `manifests` as they are, except for the variables that it may
     /// take from outside the repository.
     pub(crate) fn mark_deployed(&mut self, manifests: &[InputFile], may_have_variables: bool) {
-        let level = match may_have_variables {
-            true => Substitution::Variables,
-            false => Substitution::Decryption,
-        };
+        let level =
+            if may_have_variables { Substitution::Variables } else { Substitution::Decryption };
         for input in manifests {
             let source = self.sources.get(input.file);
             // Several units can deploy one file.
@@ -46,14 +44,18 @@ impl ManifestLoader<'_> {
         let current: HashSet<&str> = new.iter().map(path).collect();
         let scripts = OnceCell::new();
         let is_mentioned = |markers: &BTreeSet<&str>| {
-            let mut scripts = scripts.get_or_init(|| self.read_scripts()).iter();
-            scripts.any(|script| markers.iter().any(|marker| script.contains(marker)))
+            scripts
+                .get_or_init(|| self.read_scripts())
+                .iter()
+                .any(|script| markers.iter().any(|marker| script.contains(marker)))
         };
         let is_named = |path: &str| {
             let scripts = scripts.get_or_init(|| self.read_scripts());
             scripts.iter().any(|script| names_file(script, split_path(path).1))
         };
-        let (mut templates, mut moved, mut levels) = (HashSet::new(), HashSet::new(), Vec::new());
+        let mut templates = HashSet::new();
+        let mut moved = HashSet::new();
+        let mut levels = Vec::new();
         let mut seen = HashSet::new();
         let files = old.iter().map(|input| (input, true));
         for (input, is_old) in files.chain(new.iter().map(|input| (input, false))) {
@@ -82,9 +84,10 @@ impl ManifestLoader<'_> {
                 || !evident.is_empty() && is_named(source.path());
             levels.push((
                 *input,
-                match is_replaced {
-                    true => Substitution::AmbiguousMarkers,
-                    false => Substitution::Expressions,
+                if is_replaced {
+                    Substitution::AmbiguousMarkers
+                } else {
+                    Substitution::Expressions
                 },
             ));
         }
@@ -119,7 +122,8 @@ impl ManifestLoader<'_> {
         variables: &[(String, String)],
     ) -> InputFile {
         let text = self.sources.get(input.file).text();
-        let (mut filled, mut end) = (String::new(), 0);
+        let mut filled = String::new();
+        let mut end = 0;
         for placeholder in yaml::scan_placeholders(text) {
             let name = placeholder.name(text);
             if placeholder.level > Substitution::Variables
@@ -191,7 +195,8 @@ fn list_markers(text: &str) -> BTreeSet<&str> {
         return markers;
     }
     for document in read_documents(text) {
-        let (tree, level) = (&document.tree, Substitution::AmbiguousMarkers);
+        let tree = &document.tree;
+        let level = Substitution::AmbiguousMarkers;
         let found = tree.ids().flat_map(|id| tree.locate_placeholders(id, text, level));
         let found = found.filter(|placeholder| placeholder.level >= Substitution::Markers);
         markers.extend(found.map(|placeholder| &text[placeholder.range]));

@@ -45,8 +45,8 @@ impl ManifestLoader<'_> {
                 ManifestSource::ArgoCd { path, destination } => {
                     let path = self.find_source(revision, directory, path);
                     if let Some((path, deployer)) = path.zip(find_configured(source)) {
-                        let (selected, variables) =
-                            (destination.as_deref(), landscape.variables.as_deref());
+                        let selected = destination.as_deref();
+                        let variables = landscape.variables.as_deref();
                         let walked =
                             self.load_applications(revision, deployer, &path, selected, variables);
                         deployed.extend(walked.deployer_paths.iter().cloned());

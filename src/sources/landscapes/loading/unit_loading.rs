@@ -106,10 +106,14 @@ impl ManifestLoader<'_> {
             Some(_) => "another revision".to_owned(),
             None => return Vec::new(),
         };
-        let (tree, inventory) = (revision.tree, self.inventory(revision, ""));
-        let list = |target: &String| match inventory.chart_directories.contains(target) {
-            true => tree.files_in(target),
-            false => inventory.list_inputs(tree, target),
+        let tree = revision.tree;
+        let inventory = self.inventory(revision, "");
+        let list = |target: &String| {
+            if inventory.chart_directories.contains(target) {
+                tree.files_in(target)
+            } else {
+                inventory.list_inputs(tree, target)
+            }
         };
         let files = definition.targets.iter().flat_map(list);
         let files = files.chain(definition.values_files.iter().map(String::as_str));
@@ -182,7 +186,8 @@ impl ManifestLoader<'_> {
     fn find_defects(&mut self, manifests: &[InputFile], policy: &dyn UnitPolicy) -> Vec<String> {
         let outlines: Vec<_> = manifests.iter().map(|input| self.outline(*input)).collect();
         let label = self.base.and_then(|base| base.label.as_deref());
-        let (mut documents, mut definitions) = (Vec::new(), HashMap::new());
+        let mut documents = Vec::new();
+        let mut definitions = HashMap::new();
         for (manifest, outline) in manifests.iter().zip(&outlines) {
             let source = self.sources.get(manifest.file);
             // A defect has to read alike in both revisions.

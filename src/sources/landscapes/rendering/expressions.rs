@@ -55,7 +55,8 @@ fn expand_at(mut text: &str, environment: &mut dyn Environment, depth: usize) ->
 
 /// Finds an unescaped `delimiter` outside nested expressions, within the line.
 fn find_unnested(text: &str, delimiter: u8) -> Option<usize> {
-    let (mut depth, mut previous) = (0_usize, 0);
+    let mut depth = 0_usize;
+    let mut previous = 0;
     for (index, byte) in text.bytes().enumerate().take(MAX_EXPRESSION) {
         match byte {
             b'\n' => break,
@@ -144,9 +145,10 @@ fn trim(value: &str, pattern: &str, is_prefix: bool, is_longest: bool) -> Option
     let splits = ends.map(|(start, end)| if is_prefix { (start, end) } else { (end, start) });
     let rests = splits.filter(|(removed, _)| !removed.is_empty() && pattern.matches(removed));
     let rests = rests.map(|(_, rest)| rest);
-    let rest = match is_longest {
-        true => rests.min_by_key(|rest| rest.len()),
-        false => rests.max_by_key(|rest| rest.len()),
+    let rest = if is_longest {
+        rests.min_by_key(|rest| rest.len())
+    } else {
+        rests.max_by_key(|rest| rest.len())
     };
     Some(rest.unwrap_or(value).to_owned())
 }

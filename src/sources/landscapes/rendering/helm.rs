@@ -84,11 +84,13 @@ impl ChartFiles {
             });
         }
         // Charts with `apiVersion: v1` list their dependencies separately.
-        let [manifest, lock] = match tree.contains(&join(path, "requirements.yaml")?) {
-            true => ["requirements.yaml", "requirements.lock"],
-            false => [CHART_FILE, "Chart.lock"],
+        let [manifest, lock] = if tree.contains(&join(path, "requirements.yaml")?) {
+            ["requirements.yaml", "requirements.lock"]
+        } else {
+            [CHART_FILE, "Chart.lock"]
         };
-        let (lock, charts) = (join(path, lock)?, join(path, "charts")?);
+        let lock = join(path, lock)?;
+        let charts = join(path, "charts")?;
         let locked = read_dependencies(tree, &lock);
         for [name, range, repository] in read_dependencies(tree, &join(path, manifest)?) {
             let tracked = tree.files_in(&charts).into_iter().map(|file| split_path(file).1);
@@ -193,7 +195,9 @@ pub(crate) fn is_self_contained_schema(text: &str) -> bool {
     let Ok(schema) = serde_json::from_str::<Value>(text) else {
         return false;
     };
-    let (mut pending, mut has_reference, mut has_base) = (vec![&schema], false, false);
+    let mut pending = vec![&schema];
+    let mut has_reference = false;
+    let mut has_base = false;
     while let Some(value) = pending.pop() {
         pending.extend(value.as_array().into_iter().flatten());
         for (key, value) in value.as_object().into_iter().flatten() {
@@ -246,7 +250,8 @@ impl GardenerChart {
             all_value_keys: HashSet::new(),
             reads_files: false,
         };
-        let (mut has_kind, mut has_group) = (false, false);
+        let mut has_kind = false;
+        let mut has_group = false;
         let mut is_suggestive =
             files.remote_dependencies.iter().any(|name| has_gardener_name(name));
         let is_code = |path: &&String| !path.ends_with(".md") && !path.ends_with(".tgz");
@@ -291,7 +296,8 @@ impl GardenerChart {
         let is_common = |key: &str| {
             matches!(key, "name" | "version" | "env" | "image") && !path.contains("values")
         };
-        let (mut parent, mut has_common_key) = ("", false);
+        let mut parent = "";
+        let mut has_common_key = false;
         let has_own_key = text.lines().any(|line| {
             let key = line.trim_start().split(':').next().unwrap_or_default().trim_matches('"');
             if line.starts_with([' ', '#']) || line.is_empty() {

@@ -107,8 +107,7 @@ impl Kustomization {
     }
 
     pub(crate) fn has_remote_reference(&self) -> bool {
-        let mut problems = self.problems.iter();
-        problems.any(|problem| matches!(problem, RenderError::Remote(_)))
+        self.problems.iter().any(|problem| matches!(problem, RenderError::Remote(_)))
     }
 
     /// Returns the inputs that are not manifests on their own.

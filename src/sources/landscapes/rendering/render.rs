@@ -180,9 +180,10 @@ impl RenderJob {
             let inputs = job.inputs.iter().map(|input| tree.read_lossy(&input.path));
             inputs.chain(job.generated.values().cloned()).any(is_gardener)
         };
-        match matches!(job.problem, Some(RenderError::Remote(_))) && !has_objects() {
-            true => Self::kustomize(tree, target, without_remote_bases(tree, &job), options),
-            false => job,
+        if matches!(job.problem, Some(RenderError::Remote(_))) && !has_objects() {
+            Self::kustomize(tree, target, without_remote_bases(tree, &job), options)
+        } else {
+            job
         }
     }
 
@@ -232,11 +233,13 @@ impl RenderJob {
     ) -> Result<(), RenderError> {
         self.target = resolve_path(directory, &release.chart)?;
         let files = ChartFiles::collect(tree, &self.target);
-        (self.inputs, self.problem) = (files.inputs, files.problem);
+        self.inputs = files.inputs;
+        self.problem = files.problem;
         self.missing_dependency = files.missing_dependency;
-        self.entry_file = match tree.contains(&self.target) {
-            true => self.target.clone(),
-            false => resolve_path(&self.target, CHART_FILE)?,
+        self.entry_file = if tree.contains(&self.target) {
+            self.target.clone()
+        } else {
+            resolve_path(&self.target, CHART_FILE)?
         };
         self.namespace.clone_from(&release.namespace);
         // The chart is installed in a garden cluster.
@@ -251,8 +254,8 @@ impl RenderJob {
             SKIP_SCHEMA.to_owned(),
             format!("--api-versions={}", api_versions.join(",")),
         ];
-        let kube_version = release.kube_version.iter();
-        self.flags.extend(kube_version.map(|version| format!("--kube-version={version}")));
+        self.flags
+            .extend(release.kube_version.iter().map(|version| format!("--kube-version={version}")));
         for values in &release.values {
             let path = resolve_path(directory, values)?;
             // Helm parses the flag as CSV, so a comma would start a second path.
@@ -485,13 +488,11 @@ impl RenderJob {
                 .map_err(RenderError::Export)
         };
         for RenderInput { path, destination } in &self.inputs {
-            let bytes = match tree.contains(path) {
-                true => tree
-                    .read(path)
-                    .map_err(|reason| RenderError::Unavailable(path.clone(), reason))?,
-                false => tree
-                    .read_ignored(path)
-                    .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?,
+            let bytes = if tree.contains(path) {
+                tree.read(path).map_err(|reason| RenderError::Unavailable(path.clone(), reason))?
+            } else {
+                tree.read_ignored(path)
+                    .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?
             };
             write(destination, &bytes)?;
         }

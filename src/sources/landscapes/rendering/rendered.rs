@@ -30,7 +30,8 @@ pub(crate) fn link_rendered_revisions(old: &[InputFile], new: &[InputFile], sour
             .map(|file| (sources.get(file).path().to_owned(), file))
             .collect::<BTreeMap<_, _>>()
     };
-    let (mut before, after) = (changed_by_path(old, new), changed_by_path(new, old));
+    let mut before = changed_by_path(old, new);
+    let after = changed_by_path(new, old);
     sources.mark_as_revisions();
     for (path, file) in after {
         sources.record_change(before.remove(&path), Some(file));
@@ -57,8 +58,8 @@ pub(crate) fn with_default_namespace(text: &str, namespace: &str) -> String {
             let entry = format!("\"namespace\": {}", Value::from(namespace));
             let plain = entry.replacen("\"namespace\"", "namespace", 1);
             if let Some(existing) = tree.get(metadata, "namespace") {
-                let (key, value) =
-                    (tree.span(existing.key).range(), tree.span(existing.value).range());
+                let key = tree.span(existing.key).range();
+                let value = tree.span(existing.value).range();
                 if matches!(tree.to_json(existing.value).as_str(), None | Some("")) {
                     let end = if value.is_empty() { key.end + 1 } else { value.end };
                     insertions.push((key.start..end, entry));
@@ -68,9 +69,10 @@ pub(crate) fn with_default_namespace(text: &str, namespace: &str) -> String {
                 let indentation = text[..start].rsplit('\n').next().unwrap_or_default();
                 insertions.push((
                     start..start,
-                    match tree.raw(metadata, text).starts_with('{') {
-                        true => format!("{entry}, "),
-                        false => format!("{plain}\n{}", " ".repeat(indentation.len())),
+                    if tree.raw(metadata, text).starts_with('{') {
+                        format!("{entry}, ")
+                    } else {
+                        format!("{plain}\n{}", " ".repeat(indentation.len()))
                     },
                 ));
             }

@@ -45,7 +45,8 @@ impl SecretWords {
     pub(crate) fn add_file(&mut self, text: &str) {
         let text = text.replace("\\n", " ");
         for line in text.lines().filter(|line| !line.trim().starts_with('#')) {
-            let (mut previous, mut has_key) = ("", false);
+            let mut previous = "";
+            let mut has_key = false;
             for word in line.split(is_delimiter).filter(|word| !word.is_empty()) {
                 let key = std::mem::replace(&mut previous, word).trim_end_matches(':');
                 // Outside braces a line has one key, and any other colon belongs to its value.

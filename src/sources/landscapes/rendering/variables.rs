@@ -72,7 +72,8 @@ impl Variables {
             }
         }
         replacements.stable_sort_by_key(|(range, _)| range.start);
-        let (mut result, mut end) = (String::new(), 0);
+        let mut result = String::new();
+        let mut end = 0;
         for (range, replacement) in replacements {
             if let Some(before) = text.get(end..range.start) {
                 result += &self.substitute_text(before);

@@ -87,7 +87,8 @@ impl SourceInventory {
         let mut files = tree.files_in(directory);
         files.retain(|file| !is_excluded(file));
         inventory.add_charts(tree, &files);
-        let (mut deployers, mut sources) = (Vec::new(), Vec::new());
+        let mut deployers = Vec::new();
+        let mut sources = Vec::new();
         for &file in &files {
             let extension = file.rsplit('.').next().unwrap_or_default();
             let (parent, name) = split_path(file);
@@ -426,7 +427,8 @@ impl SourceInventory {
         tree: &'t FileTree,
         directory: &str,
     ) -> (Vec<&'t str>, BTreeSet<&'t str>) {
-        let (mut files, mut directories) = (Vec::new(), BTreeSet::new());
+        let mut files = Vec::new();
+        let mut directories = BTreeSet::new();
         for file in tree.files_in(directory) {
             let outermost = list_parents(file)
                 .filter(|parent| parent.len() > directory.len())

@@ -41,9 +41,11 @@ impl ListedReleases {
             let mut releases = head.deployers.iter().flat_map(|other| &other.releases);
             releases.any(|other| other == own || is_in(new, other) && has_same_files(other, own))
         };
-        let mut targets = definition.targets.iter();
         !definition.releases.is_empty()
-            && targets.all(|path| definition.releases.iter().any(|own| own.chart == *path))
+            && definition
+                .targets
+                .iter()
+                .all(|path| definition.releases.iter().any(|own| own.chart == *path))
             && definition.releases.iter().all(|own| match side {
                 Side::New => is_in(new, own),
                 Side::Old => is_in(old, own) && (!is_in(new, own) || is_deployed(own)),

@@ -92,8 +92,9 @@ impl ObjectFilter {
         if matches!(kind.as_str(), "ConfigMap" | "Secret") {
             // Generators append a hash of the data to the name.
             let stem = name.rsplit_once('-').map_or("", |(stem, _)| stem);
-            let mut names = [name.as_str(), stem].into_iter();
-            if let Some(name) = names.find(|name| self.value_objects.contains(*name)) {
+            if let Some(name) =
+                [name.as_str(), stem].into_iter().find(|name| self.value_objects.contains(*name))
+            {
                 object["metadata"]["name"] = name.into();
                 for pointer in VALUE_OBJECT_INPUTS {
                     remove_field(object, pointer);

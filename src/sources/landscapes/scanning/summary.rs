@@ -31,9 +31,10 @@ impl FileSummary {
     pub(crate) fn read(tree: &FileTree, path: &str) -> Self {
         let text = tree.read_lossy(path);
         let mut summary = Self {
-            has_objects: match is_manifest_name(path) {
-                true => contains_gardener_objects(&text),
-                false => names_gardener_kind(&text),
+            has_objects: if is_manifest_name(path) {
+                contains_gardener_objects(&text)
+            } else {
+                names_gardener_kind(&text)
             },
             has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
             ..Self::default()

@@ -186,7 +186,8 @@ impl ManifestLoader<'_> {
         search: GapSearch<'_>,
     ) {
         let text = self.head.read_lossy(&previous.file);
-        let (subject, is_selected) = (previous.describe(), search.selects(&previous.file));
+        let subject = previous.describe();
+        let is_selected = search.selects(&previous.file);
         if self.is_changed(&previous.file)
             && !previous.is_from_chart
             && head.deployers_named(previous.kind, &previous.name).next().is_none()
@@ -227,12 +228,13 @@ impl ManifestLoader<'_> {
                 .collect();
             let only_points = !modifies && !is_chart && !deployer.has_variables;
             let is_removed = |target: &String| !other_tree.has_files_in(target);
-            match counterparts.is_empty() && only_points {
-                true => !is_head && !deployer.targets.iter().all(is_removed),
-                false => !counterparts.iter().any(|counterpart| {
+            if counterparts.is_empty() && only_points {
+                !is_head && !deployer.targets.iter().all(is_removed)
+            } else {
+                !counterparts.iter().any(|counterpart| {
                     counterpart.overrides == deployer.overrides
                         && counterpart.settings == deployer.settings
-                }),
+                })
             }
         });
         let mut files = std::iter::once(&deployer.file).chain(&deployer.source_files);

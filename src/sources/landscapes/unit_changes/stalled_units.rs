@@ -31,7 +31,8 @@ impl ManifestLoader<'_> {
         let unapplied = &list_files(&replaced) - &list_files(&kept);
         new.manifests.retain(|input| !unapplied.contains(&input.file));
         // A manifest that was moved may be read by other means.
-        let (defined, previous) = (self.identities(&new.manifests), list_files(&stalled));
+        let defined = self.identities(&new.manifests);
+        let previous = list_files(&stalled);
         let restored = old.manifests.iter().filter(|input| {
             previous.contains(&input.file) && self.identities(&[**input]).is_disjoint(&defined)
         });
@@ -45,7 +46,8 @@ impl ManifestLoader<'_> {
         old: &[Rc<LoadedUnit>],
         new: &[Rc<LoadedUnit>],
     ) -> Vec<Rc<LoadedUnit>> {
-        let (inventory, successors) = (self.inventory(self.head_revision(), ""), index_units(new));
+        let inventory = self.inventory(self.head_revision(), "");
+        let successors = index_units(new);
         let has_missing_path = |unit: &LoadedUnit| {
             let UnitId { kind, name, .. } = unit.apply.owner();
             DeployerKind::named(kind).is_some_and(|kind| {

@@ -55,7 +55,8 @@ impl ManifestLoader<'_> {
         let Some(base) = self.base.filter(|_| self.cache.probe.is_none()) else {
             return;
         };
-        let (head, needed) = (self.head, new.list_needed());
+        let head = self.head;
+        let needed = new.list_needed();
         // The units that lead to no Gardener object may be in directories that were not loaded.
         let edited = LazyCell::new(|| list_written(base, head.changed_files(base)));
         let written = LazyCell::new(|| list_written(head, head.files_in("")));
@@ -91,7 +92,8 @@ impl ManifestLoader<'_> {
     fn report_new_cycle(&mut self, old: UnitGraph<'_>, new: UnitGraph<'_>, needed: &[&LoadedUnit]) {
         let previous = index_units(old.loaded);
         let closes_cycle = |unit: &&&LoadedUnit| {
-            let (id, before) = (&unit.apply.id, previous.get(&unit.apply.id));
+            let id = &unit.apply.id;
+            let before = previous.get(&unit.apply.id);
             new.waits_for(&unit.apply, id)
                 && before.is_none_or(|before| {
                     before.apply.after != unit.apply.after && !old.waits_for(&before.apply, id)

@@ -43,7 +43,8 @@ impl ManifestLoader<'_> {
     }
 
     fn report_unit_gaps(&mut self, old: &[Rc<LoadedUnit>], new: &[Rc<LoadedUnit>]) {
-        let (old_units, new_units) = (index_units(old), index_units(new));
+        let old_units = index_units(old);
+        let new_units = index_units(new);
         let mut noted = HashSet::new();
         for unit in new {
             let previous = old_units.get(&unit.apply.id).copied();

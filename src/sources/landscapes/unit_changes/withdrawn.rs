@@ -24,10 +24,12 @@ impl ManifestLoader<'_> {
         let Some(base) = self.base_revision().filter(|_| revision.is_head) else {
             return BTreeSet::new();
         };
-        let (old, new) = (self.inventory(base, ""), self.inventory(revision, ""));
+        let old = self.inventory(base, "");
+        let new = self.inventory(revision, "");
         let before = list_nestings(base.tree, &old);
         let after = list_nestings(revision.tree, &new);
-        let (was_loose, is_loose) = (list_loose(&old, &before), list_loose(&new, &after));
+        let was_loose = list_loose(&old, &before);
+        let is_loose = list_loose(&new, &after);
         let was_loose: HashSet<&String> = was_loose.iter().map(|found| &found.file).collect();
         let is_lost = |nesting: &Nesting<'_>| {
             let is_same = |other: &Nesting<'_>| {

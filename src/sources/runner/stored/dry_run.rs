@@ -112,9 +112,10 @@ fn list_arguments(verb: &DryRunVerb) -> Vec<String> {
         }
         DryRunVerb::ServerSideApply { forces_conflicts, manager } => {
             arguments.push("--server-side".to_owned());
-            arguments.push(match forces_conflicts {
-                true => "--force-conflicts".to_owned(),
-                false => "--force-conflicts=false".to_owned(),
+            arguments.push(if *forces_conflicts {
+                "--force-conflicts".to_owned()
+            } else {
+                "--force-conflicts=false".to_owned()
             });
             arguments.extend(manager.iter().map(|name| format!("--field-manager={name}")));
         }

@@ -113,8 +113,7 @@ impl ManifestIndex {
     ) {
         let primary: HashSet<FileId> = loaded.primary.iter().map(|input| input.file).collect();
         let has = |kind| self.primary_has(&primary, kind);
-        let mut inline = self.exports.iter();
-        let names_export = inline.any(|export| primary.contains(&export.shoots.file));
+        let names_export = self.exports.iter().any(|export| primary.contains(&export.shoots.file));
         loaded.is_limited = has(ObjectKind::Shoot)
             && !names_export
             && match named {
@@ -144,8 +143,7 @@ impl ManifestIndex {
         let mut superseded: BTreeMap<FileId, HashSet<OwnedObjectKey>> = BTreeMap::new();
         let mut with_manifest: BTreeMap<FileId, HashSet<OwnedObjectKey>> = BTreeMap::new();
         let mut first: HashMap<&OwnedObjectKey, (Precedence, u64, FileId)> = HashMap::new();
-        let inline = self.exports.iter();
-        let inline = inline.map(|export| (Precedence::OtherArgument, export));
+        let inline = self.exports.iter().map(|export| (Precedence::OtherArgument, export));
         let mut ordered: Vec<_> = exports.iter().copied().chain(inline).collect();
         ordered.stable_sort_by_key(|(precedence, _)| *precedence);
         for (precedence, export) in ordered {

@@ -73,10 +73,12 @@ pub(super) struct KubectlOptions {
 
 impl KubectlOptions {
     pub(super) fn new(args: &StoredArgs, io: &Io<'_>) -> Self {
-        let names = ["PATH", "HOME", "KUBECONFIG"].into_iter();
         Self {
             context: args.kube_context.clone(),
-            variables: names.filter_map(|name| Some((name, (io.env)(name)?))).collect(),
+            variables: ["PATH", "HOME", "KUBECONFIG"]
+                .into_iter()
+                .filter_map(|name| Some((name, (io.env)(name)?)))
+                .collect(),
             timeout: Duration::from_secs(args.live_timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
         }
     }
@@ -206,10 +208,7 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
             }
             return Ok(Some(selected.into_iter().cloned().collect()));
         }
-        let namespaces = match query.needs_shoots {
-            true => self.get_permitted(SHOOTS, query)?,
-            false => None,
-        };
+        let namespaces = if query.needs_shoots { self.get_permitted(SHOOTS, query)? } else { None };
         match self.get_permitted(NAMESPACED_PROFILES, query) {
             // A missing NamespacedCloudProfile is also reported with each Shoot that needs it.
             Err(error) if error.is_forbidden() => self.io.complain(
@@ -271,17 +270,20 @@ impl<'a, 'r, 'io> Kubectl<'a, 'r, 'io> {
         let options = KubectlOptions::new(self.args, self.io);
         let mut command = options.build_command(list_get_arguments(objects, scope));
         // A credential plugin may ask for a password. Piped input belongs to cpcap.
-        command.stdin(match self.io.stderr_terminal && io::stdin().is_terminal() {
-            true => Stdio::inherit(),
-            false => Stdio::null(),
+        command.stdin(if self.io.stderr_terminal && io::stdin().is_terminal() {
+            Stdio::inherit()
+        } else {
+            Stdio::null()
         });
-        let (mut relay, mut asks_for_username) = (StderrRelay::new(self.io.stderr), false);
+        let mut relay = StderrRelay::new(self.io.stderr);
+        let mut asks_for_username = false;
         let consume = |output: &mut dyn Read| {
             let mut output = BufReader::new(output);
             asks_for_username = output.fill_buf()?.starts_with(USERNAME_PROMPT);
-            match asks_for_username {
-                true => Err(ExportError::Empty),
-                false => self.reader.append(&mut output),
+            if asks_for_username {
+                Err(ExportError::Empty)
+            } else {
+                self.reader.append(&mut output)
             }
         };
         let limit = (self.started, options.timeout);

@@ -88,11 +88,15 @@ pub(super) fn load_stored_objects(
         if command.needs_shoots && !command.validates_files {
             verify_unnamed_exports(loaded, &source.preferred)?;
         }
-        let exports = exports.iter();
-        let exports: Vec<_> = exports.map(|(rank, export)| (*rank, &**export)).collect();
+        let exports: Vec<_> = exports.iter().map(|(rank, export)| (*rank, &**export)).collect();
         index.add_exports(loaded, &exports, command.subject, named);
-        let summaries = loaded.sources.deployment().exports.iter();
-        let stored: usize = summaries.map(|export| export.shoots_without_manifest).sum();
+        let stored: usize = loaded
+            .sources
+            .deployment()
+            .exports
+            .iter()
+            .map(|export| export.shoots_without_manifest)
+            .sum();
         loaded.coverage = Some(ShootCounts::new(&loaded.sources, index.count_shoots() + stored));
     }
     Ok(())
@@ -105,14 +109,13 @@ fn validate_requests(reader: &InputReader<'_>, landscapes: &[LoadedInputs<'_>]) 
     for request in &reader.exports().requests {
         let subject = match (&request.landscape, request.precedence) {
             (Some(name), _) if !configured.contains(&name.as_str()) => {
-                return Err(CliError::usage(match configured.is_empty() {
-                    true => {
-                        format!("--stored {name}=FILE requires a `landscapes` section in {NAME}")
-                    }
-                    false => format!(
+                return Err(CliError::usage(if configured.is_empty() {
+                    format!("--stored {name}=FILE requires a `landscapes` section in {NAME}")
+                } else {
+                    format!(
                         "--stored: unknown landscape `{name}` (available: {})",
                         configured.join(", ")
-                    ),
+                    )
                 }));
             }
             (None, Precedence::Live) => "--live",
@@ -140,8 +143,8 @@ fn find_landscape(
         };
         let list_files_in = |directory: &str| {
             let directory = normalize_path(&config.dir.join(directory));
-            let files = loaded.primary.iter();
-            let files = files.map(|input| Path::new(loaded.sources.get(input.file).path()));
+            let files =
+                loaded.primary.iter().map(|input| Path::new(loaded.sources.get(input.file).path()));
             files.filter_map(move |file| file.strip_prefix(&directory).ok()?.to_str())
         };
         list_files_in(path).next().is_some()

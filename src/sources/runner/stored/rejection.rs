@@ -118,8 +118,9 @@ fn strip_context(message: &str) -> &str {
     if message.starts_with("error when applying patch:")
         || message.starts_with("error when retrieving current configuration of:")
     {
-        let mut ends = ["\nfor: \"STDIN\": ", "\nfrom server for: \"STDIN\": "].into_iter();
-        let rest = ends.find_map(|end| message.split_once(end));
+        let rest = ["\nfor: \"STDIN\": ", "\nfrom server for: \"STDIN\": "]
+            .into_iter()
+            .find_map(|end| message.split_once(end));
         message = rest.map_or(message, |(_, rest)| rest);
     }
     let action = message.strip_prefix("error when ");
@@ -146,7 +147,8 @@ fn strip_invalid(error: &str) -> Option<&str> {
 /// Reads `conflict with MANAGER: FIELD`, or `conflicts with MANAGER:` and one line for each field.
 fn list_conflicts(text: &str) -> Vec<String> {
     let (_, text) = text.split_once(": ").unwrap_or_default();
-    let (mut conflicts, mut manager) = (Vec::new(), "");
+    let mut conflicts = Vec::new();
+    let mut manager = "";
     for line in text.lines().take_while(|line| !line.starts_with("Please ")) {
         if let Some(name) = line.strip_prefix("conflicts with ") {
             manager = name;

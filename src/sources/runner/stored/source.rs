@@ -111,7 +111,8 @@ impl<'r> ExportSource<'r> {
         landscapes: &mut [LoadedInputs<'_>],
         io: &mut Io<'_>,
     ) -> CliResult<Vec<(Precedence, Rc<LoadedExport>)>> {
-        let (mut exports, mut earlier) = (Vec::new(), Vec::<usize>::new());
+        let mut exports = Vec::new();
+        let mut earlier = Vec::<usize>::new();
         // The shell expands `--stored DIR/*` to one flag and further arguments.
         let rank = |request: &ExportRequest| match request.precedence {
             Precedence::OtherArgument => Precedence::StoredFlag,
@@ -141,8 +142,7 @@ impl<'r> ExportSource<'r> {
                 return Err(CliError::input("none of the skipped files is an export"));
             }
             earlier.push(position);
-            let added = added.iter();
-            exports.extend(added.map(|export| (peers[0].precedence, Rc::clone(export))));
+            exports.extend(added.iter().map(|export| (peers[0].precedence, Rc::clone(export))));
         }
         Ok(exports)
     }
@@ -272,18 +272,15 @@ fn list_inputs(requests: &[&ExportRequest], cwd: &Path) -> CliResult<Vec<ExportI
 /// Whether a path that a search found has to be a readable export.
 fn is_named_like_export(path: &Path) -> bool {
     let extension = path.extension().unwrap_or_default();
-    let mut extensions = EXPORT_EXTENSIONS.iter();
-    (inputs::has_manifest_extension(path) || extensions.any(|known| extension == *known))
+    (inputs::has_manifest_extension(path)
+        || EXPORT_EXTENSIONS.iter().any(|known| extension == *known))
         && (path.is_file() || !path.exists())
 }
 
 fn open_export(path: &Path, cwd: &Path) -> Result<File, ExportError> {
     Confinement::new(cwd).check(path).map_err(io::Error::other)?;
     let file = File::open(path)?;
-    match file.metadata()?.len() > MAX_BYTES {
-        true => Err(ExportError::TooLarge),
-        false => Ok(file),
-    }
+    if file.metadata()?.len() > MAX_BYTES { Err(ExportError::TooLarge) } else { Ok(file) }
 }
 
 /// Merges files of equal precedence, and adds them to the sources of each landscape.
@@ -308,8 +305,8 @@ fn add_files(
             let fragment = if has_shoots { "shoots" } else { "profiles" };
             let source = section.into_source(&label.file_name, has_shoots);
             let source = source.at(format!("{}#{fragment}", label.path));
-            let ids = landscapes.iter_mut();
-            let ids: Vec<_> = ids.map(|loaded| loaded.sources.add(source.clone())).collect();
+            let ids: Vec<_> =
+                landscapes.iter_mut().map(|loaded| loaded.sources.add(source.clone())).collect();
             InputFile { file: ids[0], fault: None }
         };
         added.push(Rc::new(LoadedExport {

@@ -35,7 +35,8 @@ pub(super) fn verify_unnamed_exports(
 ) -> CliResult<()> {
     for input in loaded.current_files() {
         let source = loaded.sources.get(input.file);
-        let (name, mut text) = (source.name(), source.text().as_bytes());
+        let name = source.name();
+        let mut text = source.text().as_bytes();
         if !is_export(text) {
             continue;
         }

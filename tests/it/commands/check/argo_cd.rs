@@ -33,8 +33,8 @@ fn shoot_without_namespace() -> String {
 }
 
 fn failing(report: &Value) -> Vec<&str> {
-    let findings = report["findings"].as_array().unwrap().iter();
-    let failing = findings.filter(|finding| finding["fails"] == true);
+    let failing =
+        report["findings"].as_array().unwrap().iter().filter(|finding| finding["fails"] == true);
     let mut rules: Vec<&str> = failing.map(|finding| finding["rule"].as_str().unwrap()).collect();
     rules.sort_unstable();
     rules.dedup();
@@ -67,8 +67,10 @@ fn list_namespaces(set: &str) -> Result<Vec<String>, String> {
         return Err(ran.stderr);
     }
     let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
-    let findings = report["findings"].as_array().unwrap().iter();
-    let mut namespaces: Vec<String> = findings
+    let mut namespaces: Vec<String> = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
         .filter(|finding| finding["rule"] == "shoot/unknown-machine-type")
         .map(|finding| finding["namespace"].as_str().unwrap().to_owned())
         .collect();
@@ -81,8 +83,8 @@ fn generators_yield_one_application_for_each_parameter_set() {
     let git = |fields: &str| format!("{{git: {{repoURL: '{URL}', {fields}}}}}");
     let list =
         "{list: {elements: [{a: p, values: {b: q}}], elementsYaml: '[{a: r, values: {b: s}}]'}}";
-    let (directories, files) =
-        (git("directories: [{path: teams/*}]"), git("files: [{path: teams/*/config.json}]"));
+    let directories = git("directories: [{path: teams/*}]");
+    let files = git("files: [{path: teams/*/config.json}]");
     let excluding = git("directories: [{path: teams/R*, exclude: true}, {path: teams/*}]");
     let prefixed = |value: &str| {
         git(&format!(
@@ -239,7 +241,8 @@ fn a_new_application_needs_no_change_to_the_proposed_configuration() {
 #[test]
 #[ignore = "requires helm"]
 fn helm_values_have_the_precedence_of_argo_cd() {
-    let (old, new) = ("version: 1.32.9", "version: 1.33.4");
+    let old = "version: 1.32.9";
+    let new = "version: 1.33.4";
     let parameter = |version| format!("parameters: [{{name: version, value: {version}}}]");
     let dir = chart_repository(&[
         ("app.yaml", &application("web", "path: chart, helm: {}", "")),

@@ -92,8 +92,10 @@ fn settings_stay_in_the_repository_unless_a_flag_replaces_them() {
     let outside = Dir::with(&[("file.yaml", &shoot("outside-text"))]);
     let name = outside.path().file_name().unwrap().to_str().unwrap();
     let dir = repository(&[("empty.yaml", "apiVersion: v1\nkind: List\nitems: []\n")]);
-    let (lint, uses) = (&["lint", "garden"][..], &["uses", "garden"][..]);
-    let (check, baseline) = (&["check", "--base", "main"][..], ["--baseline", "own.json"]);
+    let lint = &["lint", "garden"][..];
+    let uses = &["uses", "garden"][..];
+    let check = &["check", "--base", "main"][..];
+    let baseline = ["--baseline", "own.json"];
     dir.run(&[lint, &baseline, &["--write-baseline"]].concat());
     for (setting, commands, flag) in [
         ("with: [../NAME]", &[lint, uses, check][..], ["--with", "empty.yaml"]),

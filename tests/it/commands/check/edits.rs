@@ -12,7 +12,8 @@ use crate::common::{Dir, files_below, root};
 pub(super) type Edit<'a> = (&'a str, &'a str, &'a str);
 
 pub(super) fn sample(layout: &str) -> Dir {
-    let (sample, dir) = (root().join("testdata/mutation").join(layout), Dir::new());
+    let sample = root().join("testdata/mutation").join(layout);
+    let dir = Dir::new();
     for file in files_below(sample.to_str().unwrap()) {
         let name = file.strip_prefix(&sample).unwrap();
         dir.write(name.to_str().unwrap(), fs::read(&file).unwrap());
@@ -35,21 +36,22 @@ pub(super) fn check_edits(dir: &Dir, edits: &[Edit<'_>]) -> Value {
 }
 
 pub(super) fn messages<'r>(report: &'r Value, rule: &str) -> Vec<&'r str> {
-    let findings = report["findings"].as_array().unwrap().iter();
-    let findings = findings.filter(|finding| finding["rule"] == rule);
+    let findings =
+        report["findings"].as_array().unwrap().iter().filter(|finding| finding["rule"] == rule);
     findings.map(|finding| finding["message"].as_str().unwrap()).collect()
 }
 
 pub(super) fn fails(report: &Value) -> bool {
-    let mut findings = report["findings"].as_array().unwrap().iter();
-    findings.any(|finding| finding["fails"] == true)
+    report["findings"].as_array().unwrap().iter().any(|finding| finding["fails"] == true)
 }
 
 #[track_caller]
 fn assert_unrendered(dir: &Dir, edits: &[Edit<'_>], expected: &[&str]) {
     let report = check_edits(dir, edits);
-    let found = messages(&report, "input/unrendered-edit").into_iter();
-    let found: Vec<&str> = found.map(|message| message.split(" changes").next().unwrap()).collect();
+    let found: Vec<&str> = messages(&report, "input/unrendered-edit")
+        .into_iter()
+        .map(|message| message.split(" changes").next().unwrap())
+        .collect();
     assert_eq!(found, expected, "{edits:?}");
 }
 
@@ -196,7 +198,8 @@ fn a_misspelled_key_is_found_although_another_landscape_has_its_value() {
         ("a.yaml", "version: 1.32.9\n"),
         ("b.yaml", "version: 1.32.9\n"),
     ]);
-    let (right, wrong) = ("1.33.4\nmaximum: 7", "1.33.4\nmaximun: 7");
+    let right = "1.33.4\nmaximum: 7";
+    let wrong = "1.33.4\nmaximun: 7";
     let edits = [("a.yaml", "1.32.9", right), ("b.yaml", "1.32.9", wrong)];
     assert_unrendered(&dir, &edits, &["the edit to line 2 of b.yaml"]);
 

@@ -171,7 +171,8 @@ fn a_remote_chart_is_unknown_if_its_values_look_like_a_profile() {
 #[test]
 fn a_config_map_that_flux_does_not_deploy_is_used_if_it_is_the_only_one() {
     let from = "postBuild: {substituteFrom: [{kind: ConfigMap, name: settings}]}";
-    let (template, garden) = (shoot("'${VERSION}'"), flux_kustomization("garden", "garden", from));
+    let template = shoot("'${VERSION}'");
+    let garden = flux_kustomization("garden", "garden", from);
     let settings = values("ConfigMap", "{VERSION: 1.33.4}");
     let files = [
         ("garden/web.yaml", &*template),

@@ -51,8 +51,11 @@ fn compare(case: &Value) -> Agreement {
     let is_harmless = case["expected"] == "pass";
     let has_error = || {
         let report: Value = serde_json::from_str(&ran.stdout).unwrap();
-        let mut findings = report["findings"].as_array().unwrap().iter();
-        findings.any(|finding| finding["fails"] == true && finding["category"] != "unknown")
+        report["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|finding| finding["fails"] == true && finding["category"] != "unknown")
     };
     match ran.exit.code() {
         0 if is_harmless => Agreement::Right,
@@ -70,7 +73,8 @@ fn compare(case: &Value) -> Agreement {
 fn no_verdict_contradicts_flux_and_few_are_unknown() {
     let cases = recorded::repository_cases("deployers/flux");
     assert!(cases.len() > 100, "{}", cases.len());
-    let (mut unknown, mut wrong) = (Vec::new(), Vec::new());
+    let mut unknown = Vec::new();
+    let mut wrong = Vec::new();
     let sample: Vec<&Value> = cases.iter().step_by(recorded::step(7)).collect();
     for case in &sample {
         match compare(case) {

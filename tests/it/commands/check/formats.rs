@@ -87,8 +87,11 @@ fn assert_same_annotations(findings: &[Value], read: &dyn Fn(&str) -> String, co
     let expected =
         sorted(findings.iter().map(|finding| (text(&finding["rule"]), finding["fails"] == true)));
     let sarif: Value = serde_json::from_str(&read("sarif")).unwrap();
-    let results = sarif["runs"][0]["results"].as_array().unwrap().iter();
-    let results = results.map(|result| (text(&result["ruleId"]), result["level"] == "error"));
+    let results = sarif["runs"][0]["results"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|result| (text(&result["ruleId"]), result["level"] == "error"));
     assert_eq!(sorted(results), expected, "{context}");
     let gitlab: Vec<Value> = serde_json::from_str(&read("gitlab")).unwrap();
     let issues =
@@ -152,7 +155,8 @@ fn risks(findings: &[Value]) -> BTreeMap<(String, String), BTreeSet<String>> {
 fn formats_and_commands_agree() {
     let mut categories = BTreeSet::new();
     for seed in 0..SEEDS {
-        let (dir, out) = (generate(&mut Rng::with_seed(seed)), Dir::new());
+        let dir = generate(&mut Rng::with_seed(seed));
+        let out = Dir::new();
         let formats = ["json", "sarif", "gitlab", "github", "compact", "junit", "markdown", "html"];
         let files =
             formats.map(|format| format!("-f{format}={}", out.path().join(format).display()));

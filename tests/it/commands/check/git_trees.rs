@@ -52,7 +52,8 @@ fn symbolic_links_are_followed() {
 
 #[test]
 fn a_link_that_leaves_the_repository_is_reported() {
-    let (dir, outside) = (landscape(), landscape());
+    let dir = landscape();
+    let outside = landscape();
     symlink(outside.path().join("other.yaml"), dir.path().join("link.yaml")).unwrap();
     commit(&dir);
     remove_version(&dir);
@@ -66,7 +67,8 @@ fn a_link_that_leaves_the_repository_is_reported() {
 
 #[test]
 fn submodules_are_read_or_reported() {
-    let (dir, team) = (landscape(), Dir::with(&[("shoot.yaml", &fixture("shoot.yaml"))]));
+    let dir = landscape();
+    let team = Dir::with(&[("shoot.yaml", &fixture("shoot.yaml"))]);
     commit(&team);
     commit(&dir);
     git(

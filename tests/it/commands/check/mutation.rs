@@ -92,7 +92,8 @@ fn render(directory: &Path, deployment: &Deployment) -> Option<String> {
 
 /// Does what the controllers of Flux do with one object.
 fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<String> {
-    let (spec, scratch) = (&object["spec"], Dir::new());
+    let spec = &object["spec"];
+    let scratch = Dir::new();
     if let Some(chart) = spec["chart"]["spec"]["chart"].as_str() {
         scratch.write("values.json", spec["values"].to_string());
         let chart = directory.join(chart);
@@ -117,7 +118,8 @@ fn reconcile(directory: &Path, object: &Value, variables: &Value) -> Option<Stri
 /// Renders the source of an Application or a filled ApplicationSet, as Argo CD does.
 fn sync(directory: &Path, object: &Value) -> Option<String> {
     let spec = object.pointer("/spec/template/spec").unwrap_or(&object["spec"]);
-    let (source, scratch) = (&spec["source"], Dir::new());
+    let source = &spec["source"];
+    let scratch = Dir::new();
     let Some(path) = source["path"].as_str() else {
         return Some(String::new());
     };
@@ -276,7 +278,8 @@ fn each_changed_value_of_a_chart_of_applications_is_accounted_for() {
 fn check_mutations(layouts: &[(&str, &[Deployment])]) {
     let mut mistakes = Vec::new();
     for &(layout, deployments) in layouts {
-        let (sample, dir) = (root().join("testdata/mutation").join(layout), Dir::new());
+        let sample = root().join("testdata/mutation").join(layout);
+        let dir = Dir::new();
         let mut files = Vec::new();
         for file in files_below(sample.to_str().unwrap()) {
             let name = file.strip_prefix(&sample).unwrap().to_str().unwrap().to_owned();
@@ -303,7 +306,8 @@ fn check_mutations(layouts: &[(&str, &[Deployment])]) {
             let is_harmless =
                 std::mem::replace(&mut lines[index], &mutated).ends_with("# harmless");
             dir.write(name, lines.join("\n") + "\n");
-            let (new, report) = (render_fields(&dir, deployments), check(&dir, &BRANCH));
+            let new = render_fields(&dir, deployments);
+            let report = check(&dir, &BRANCH);
             let mistake = if is_harmless {
                 assert_eq!(new.as_ref(), Some(&old), "{layout}/{name}: {mutated}");
                 (!report.is_green).then(|| "a harmless edit loses its tick".to_owned())

@@ -87,7 +87,8 @@ fn time_and_output_are_limited() {
 
 #[test]
 fn remote_references_require_a_flag() {
-    let (url, mock) = ("https://example.invalid/base", ("kustomize", PRINT_ARGUMENTS));
+    let url = "https://example.invalid/base";
+    let mock = ("kustomize", PRINT_ARGUMENTS);
     for kustomization in [
         "resources: ['URL']",
         "Components: ['URL']",
@@ -134,7 +135,8 @@ fn copies_are_private_and_do_not_survive_a_signal() {
     let modes = load_error(&dir, ("kustomize", "/bin/ls -ld .. >&2; exit 1"), &[]);
     assert!(modes.contains("drwx------"), "{modes}");
     // The mock signals the cpcap that started it.
-    let (bin, temporary) = (Dir::new(), Dir::new());
+    let bin = Dir::new();
+    let temporary = Dir::new();
     bin.write("script", "#!/bin/sh\nkill -TERM $PPID\nexec /bin/sleep 60\n");
     let installed = std::process::Command::new("install")
         .args(["script", "kustomize"])

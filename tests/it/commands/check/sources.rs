@@ -199,7 +199,8 @@ fn a_change_in_a_large_monorepo_gets_a_short_report() {
         ("cluster/garden.yaml", &flux_kustomization("garden", "garden", "")),
     ]);
     for number in 0..250 {
-        let (chart, overlay) = (format!("charts/app{number}"), format!("overlays/app{number}"));
+        let chart = format!("charts/app{number}");
+        let overlay = format!("overlays/app{number}");
         dir.write(&format!("{chart}/Chart.yaml"), CHART);
         dir.write(&format!("{chart}/values.yaml"), "global: {region: eu}\n");
         dir.write(&format!("{chart}/templates/settings.yaml"), CONFIG_MAP);

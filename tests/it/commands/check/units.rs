@@ -63,7 +63,8 @@ fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
     super::commit(&configured);
     for (dir, directory) in [(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")]
     {
-        let (file, renamed) = (format!("{directory}/shoots.yaml"), format!("{directory}/x.yaml"));
+        let file = format!("{directory}/shoots.yaml");
+        let renamed = format!("{directory}/x.yaml");
         git(&dir, &["mv", &file, &renamed]);
         assert!(check(&dir).starts_with('✓'), "{}", check(&dir));
         fs::create_dir(dir.path().join("archive")).unwrap();
@@ -91,7 +92,8 @@ fn renaming_an_application_set_deletes_its_applications() {
 #[test]
 fn a_dependency_that_the_change_breaks_is_reported() {
     let dir = flux_repository("{name: garden}, {name: dns}, {name: external}");
-    let (garden, shoots) = ("cluster/garden.yaml", "cluster/shoots.yaml");
+    let garden = "cluster/garden.yaml";
+    let shoots = "cluster/shoots.yaml";
     for (edit, expected, is_failure) in [
         ((shoots, "{name: garden}", "{name: gardn}"), "does not deploy", false),
         ((shoots, "{name: garden}", "{name: garden, namespace: x}"), "does not deploy", false),
@@ -123,7 +125,8 @@ fn a_new_shoot_that_nothing_deploys_is_noted_unless_others_are_applied_by_hand()
 
 #[test]
 fn a_mistake_in_a_unit_is_one_finding_and_deletes_nothing() {
-    let (flux, argo) = (flux_repository(""), argo_repository(&application_set("", "path: shoots")));
+    let flux = flux_repository("");
+    let argo = argo_repository(&application_set("", "path: shoots"));
     git(&argo, &["remote", "add", "origin", "https://git.example/acme/garden.git"]);
     let source = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\n\
                   metadata: {name: flux-system, namespace: flux-system}\nspec: {url: 'https://git.example/acme/garden'}\n";

@@ -244,7 +244,8 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         };
         artifacts.iter().filter(item).copied().collect()
     };
-    let (blue, green) = (pool_part("blue"), pool_part("green"));
+    let blue = pool_part("blue");
+    let green = pool_part("green");
     assert_eq!(blue.len(), 1, "{report:#}");
     assert_eq!(causes(blue[0]), ["changedShoot"]);
     // The profile's effect on an unchanged pool is reported once, under the profile.
@@ -682,7 +683,8 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
     let other = SHOOT.replace("name: web,", "name: other,");
     let with = [("shoot.yaml", shoot.as_str()), ("other.yaml", &other)];
     let report = json(&allowing, PROFILE, &with);
-    let (setting, removed) = (one(&report, "changed"), one(&report, "removed"));
+    let setting = one(&report, "changed");
+    let removed = one(&report, "removed");
     assert_eq!(
         ["list", "name", "before", "after"].map(|entry| setting[entry].as_str().unwrap()),
         ["setting", "allowZonePinning", "true", "false"]

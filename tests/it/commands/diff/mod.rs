@@ -355,8 +355,7 @@ fn a_revision_is_compared_with_the_work_tree() {
         let ran = dir.run(&[&["diff", "-f", "json", "--git"], args].concat());
         let report: Value = serde_json::from_str(&ran.stdout)
             .unwrap_or_else(|_| panic!("{args:?}: {}", ran.stderr));
-        let objects = report["objects"].as_array().unwrap().iter();
-        let findings = objects.map(|item| {
+        let findings = report["objects"].as_array().unwrap().iter().map(|item| {
             let words = ["file", "change"].map(|key| item[key].as_str().unwrap());
             words.join(" ")
         });

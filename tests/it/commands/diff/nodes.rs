@@ -80,9 +80,9 @@ impl Manifests {
         let report: Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
         assert_eq!(report["refused"], json!([]));
         let describe = |pool: &Value| {
-            let causes = pool["causes"].as_array().unwrap().iter();
-            let words = [&pool["pool"], &pool["action"], &pool["timing"]].into_iter();
-            let words = words.chain(causes.map(|cause| &cause["field"]));
+            let words = [&pool["pool"], &pool["action"], &pool["timing"]]
+                .into_iter()
+                .chain(pool["causes"].as_array().unwrap().iter().map(|cause| &cause["field"]));
             let mut words: Vec<&str> = words.map(|word| word.as_str().unwrap()).collect();
             words.extend((pool["kubeletRestart"] == true).then_some("(restart)"));
             words.join(" ")
@@ -124,7 +124,8 @@ fn an_operation_that_both_revisions_have_is_not_requested_again() {
 
 #[test]
 fn the_new_shoot_decides_whether_a_change_waits_for_maintenance() {
-    let (old, path) = (example(), "spec/maintenance/confineSpecUpdateRollout");
+    let old = example();
+    let path = "spec/maintenance/confineSpecUpdateRollout";
     let confined = old.with(path, json!(true));
     let changed = |shoot: &Manifests| shoot.with("a/machine/type", json!("large"));
     assert_eq!(old.plan(&changed(&confined)), ["a roll maintenanceWindow machine.type"]);

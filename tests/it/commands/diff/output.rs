@@ -290,7 +290,8 @@ fn the_parent_reports_effects_on_shoots_of_its_children() {
             (object["name"].as_str(), flavors.map(|impact| &impact["machineTypes"]).collect())
         })
         .collect();
-    let (own, parent) = (json!(["own.large"]), json!(["m5.large"]));
+    let own = json!(["own.large"]);
+    let parent = json!(["m5.large"]);
     assert_eq!(
         findings,
         [(Some("aws"), vec![&parent]), (Some("other"), vec![&own]), (Some("shop"), vec![&own])]
@@ -406,7 +407,8 @@ fn long_error_lists_are_truncated() {
             + "---\n"
     };
     let all = |region: &str| (0..3).map(|n| shoot(n, region)).collect::<String>();
-    let (old, new) = (all("eu"), all("us"));
+    let old = all("eu");
+    let new = all("us");
     let with = [("profile.yaml", PROFILE)];
     let findings = text(&old, &new, &with, &["--max-impacts", "1"]);
     assert_eq!(findings.matches("rule: ").count(), 1, "{findings}");

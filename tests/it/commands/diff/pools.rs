@@ -185,10 +185,8 @@ fn a_larger_minimum_volume_size_blocks_all_updates() {
 
 #[test]
 fn an_unsatisfied_kubelet_constraint_blocks_all_updates() {
-    let (from, to) = (
-        "version: 1877.2.0\n      cri",
-        "version: 1877.2.0\n      kubeletVersionConstraint: '>= 1.33'\n      cri",
-    );
+    let from = "version: 1877.2.0\n      cri";
+    let to = "version: 1877.2.0\n      kubeletVersionConstraint: '>= 1.33'\n      cri";
     let report = report(from, to);
     let impact = one(&report, "impossible");
     assert_eq!(
@@ -314,10 +312,8 @@ fn removed_regions_and_volume_types_name_their_pools() {
 
 #[test]
 fn provider_image_changes_affect_pools_in_their_region_and_list_it_first() {
-    let (from, to) = (
-        "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}",
-        "{name: us, ami: ami-8u}, {name: eu, ami: ami-8}",
-    );
+    let from = "{name: us, ami: ami-1u}, {name: eu, ami: ami-1}";
+    let to = "{name: us, ami: ami-8u}, {name: eu, ami: ami-8}";
     let report = report(from, to);
     let impact = one(&report, "artifact");
     assert_eq!((&impact["regions"], pools(impact)), (&json!(["eu", "us"]), vec!["green"]));
@@ -496,7 +492,8 @@ spec:
         .replace("m5.large", "Standard_B")
         .replace("gardenlinux, version: 1592.9.0", "gl, version: 1.0.0")
         .replace("gardenlinux, version: 1877.2.0", "gl, version: 1.0.0");
-    let (basic, both) = (profile(", azure-networking: [basic]"), profile(""));
+    let basic = profile(", azure-networking: [basic]");
+    let both = profile("");
     let on = "urn a:b:c:d, accelerated networking on";
     for (old, new, texts) in
         [(&basic, &both, ["urn a:b:c:d", on]), (&both, &basic, [on, "urn a:b:c:d"])]

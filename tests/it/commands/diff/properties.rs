@@ -93,7 +93,8 @@ impl Model {
 
     /// Applies one mutation.
     fn mutate(&mut self, what: usize, rng: &mut fastrand::Rng) {
-        let (machine, version) = (key_of(&self.types, rng), key_of(&self.versions, rng));
+        let machine = key_of(&self.types, rng);
+        let version = key_of(&self.versions, rng);
         let axis = 1 + rng.usize(0..2);
         let mapped = self.provider.get_mut(&version).unwrap();
         let flavor = rng.usize(0..mapped.len());
@@ -239,7 +240,8 @@ fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
     let mut sources = Sources::default();
     let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];
     let files = parse_files(&sources, &input);
-    let (landscape, context) = (Landscape::new(&files), Landscape::default());
+    let landscape = Landscape::new(&files);
+    let context = Landscape::default();
     let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
     let effective =
         EffectiveProfile::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
@@ -250,8 +252,9 @@ fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
     let mut table = BTreeMap::new();
     for machine in matcher.machines() {
         for version in matcher.versions() {
-            let (name, image, number) =
-                (*machine.machine_type.name, *version.image.name, *version.version.version());
+            let name = *machine.machine_type.name;
+            let image = *version.image.name;
+            let number = *version.version.version();
             let answer = matcher.answer(machine, version);
             let mut selection = Selection { compatible: answer.compatible, ..Selection::default() };
             let text = |at: &usize| flavor(&version.version.capability_flavors[*at].capabilities);
@@ -338,7 +341,8 @@ fn applied(
         if !["compatible", "incompatible", "flavor", "artifact"].contains(&kind) {
             continue;
         }
-        let (was, is) = (impact["before"].as_str(), impact["after"].as_str().map(str::to_owned));
+        let was = impact["before"].as_str();
+        let is = impact["after"].as_str().map(str::to_owned);
         for machine in texts(impact, "machineTypes") {
             for version in impact["imageVersions"].as_array().unwrap() {
                 let pair = (machine.to_owned(), version["version"].as_str().unwrap().to_owned());
@@ -363,11 +367,9 @@ fn applied(
                     }
                     "artifact" if selection.compatible => {
                         for moved in version["artifacts"].as_array().unwrap() {
-                            let (region, was, is) = (
-                                moved["region"].as_str().unwrap(),
-                                moved["before"].as_str(),
-                                moved["after"].as_str(),
-                            );
+                            let region = moved["region"].as_str().unwrap();
+                            let was = moved["before"].as_str();
+                            let is = moved["after"].as_str();
                             let known = selection.artifacts.get(region).map(String::as_str);
                             if known != was
                                 || known == is
@@ -423,7 +425,8 @@ fn assert_impacts_complete(
     about: &str,
     seen: &mut BTreeMap<String, usize>,
 ) {
-    let (old, new) = (old.text(), new.text());
+    let old = old.text();
+    let new = new.text();
     let report = diff(&old, &new);
     if let Err(reason) = applied(&report, &old, &new, seen) {
         panic!("{about}: {reason}\n{old}\n{new}\n{report:#}");
@@ -475,7 +478,8 @@ fn impacts_of_many_mutations_reproduce_the_new_results() {
 fn impacts_between_unrelated_profiles_are_complete() {
     let mut rng = fastrand::Rng::with_seed(13);
     for round in 0..20 {
-        let (old, new) = (Model::new(&mut rng), Model::new(&mut rng));
+        let old = Model::new(&mut rng);
+        let new = Model::new(&mut rng);
         assert_impacts_complete(&old, &new, &format!("round {round}"), &mut BTreeMap::new());
     }
 }
@@ -557,19 +561,22 @@ fn shoot_impacts_reproduce_the_new_pools() {
                 _ => drop(new.insert(name, pool(&mut rng))),
             }
         }
-        let (before, after) = (old_profile.text(), profile.text());
-        let (old_text, new_text) =
-            (format!("{before}---\n{}", shoot(&old)), format!("{after}---\n{}", shoot(&new)));
+        let before = old_profile.text();
+        let after = profile.text();
+        let old_text = format!("{before}---\n{}", shoot(&old));
+        let new_text = format!("{after}---\n{}", shoot(&new));
         let report = diff(&old_text, &new_text);
-        let (mut pools, mut selections, new_selections) =
-            (old.clone(), select_for_pools(&old, &before), select_for_pools(&new, &after));
+        let mut pools = old.clone();
+        let mut selections = select_for_pools(&old, &before);
+        let new_selections = select_for_pools(&new, &after);
         let impacts = report["objects"]
             .as_array()
             .unwrap()
             .iter()
             .flat_map(|object| object["impacts"].as_array().unwrap());
         for impact in impacts {
-            let (kind, list) = (kind_of(impact), impact["list"].as_str().unwrap_or_default());
+            let kind = kind_of(impact);
+            let list = impact["list"].as_str().unwrap_or_default();
             let is = impact["after"].as_str().map(str::to_owned);
             for item in
                 impact["pools"].as_array().unwrap().iter().filter_map(|pool| pool["pool"].as_str())
@@ -613,12 +620,16 @@ fn shoot_impacts_reproduce_the_new_pools() {
                     }
                     ("artifact", _) if selections[item].compatible => {
                         // For a profile impact, use the entry for the pool's version.
-                        let mut versions = impact["imageVersions"].as_array().unwrap().iter();
-                        let version = versions
+                        let version = impact["imageVersions"]
+                            .as_array()
+                            .unwrap()
+                            .iter()
                             .find(|version| version["version"] == pools[item].1.as_str())
                             .unwrap();
-                        let mut moves = version["artifacts"].as_array().unwrap().iter();
-                        let moved = moves
+                        let moved = version["artifacts"]
+                            .as_array()
+                            .unwrap()
+                            .iter()
                             .find(|moved| moved["region"] == "eu")
                             .expect("only pools of the region are named");
                         let artifacts = &mut selections.get_mut(item).unwrap().artifacts;
@@ -743,7 +754,8 @@ fn comments_and_key_order_are_not_changes() {
 fn public_files_do_not_differ_from_themselves() {
     let real = crate::common::recorded::required_real_files();
     let mut rng = fastrand::Rng::with_seed(15);
-    let (mut compared, all) = (0, Dir::new());
+    let mut compared = 0;
+    let all = Dir::new();
     for kind in ["CloudProfile", "NamespacedCloudProfile", "Shoot"] {
         for entry in fs::read_dir(real.join(kind)).unwrap() {
             let path = entry.unwrap().path();

@@ -21,7 +21,8 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
     if line_ends(old) != line_ends(new) {
         all.push(format!("line ends: {:?} → {:?}", line_ends(old), line_ends(new)));
     }
-    let (before, after) = (yaml::read(old), yaml::read(new));
+    let before = yaml::read(old);
+    let after = yaml::read(new);
     // An unreadable file cannot be compared.
     if before.iter().any(|document| document.incomplete || !document.readable()) {
         return all;
@@ -29,7 +30,8 @@ pub fn differences(old: &str, new: &str, fixed: &[Finding]) -> Vec<String> {
     if after.iter().any(|document| document.incomplete || !document.readable()) {
         all.push("not readable any more".to_owned());
     }
-    let (was, is) = (comments(old, &before), comments(new, &after));
+    let was = comments(old, &before);
+    let is = comments(new, &after);
     let lost = not_in(&was, &is);
     // Removing a line also removes its trailing comment.
     let alone = lost.iter().any(|comment| !comment.starts_with(BEHIND))

@@ -232,7 +232,8 @@ fn check_resolved(
     };
     let [all, now] = [before, after].map(|findings| count(findings, &is_like_fixed));
     for (place, fixed) in count(&first, &|_| true) {
-        let (all, now) = (all[&place], now.get(&place).copied().unwrap_or(0));
+        let all = all[&place];
+        let now = now.get(&place).copied().unwrap_or(0);
         if now + fixed > all {
             fail(format!("still there: {place:?}: {now} of {all} after {fixed} were fixed"));
         }

@@ -40,7 +40,8 @@ fn workers_keep_their_images_with_additional_capabilities() {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
             let mut generator = ProfileGenerator::new(&mut rng, provider, dash);
-            let (parent, child) = (generator.text(), generator.child());
+            let parent = generator.text();
+            let child = generator.child();
             let dir = Dir::with(&[("profile.yaml", &*parent)]);
             let drop: &[&str] = if round == 1 { &["--drop-legacy"] } else { &[] };
             let args = with_axes(&["migrate", "--now", NOW, "profile.yaml"], drop);
@@ -79,7 +80,8 @@ fn workers_keep_their_images_with_additional_capabilities() {
             assert_eq!(code(&ran), 0, "{}", ran.stderr);
             let own = ran.stdout.split("name: own").nth(1).unwrap();
             assert!(own.contains("storage: [NVMe]"), "{}", ran.stdout);
-            let (was, is) = (artifacts(&format!("{parent}---\n{child}")), artifacts(&ran.stdout));
+            let was = artifacts(&format!("{parent}---\n{child}"));
+            let is = artifacts(&ran.stdout);
             for (key, before) in was.iter().filter(|(_, before)| before.is_some()) {
                 assert_eq!(is[key], *before, "{key:?}");
             }
@@ -109,8 +111,8 @@ fn every_stage_with_additional_capabilities_is_a_valid_update() {
             dir.write("before.yaml", after);
         }
         let last = text_of(&dir, "after.yaml");
-        let (for_stages, at_once) =
-            (cpcap::base::yaml::read(&last), cpcap::base::yaml::read(&whole.stdout));
+        let for_stages = cpcap::base::yaml::read(&last);
+        let at_once = cpcap::base::yaml::read(&whole.stdout);
         let json = |document: &[cpcap::base::yaml::YamlDocument<'_>]| {
             let tree = &document[0].tree;
             tree.to_json(tree.root().unwrap())
@@ -165,7 +167,8 @@ fn rejects_invalid_capability_options() {
     // The Azure extension controls its own capability.
     let mut rng = fastrand::Rng::with_seed(2);
     let mut generator = ProfileGenerator::new(&mut rng, "azure", 0);
-    let (parent, child) = (generator.text(), generator.child());
+    let parent = generator.text();
+    let child = generator.child();
     dir.write("profile.yaml", &parent);
     let own = ["--capability", "azure-networking=accelerated,basic"];
     let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &own].concat());

@@ -36,7 +36,8 @@ fn artifacts(text: &str) -> BTreeMap<[String; 5], Option<String>> {
     let mut sources = Sources::default();
     let input = [InputFile { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
     let files = parse_files(&sources, &input);
-    let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+    let landscape = Landscape::new(&files);
+    let nothing = Landscape::default();
     let parents = ParentIndex::new(&landscape, &nothing, &ProviderRules::default());
     let mut all = BTreeMap::new();
     for item in &landscape.items {
@@ -166,7 +167,8 @@ impl<'r> ProfileGenerator<'r> {
     }
 
     fn regional(&mut self, version: &str, architectures: &[&str], indent: usize, out: &mut String) {
-        let (named, provider) = (if self.provider == "aws" { "ami" } else { "id" }, self.provider);
+        let named = if self.provider == "aws" { "ami" } else { "id" };
+        let provider = self.provider;
         let mut mappings: Vec<(&str, Option<&str>)> = Vec::new();
         let item: &[&str] = if provider == "alicloud" { &["amd64"] } else { architectures };
         for architecture in item {
@@ -222,7 +224,8 @@ impl<'r> ProfileGenerator<'r> {
     }
 
     fn text(&mut self) -> String {
-        let (provider, dash) = (self.provider, self.dash);
+        let provider = self.provider;
+        let dash = self.dash;
         let only_amd64 = self.one_in(3);
         let some = |rng: &mut fastrand::Rng| -> Vec<&'static str> {
             match rng.usize(..3) {
@@ -343,7 +346,8 @@ impl<'r> ProfileGenerator<'r> {
 impl ProfileGenerator<'_> {
     /// Generates a child that overrides a version and adds a version, an image and machine types.
     fn child(&mut self) -> String {
-        let (provider, dash) = (self.provider, self.dash);
+        let provider = self.provider;
+        let dash = self.dash;
         let mut types = String::new();
         for (at, name) in ["own", "other"].into_iter().enumerate() {
             let mut fields = vec![
@@ -357,7 +361,8 @@ impl ProfileGenerator<'_> {
             }
             self.element(2 + dash, &fields, &mut types);
         }
-        let (mut core, mut part) = (String::new(), String::new());
+        let mut core = String::new();
+        let mut part = String::new();
         // provider-local does not merge `providerConfig`.
         let images: &[(&str, &str)] = match provider {
             "local" => &[],
@@ -431,7 +436,8 @@ fn children_are_migrated_with_their_parents() {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
             let mut generator = ProfileGenerator::new(&mut rng, provider, dash);
-            let (parent, child) = (generator.text(), generator.child());
+            let parent = generator.text();
+            let child = generator.child();
             let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
             let before = errors_of(&dir, &["."]);
             assert_eq!(before["summary"]["errors"], 0, "{before}\n{parent}---\n{child}");
@@ -439,10 +445,11 @@ fn children_are_migrated_with_their_parents() {
             args.extend((round % 2 == 1).then_some("--drop-legacy"));
             let ran = dir.run(&args);
             assert_eq!(code(&ran), 0, "{}\n{parent}---\n{child}", ran.stderr);
-            let (new_parent, new_child) =
-                (text_of(&dir, "a/parent.yaml"), text_of(&dir, "b/child.yaml"));
+            let new_parent = text_of(&dir, "a/parent.yaml");
+            let new_child = text_of(&dir, "b/child.yaml");
             let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
-            let (was, is) = (both(&parent, &child), both(&new_parent, &new_child));
+            let was = both(&parent, &child);
+            let is = both(&new_parent, &new_child);
             let fixes = ran.stderr.contains("the extension dropped the legacy entry");
             for (key, before) in &was {
                 // Merging legacy lists keeps only one entry per version.
@@ -493,7 +500,8 @@ fn children_keep_their_images_at_every_stage() {
     let mut held_back = 0;
     for _ in 0..2 {
         let mut generator = ProfileGenerator::new(&mut rng, "azure", 0);
-        let (parent, child) = (generator.text(), generator.child());
+        let parent = generator.text();
+        let child = generator.child();
         let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
         let was = both(&parent, &child);
         let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
@@ -515,7 +523,8 @@ fn children_keep_their_images_at_every_stage() {
 fn skips_children_of_unmigrated_parents() {
     let mut rng = fastrand::Rng::with_seed(3);
     let mut generator = ProfileGenerator::new(&mut rng, "aws", 0);
-    let (parent, child) = (generator.text(), generator.child());
+    let parent = generator.text();
+    let child = generator.child();
     let dir = Dir::with(&[("parent.yaml", &*parent), ("child.yaml", &*child)]);
     let ran = dir.run(&["migrate", "--write", "child.yaml"]);
     assert_eq!(code(&ran), 2);
@@ -577,7 +586,8 @@ fn stages_apply_in_sequence() {
 #[ignore = "slow sweep"]
 fn migration_preserves_worker_images() {
     let mut rng = fastrand::Rng::with_seed(7);
-    let (mut profiles, mut found) = (0, 0);
+    let mut profiles = 0;
+    let mut found = 0;
     for round in 0..12 {
         for provider in PROVIDERS {
             let dash = if rng.bool() { 0 } else { 2 };
@@ -596,7 +606,8 @@ fn migration_preserves_worker_images() {
                 let legacy =
                     ["architectures:", "architecture: a"].iter().any(|field| new.contains(field));
                 assert!(!(legacy && drop), "{new}");
-                let (before, after) = (artifacts(&old), artifacts(&new));
+                let before = artifacts(&old);
+                let after = artifacts(&new);
                 assert_eq!(before, after, "{old}\n{new}");
                 found += before.values().flatten().count();
                 // Comments and unrelated content are preserved.
@@ -650,7 +661,9 @@ fn public_files_are_migrated() {
         .map(|entry| entry.unwrap().path())
         .collect();
     files.sort();
-    let (mut migrated, mut without_format, mut unknown) = (0, 0, 0);
+    let mut migrated = 0;
+    let mut without_format = 0;
+    let mut unknown = 0;
     for path in &files {
         let Ok(text) = fs::read_to_string(path) else {
             continue;

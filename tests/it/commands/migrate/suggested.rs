@@ -220,7 +220,8 @@ fn the_merged_version_has_no_suffix() {
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let ran = dir.run(&[&["migrate", "p.yaml"], &GEN2[..]].concat());
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
-    let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
+    let was = artifacts(&text);
+    let is = artifacts(&ran.stdout);
     assert_eq!(find_artifact(&is, "small", "1.0.0"), find_artifact(&was, "small", "1.0.0-gen1"));
     assert!(find_artifact(&is, "small", "1.0.0").is_some(), "{}", ran.stdout);
 }
@@ -247,7 +248,8 @@ fn an_architecture_in_the_suffix_is_a_flavor() {
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let ran = dir.run(&["migrate", "p.yaml", "--suggested=architecture"]);
     assert_eq!(code(&ran), 0, "{}\n{text}", ran.stderr);
-    let (was, is) = (artifacts(&text), artifacts(&ran.stdout));
+    let was = artifacts(&text);
+    let is = artifacts(&ran.stdout);
     assert_eq!(find_artifact(&is, "small", "1.0.0"), find_artifact(&was, "small", "1.0.0"));
     assert_eq!(find_artifact(&is, "arm", "1.0.0"), find_artifact(&was, "arm", "1.0.0-arm64"));
     assert!(find_artifact(&is, "arm", "1.0.0").is_some(), "{}", ran.stdout);

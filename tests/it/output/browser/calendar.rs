@@ -60,7 +60,8 @@ fn dates_and_bars_match_the_json() {
         );
         let bars: BTreeSet<(String, String)> = serde_json::from_value(bars).unwrap();
         for value in transitions {
-            let (version, date) = (text(value, "version"), text(value, "date"));
+            let version = text(value, "version");
+            let date = text(value, "date");
             for (stage, way) in [(text(value, "from"), "until"), (text(value, "to"), "from")] {
                 let bar = (format!("{version} {stage} {way} {date}"), stage);
                 assert!(bars.contains(&bar), "{bar:?}: {bars:?}");
@@ -74,7 +75,8 @@ fn dates_and_bars_match_the_json() {
         let day = "(() => { const r = [...document.querySelectorAll('.cal-chart svg')].find(b => \
                    b.textContent.includes('2026-10-31')).getBoundingClientRect(); return r.right; \
                    })()";
-        let (now, before) = (tab.eval(shown).as_f64(), tab.eval(day).as_f64());
+        let now = tab.eval(shown).as_f64();
+        let before = tab.eval(day).as_f64();
         assert!(before < now, "{before:?} {now:?}");
     });
 }

@@ -89,7 +89,8 @@ impl Browser {
             .process_group(0)
             .spawn()
             .unwrap();
-        let (commands, answers) = (child.stdin.take().unwrap(), child.stdout.take().unwrap());
+        let commands = child.stdin.take().unwrap();
+        let answers = child.stdout.take().unwrap();
         let (send, messages) = channel();
         std::thread::spawn(move || {
             for message in BufReader::new(answers).split(0) {

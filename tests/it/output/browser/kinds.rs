@@ -230,7 +230,8 @@ fn touch(tab: &mut Tab<'_>) {
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn untrusted_names_are_rendered_as_text() {
-    let (dir, out) = (hostile(), Dir::new());
+    let dir = hostile();
+    let out = Dir::new();
     in_tab(|tab| {
         for args in HOSTILE_KINDS {
             let path = page_of(&out, dir.path(), args);

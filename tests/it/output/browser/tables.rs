@@ -154,7 +154,8 @@ fn cells_of_public_files_match_the_json() {
         entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     files.sort();
     in_tab(|tab| {
-        let (mut pages, mut cells) = (0, 0);
+        let mut pages = 0;
+        let mut cells = 0;
         for file in files.iter().step_by(recorded::step(3)) {
             let ran = run_in(&dir, &["table", "--format", "csv", file], "", &[]);
             if ran.stdout.lines().count() > 1 {

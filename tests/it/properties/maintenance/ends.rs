@@ -44,8 +44,10 @@ fn all_pools<'t>(
 
 /// The parsable Kubernetes versions of a profile.
 fn parsable_versions<'t>(profile: &CloudProfile<'t>) -> Vec<&'t str> {
-    let all = profile.kubernetes_versions.iter();
-    all.map(|version| *version.version)
+    profile
+        .kubernetes_versions
+        .iter()
+        .map(|version| *version.version)
         .filter(|version| Version::parse(version).is_some())
         .collect()
 }
@@ -62,7 +64,8 @@ fn window<'t>(
     at: Time,
 ) -> Option<Outcome<'t>> {
     let matcher = maintenance.matcher();
-    let (listed, item) = (&matcher.versions()[version], &matcher.machines()[machine]);
+    let listed = &matcher.versions()[version];
+    let item = &matcher.machines()[machine];
     let cris = &listed.version.cri;
     let pool = MaintainedPool {
         name: "",

@@ -121,8 +121,8 @@ fn text(rng: &mut Rng) -> (String, String) {
         let kinds = if rng.u8(..4) == 0 { 5 } else { 4 };
         let machine = ["x", "x", "x", "y", "z"][rng.usize(..kinds)];
         let image = ["one", "two", "ONE"][rng.usize(..3)];
-        let (version, architecture) =
-            (image_version(rng), if machine == "y" { "arm64" } else { "amd64" });
+        let version = image_version(rng);
+        let architecture = if machine == "y" { "arm64" } else { "amd64" };
         let _ = write!(
             shoot,
             "    - {{name: p{pool}, machine: {{type: {machine}, architecture: {architecture}, \

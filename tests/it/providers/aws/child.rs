@@ -177,7 +177,8 @@ fn regions_are_symmetric() {
 fn legacy_format_with_capabilities_compares_architectures() {
     let core = second("capabilityFlavors: [{architecture: [amd64]}]");
     let regions = |list: &str| second_config(&format!("regions: [{list}]"));
-    let (amd64, arm64) = ("{name: eu, ami: a}", "{name: us, ami: b, architecture: arm64}");
+    let amd64 = "{name: eu, ami: a}";
+    let arm64 = "{name: us, ami: b, architecture: arm64}";
     assert_eq!(
         child(true, &core, &regions(&format!("{amd64}, {arm64}"))),
         [format!("FieldValueForbidden {AT}")]

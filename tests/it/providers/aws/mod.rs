@@ -502,7 +502,8 @@ fn the_last_duplicate_entry_wins() {
              {{version: 1.0.0, regions: [{second}]}}]}}]\n"
         )
     };
-    let (amd64, arm64) = ("{name: eu, ami: a}", "{name: eu, ami: b, architecture: arm64}");
+    let amd64 = "{name: eu, ami: a}";
+    let arm64 = "{name: eu, ami: b, architecture: arm64}";
     assert!(validator("aws", IMAGE, &twice(arm64, amd64)).is_empty());
     assert_eq!(
         validator("aws", IMAGE, &twice(amd64, arm64)),

@@ -320,7 +320,8 @@ fn merging_adds_machine_types_that_the_parent_lacks() {
     let (core, parent) = parent(false);
     let part = |parent: &str, child: &str| {
         on_child("azure", [&core, ""], [parent, child], |child| {
-            let (parent_part, part) = (child.parent_section.unwrap(), child.part.unwrap());
+            let parent_part = child.parent_section.unwrap();
+            let part = child.part.unwrap();
             let merged =
                 child.provider.merged(&parent_part.config, &part.config, &child.parent.vocabulary);
             cpcap::gardener::provider::merge::render(child.provider, &merged, parent_part, part)

@@ -106,9 +106,9 @@ fn no_fault_domains() {
 #[test]
 fn fault_domain_without_a_region() {
     let config = |region: &str| config(OLD).replace("{region: eu, count: 2}", region);
-    let faults = ["FieldValueRequired spec.providerConfig.countFaultDomains[0].region"];
-    assert_eq!(validator("azure", IMAGE, &config("{count: 2}")), faults);
-    assert_eq!(validator("azure", IMAGE, &config("{region: '', count: 2}")), faults);
+    let problems = ["FieldValueRequired spec.providerConfig.countFaultDomains[0].region"];
+    assert_eq!(validator("azure", IMAGE, &config("{count: 2}")), problems);
+    assert_eq!(validator("azure", IMAGE, &config("{region: '', count: 2}")), problems);
     assert!(validator("azure", IMAGE, &config("{region: nowhere}")).is_empty());
 }
 
@@ -292,7 +292,7 @@ fn id(field: &str, value: &str) -> Vec<String> {
         "capabilityFlavors: [{{{field}: '{value}', capabilities: {{architecture: [amd64]}}}}]"
     ));
     let lifted: Vec<String> =
-        flavor_index.iter().map(|fault| fault.replace(".capabilityFlavors[0]", "")).collect();
+        flavor_index.iter().map(|problem| problem.replace(".capabilityFlavors[0]", "")).collect();
     assert_eq!(found, lifted, "a flavor is validated like an entry");
     found
 }
@@ -445,10 +445,8 @@ fn version_not_in_provider_config() {
 
 #[test]
 fn flavor_not_in_the_first_entry_with_flavors() {
-    let (amd64, arm64) = (
-        "{urn: 'a:b:c:d', capabilities: {architecture: [amd64]}}",
-        "{id: x, capabilities: {architecture: [arm64]}}",
-    );
+    let amd64 = "{urn: 'a:b:c:d', capabilities: {architecture: [amd64]}}";
+    let arm64 = "{id: x, capabilities: {architecture: [arm64]}}";
     let new = |flavors: &str| format!("capabilityFlavors: [{flavors}]");
     let two = core("[{architecture: [amd64]}, {architecture: [arm64]}]");
     assert_eq!(

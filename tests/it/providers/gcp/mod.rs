@@ -143,10 +143,10 @@ fn flavor_without_an_image() {
     let flavor = |fields: &str| {
         config(&format!("capabilityFlavors: [{{{fields}capabilities: {{architecture: [amd64]}}}}]"))
     };
-    let faults = [format!("FieldValueRequired {AT}.capabilityFlavors[0].image")];
-    assert_eq!(validator("gcp", VOCABULARY, &flavor("")), faults);
+    let problems = [format!("FieldValueRequired {AT}.capabilityFlavors[0].image")];
+    assert_eq!(validator("gcp", VOCABULARY, &flavor("")), problems);
     assert_eq!(pointed("gcp", VOCABULARY, &flavor("")), ["capabilities"]);
-    assert_eq!(validator("gcp", VOCABULARY, &flavor("image: '', ")), faults);
+    assert_eq!(validator("gcp", VOCABULARY, &flavor("image: '', ")), problems);
     assert_eq!(pointed("gcp", VOCABULARY, &flavor("image: '', ")), ["''"]);
     assert!(validator("gcp", VOCABULARY, &flavor("image: x, ")).is_empty());
 }

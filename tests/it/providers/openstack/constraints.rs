@@ -21,7 +21,7 @@ fn providers(providers: &str) -> Vec<String> {
 fn classes(classes: &str) -> Vec<String> {
     let found = pools(&format!("{{name: fp, loadBalancerClasses: [{classes}]}}"));
     let list = "spec.providerConfig.constraints.floatingPools[0].loadBalancerClasses";
-    found.iter().map(|fault| fault.replace(list, "").replace("FieldValue", "")).collect()
+    found.iter().map(|problem| problem.replace(list, "").replace("FieldValue", "")).collect()
 }
 
 #[test]

@@ -21,8 +21,8 @@ fn at(kind_and_path: &str) -> String {
     format!("FieldValue{kind} spec.providerConfig.{path}")
 }
 
-fn all<const N: usize>(faults: [&str; N]) -> Vec<String> {
-    faults.map(at).to_vec()
+fn all<const N: usize>(problems: [&str; N]) -> Vec<String> {
+    problems.map(at).to_vec()
 }
 
 /// Validates an otherwise valid `providerConfig` with these additional fields.
@@ -45,8 +45,8 @@ fn structure(core: &str, fields: &str) -> Vec<String> {
     let found = validator("openstack", core, &version(fields));
     found
         .iter()
-        .map(|fault| {
-            fault
+        .map(|problem| {
+            problem
                 .replace("spec.providerConfig.machineImages[0].versions[0]", "")
                 .replace("FieldValue", "")
         })

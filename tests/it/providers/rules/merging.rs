@@ -32,9 +32,10 @@ impl Family {
     }
 
     fn core(&self, image: &str, version: &str) -> String {
-        let architecture_field = match self.vocabulary {
-            true => "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]",
-            false => "architectures: [amd64, arm64]",
+        let architecture_field = if self.vocabulary {
+            "capabilityFlavors: [{architecture: [amd64]}, {architecture: [arm64]}]"
+        } else {
+            "architectures: [amd64, arm64]"
         };
         format!(
             "  machineImages: [{{name: {image}, updateStrategy: major, versions: [{{version: \
@@ -63,7 +64,8 @@ impl Family {
             file: sources.add(Source::new(name, text)),
             fault: None,
         };
-        let (child, parent) = (input("child", &child), input("parent", &parent));
+        let child = input("child", &child);
+        let parent = input("parent", &parent);
         let outcome =
             lint_with_context(&sources, &[child], &[parent], &[], &settings(Operation::Create));
         outcome.findings.into_iter().filter(|finding| finding.rule == rule).collect()

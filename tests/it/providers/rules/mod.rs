@@ -61,11 +61,9 @@ fn errors(text: &str, parent: Option<&str>, old: Option<&str>) -> Vec<String> {
         file: sources.add(Source::new(name, text)),
         fault: None,
     };
-    let (object, parent, old) = (
-        input("object", text),
-        parent.map(|text| input("parent", text)),
-        old.map(|text| input("old", text)),
-    );
+    let object = input("object", text);
+    let parent = parent.map(|text| input("parent", text));
+    let old = old.map(|text| input("old", text));
     let operation = if old.is_some() { Operation::Update } else { Operation::Create };
     let outcome = lint_with_context(
         &sources,

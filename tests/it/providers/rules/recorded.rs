@@ -53,21 +53,21 @@ fn typed(view: &ProviderConfigView<'_>, among: Option<ParentContext<'_>>) -> Vec
 /// repeated.
 fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
     let pair =
-        |fault: &WebhookError<'_>| format!("{} {}", fault.what.error().as_str(), fault.field);
+        |problem: &WebhookError<'_>| format!("{} {}", problem.what.error().as_str(), problem.field);
     let core = view.core.machine_images.iter().flat_map(|image| image.versions.iter());
     let copied: BTreeSet<_> = core
         .flat_map(|version| version.capability_flavors.iter())
         .map(|flavor| flavor.at)
         .collect();
-    let left_to_core = |fault: &&WebhookError<'_>| match fault.what {
+    let left_to_core = |problem: &&WebhookError<'_>| match problem.what {
         WebhookErrorKind::UnknownArchitecture(_) => {
-            fault.field.after(["spec", "providerConfig"]).is_none()
+            problem.field.after(["spec", "providerConfig"]).is_none()
         }
         WebhookErrorKind::UnregisteredCapability(_)
         | WebhookErrorKind::UnregisteredValue { .. }
         | WebhookErrorKind::NotOneArchitecture { .. } => {
             let indexes: Vec<usize> =
-                fault.field.steps().iter().filter_map(PathStep::position).collect();
+                problem.field.steps().iter().filter_map(PathStep::position).collect();
             let config = &view.provided.part.as_ref().unwrap().config;
             let flavor = &config.images[indexes[0]].versions[indexes[1]].flavors[indexes[2]];
             view.provided.provider.derive.is_some()
@@ -77,7 +77,7 @@ fn same(id: &str, view: &ProviderConfigView<'_>, found: &[Finding]) {
         _ => false,
     };
     let mut wanted: Vec<String> =
-        view.faults.iter().filter(|fault| !left_to_core(fault)).map(pair).collect();
+        view.faults.iter().filter(|problem| !left_to_core(problem)).map(pair).collect();
     let mut got: Vec<String> = found
         .iter()
         .map(|finding| format!("{} {}", finding.error_type.unwrap().as_str(), finding.field))
@@ -108,7 +108,7 @@ fn every_cloud_profile_error_is_reported_once() {
             let vocabulary = Vocabulary::new(&profile.machine_capabilities);
             let artifacts = ProfileImageReferences::for_profile(&provided, &profile);
             let matcher = Matcher::new(&profile);
-            let Ok(faults) =
+            let Ok(problems) =
                 provided.provider.validate(&profile, &vocabulary, provided.part.as_ref())
             else {
                 return;
@@ -117,7 +117,7 @@ fn every_cloud_profile_error_is_reported_once() {
                 item,
                 provided: &provided,
                 undecodable: None,
-                faults: &faults,
+                faults: &problems,
                 core: &profile,
                 written,
                 mutated: None,
@@ -148,7 +148,8 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
             }
             cpcap::gardener::merge::apply_defaults(&mut core);
             let together = MergedChild::new(&core, parent);
-            let (core, whole) = (&together.uniform, &together.merged.profile);
+            let core = &together.uniform;
+            let whole = &together.merged.profile;
             let artifacts = ProfileImageReferences::merged(
                 parent.provided.as_ref().unwrap(),
                 Some(&provided),
@@ -162,12 +163,12 @@ fn every_namespaced_cloud_profile_error_is_reported_once() {
                 &parent.vocabulary,
                 provided.part.as_ref(),
             );
-            let Ok(faults) = validated else { return };
+            let Ok(problems) = validated else { return };
             let view = ProviderConfigView {
                 item,
                 provided: &provided,
                 undecodable: None,
-                faults: &faults,
+                faults: &problems,
                 core,
                 written: &child.spec,
                 mutated: None,

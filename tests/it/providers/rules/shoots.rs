@@ -83,7 +83,8 @@ fn lint_with_settings(
         .enumerate()
         .map(|(at, text)| input(&format!("profile-{at}"), text))
         .collect();
-    let (object, old) = (input("object", shoot), old.map(|text| input("old", text)));
+    let object = input("object", shoot);
+    let old = old.map(|text| input("old", text));
     let outcome = lint_with_context(&sources, &[object], &profiles, old.as_slice(), settings);
     let found = outcome.findings.iter().filter(|finding| {
         assert!(!finding.rule.starts_with("schema/"), "{finding:?}");

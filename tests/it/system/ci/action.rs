@@ -453,7 +453,8 @@ fn the_action_checks_every_proposed_change_or_warns() {
         let warned = log.contains("::warning::The effect of this change");
         (output.status.code().unwrap(), checked, warned)
     };
-    let (checked, linted) = ((1, true, false), (1, false, true));
+    let checked = (1, true, false);
+    let linted = (1, false, true);
     assert_eq!(outcome("EXTRA_ARGS=--expand"), checked);
     assert_eq!(outcome("GITHUB_EVENT_NAME=merge_group GITHUB_BASE_REF="), checked);
     assert_eq!(outcome("GITHUB_EVENT_NAME=pull_request_target"), checked);

@@ -325,7 +325,8 @@ fn documented_command_lines_parse() {
         .filter(|path| path.extension().is_some_and(|end| end == "md"))
         .collect();
     pages.push(root().join("README.md"));
-    let (mut understood, mut wrong) = (0, Vec::new());
+    let mut understood = 0;
+    let mut wrong = Vec::new();
     for page in pages {
         let page = std::fs::read_to_string(&page).unwrap();
         let mut block = None;

@@ -87,7 +87,8 @@ fn read_only_commands_have_no_side_effects() {
 /// The session queries a document, but opens no rule documentation.
 #[test]
 fn the_language_server_has_no_side_effects() {
-    let (here, dir) = (Dir::new(), Dir::with(&[("a.yaml", &faulty())]));
+    let here = Dir::new();
+    let dir = Dir::with(&[("a.yaml", &faulty())]);
     let library = watch(&here);
     let folder = format!("file://{}", dir.path().display());
     let uri = format!("{folder}/a.yaml");

@@ -65,12 +65,14 @@ fn replaced(text: &str, from: &str, to: &str) -> String {
 }
 
 fn names(list: &Value) -> BTreeSet<(String, String)> {
-    let list = list.as_array().unwrap().iter();
-    list.map(|item| {
-        let text = |key: &str| item[key].as_str().unwrap().to_owned();
-        (text("name"), text("version"))
-    })
-    .collect()
+    list.as_array()
+        .unwrap()
+        .iter()
+        .map(|item| {
+            let text = |key: &str| item[key].as_str().unwrap().to_owned();
+            (text("name"), text("version"))
+        })
+        .collect()
 }
 
 /// Runs `cargo metadata` as an independent source for the crate list.
@@ -106,8 +108,7 @@ fn cargo_commands_use_the_lock_file() {
     .map(|path| root().join(path))
     .to_vec();
     for folder in ["docs", "tools", "packages", ".github", "fuzz"] {
-        let below = files_below(folder).into_iter();
-        paths.extend(below.filter(|path| !path.ends_with("package/out")));
+        paths.extend(files_below(folder).into_iter().filter(|path| !path.ends_with("package/out")));
     }
     // Match to the end of the command in prose, a shell script or a Python list.
     let command = Regex::new(concat!(
@@ -116,7 +117,8 @@ fn cargo_commands_use_the_lock_file() {
         r"\b[^\n`;|&)]*",
     ))
     .unwrap();
-    let (mut wrong, mut count) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut count = 0;
     for path in paths {
         let Ok(text) = std::fs::read_to_string(&path) else {
             continue;
@@ -173,8 +175,7 @@ fn workflows_and_the_dockerfile_pass_their_linters() {
 /// The targets that the release workflow builds.
 fn built(workflow: &Value) -> Vec<&str> {
     let matrix = &workflow["jobs"]["build"]["strategy"]["matrix"]["include"];
-    let entries = matrix.as_array().unwrap().iter();
-    entries.map(|entry| entry["target"].as_str().unwrap()).collect()
+    matrix.as_array().unwrap().iter().map(|entry| entry["target"].as_str().unwrap()).collect()
 }
 
 /// The release targets are listed in three places.
@@ -220,7 +221,8 @@ fn running_and_testing_share_one_build() {
         let tree = String::from_utf8(passed(&mut cargo)).unwrap();
         tree.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
     };
-    let (running, testing) = (crates("--edges=no-dev"), crates("--edges=normal,build,dev"));
+    let running = crates("--edges=no-dev");
+    let testing = crates("--edges=normal,build,dev");
     let rebuilt: Vec<_> = running.difference(&testing).collect();
     assert!(running.len() > 50 && rebuilt.is_empty(), "{rebuilt:#?}");
 }

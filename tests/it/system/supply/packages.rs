@@ -12,8 +12,7 @@ use crate::common::{Dir, root};
 use crate::system::ci::yaml;
 
 fn texts(value: &Value) -> Vec<&str> {
-    let list = value.as_array().unwrap().iter();
-    list.map(|item| item.as_str().unwrap()).collect()
+    value.as_array().unwrap().iter().map(|item| item.as_str().unwrap()).collect()
 }
 
 /// Loads the CycloneDX schema or one of the two schemas that it references.

@@ -186,7 +186,8 @@ fn validate_vpc_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
         old.get("networks"),
         &["nodesSecurityGroupID"],
     );
-    let (vpc, old_vpc) = (configs.networks.get("vpc"), old.get("networks.vpc"));
+    let vpc = configs.networks.get("vpc");
+    let old_vpc = old.get("networks.vpc");
     for name in ["id", "cidr", "gardenerManagedNATGateway"] {
         if vpc.get(name).differs(old_vpc.get(name)) {
             vpc.get(name).immutable(old_vpc.get(name)).reported_as(vpc);
@@ -202,7 +203,8 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
     let Some(old) = configs.old_infrastructure else {
         return;
     };
-    let (zones, old_zones) = (configs.networks.get("zones"), old.get("networks.zones"));
+    let zones = configs.networks.get("zones");
+    let old_zones = old.get("networks.zones");
     if zones.items().len() < old_zones.items().len() {
         zones
             .forbidden(Immutable, "must keep all existing zones")
@@ -224,7 +226,8 @@ fn validate_zone_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs
             &[("name", "name"), ("workers", "workers"), ("worker", "worker")]
         };
         for (name, old_name) in pairs {
-            let (field, old_field) = (zone.get(name), previous.get(old_name));
+            let field = zone.get(name);
+            let old_field = previous.get(old_name);
             if field.text() != old_field.text() {
                 field.immutable(old_field).reported_as(zone);
             }

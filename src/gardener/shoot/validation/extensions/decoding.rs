@@ -6,7 +6,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
 use crate::base::model::spelling::near;
 use crate::base::yaml::NodeValue;
-use crate::gardener::field_standing::{FieldStanding, UnknownField, join_advice};
+use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::{ShootField, ViolationHandle};
 use crate::gardener::shoot::validation::violation::ViolationKind::{Missing, UndecodableConfig};
@@ -270,7 +270,8 @@ impl Extension {
             });
         }
         let problems = self.find_problems(section, config);
-        let (mut is_rejected, mut is_other_type) = (false, false);
+        let mut is_rejected = false;
+        let mut is_other_type = false;
         for name in HEADER.into_iter().filter(|_| !decoder.is_plain_json) {
             // A header field that is not a string is one of the problems.
             let is_about_header = |problem: &ShapeProblem| {
@@ -295,10 +296,10 @@ impl Extension {
         for problem in problems.iter().filter(|_| !is_other_type) {
             let unknown = self.locate_unknown_field(section, config, problem);
             if let Some(field) = &unknown {
-                let standing = config.collector.fields.classify(field);
-                if standing != FieldStanding::Rejected {
+                let support = config.collector.fields.classify(field);
+                if support != FieldSupport::Rejected {
                     let mut unchecked = config.collector.unchecked.borrow_mut();
-                    unchecked.push((field.clone(), standing));
+                    unchecked.push((field.clone(), support));
                     continue;
                 }
             }
@@ -358,7 +359,8 @@ impl Extension {
         config: ShootField<'a>,
         name: &'static str,
     ) -> ViolationHandle<'a> {
-        let (header, expected) = (config.get(name), self.header_value(section, name));
+        let header = config.get(name);
+        let expected = self.header_value(section, name);
         let is_typo = !header.is_empty() && near(header.text(), [expected]).is_some();
         header
             .flag(UndecodableConfig, format!("must be `{expected}`"))
@@ -389,7 +391,9 @@ fn report_problem<'a>(
     if config.is_unknown_at(&path) {
         return ViolationHandle::default();
     }
-    let (mut suggestion, mut help, mut release) = (None, None, String::new());
+    let mut suggestion = None;
+    let mut help = None;
+    let mut release = String::new();
     let reason = match &problem.kind {
         ShapeKind::UnknownField { name, crowd, .. } => {
             let moved = unknown.and_then(describe_move);

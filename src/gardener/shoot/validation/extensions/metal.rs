@@ -59,7 +59,8 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
 
 /// Returns whether the mutator decodes `infrastructureConfig` and finds its partition.
 fn run_mutator(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) -> bool {
-    let (collector, config) = (context.collector, configs.infrastructure);
+    let collector = context.collector;
+    let config = configs.infrastructure;
     if !configs.extension.decode(ConfigSection::Infrastructure, config) {
         return false;
     }

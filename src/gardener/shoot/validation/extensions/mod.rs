@@ -22,7 +22,7 @@ use super::violation::ValidationPhase;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::Type;
 use crate::base::model::schema::extensions::find_kind;
-use crate::gardener::field_standing::DecodedSection;
+use crate::gardener::field_support::DecodedSection;
 use decoding::{ConfigDecoder, MovedField};
 
 pub(super) use addons::run_addons;

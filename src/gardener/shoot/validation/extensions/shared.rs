@@ -258,7 +258,8 @@ pub(super) fn validate_subnet(context: &ValidationContext<'_, '_>, subnet: &Cidr
 
 /// `networks.workers`, or the legacy `networks.worker` if only that is set.
 pub(super) fn worker_range(networks: ShootField<'_>) -> CidrField<'_> {
-    let (current, legacy) = (networks.get("workers"), networks.get("worker"));
+    let current = networks.get("workers");
+    let legacy = networks.get("worker");
     CidrField::new(if current.is_empty() && !legacy.is_empty() { legacy } else { current })
 }
 

@@ -6,7 +6,7 @@ use super::decoding::{ConfigDecoder, ConfigSection, ProviderConfigs};
 use super::shared::{self, run_checks, worker_range};
 use crate::base::finding::ErrorType::Invalid;
 use crate::base::model::shape::ShapeProblem;
-use crate::gardener::field_standing::FieldStanding;
+use crate::gardener::field_support::FieldSupport;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::formats::UUID;
@@ -78,13 +78,13 @@ fn decode_old_configs(context: &ValidationContext<'_, '_>, configs: &ProviderCon
         let is_rejected = |problem: &&ShapeProblem| {
             let field = configs.extension.locate_unknown_field(section, stored, problem);
             field.is_some_and(|field| match context.collector.fields.classify(&field) {
-                FieldStanding::Confirmed | FieldStanding::MaybeNewer => false,
+                FieldSupport::Confirmed | FieldSupport::MaybeNewer => false,
                 // An update that removes the field suggests that it was a mistake.
-                FieldStanding::InBase => {
+                FieldSupport::InBase => {
                     let kept = context.collector.unchecked.borrow();
                     kept.iter().all(|(kept, _)| kept.path != field.path)
                 }
-                FieldStanding::Rejected => true,
+                FieldSupport::Rejected => true,
             })
         };
         if let Some(problem) = problems.iter().find(is_rejected) {
@@ -155,7 +155,8 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
         .and_then(|schema| schema.at(&["networks"]))
         .map_or(&[][..], |schema| schema.fields);
     for name in fields.iter().map(|field| field.name) {
-        let (field, previous) = (networks.get(name), old_networks.get(name));
+        let field = networks.get(name);
+        let previous = old_networks.get(name);
         // Only the ranges are not pointers. In the other fields, empty differs from unset.
         let is_changed = match name {
             "worker" | "workers" => field.text() != previous.text(),

@@ -153,8 +153,7 @@ pub(super) fn check_sysctls(context: &ValidationContext<'_, '_>) {
     let shoot = &context.new;
     let mut checks_shared = shoot.defaulted.provider.workers_settings.is_some()
         && shoot.provider.read().field("workersSettings").field("sysctls").is_set();
-    let mut workers = shoot.defaulted.workers.iter();
-    if !checks_shared && workers.all(|worker| worker.sysctls.is_empty()) {
+    if !checks_shared && shoot.defaulted.workers.iter().all(|worker| worker.sysctls.is_empty()) {
         return;
     }
     for pool in shoot.workers.items() {
@@ -201,8 +200,7 @@ fn flag_protected_sysctls(sysctls: ShootField<'_>) {
 
 /// The API server compares a pool's thresholds before gardenlet defaults the missing one.
 pub(super) fn check_image_gc(context: &ValidationContext<'_, '_>) {
-    let mut workers = context.new.defaulted.workers.iter();
-    if workers.all(|worker| worker.kubernetes.is_none()) {
+    if context.new.defaulted.workers.iter().all(|worker| worker.kubernetes.is_none()) {
         return;
     }
     for kubelet in context.new.pool_fields("kubernetes.kubelet") {
@@ -229,9 +227,8 @@ pub(super) fn check_image_gc(context: &ValidationContext<'_, '_>) {
 }
 
 pub(super) fn check_volume_throughput(context: &ValidationContext<'_, '_>) {
-    let mut workers = context.new.defaulted.workers.iter();
     if context.request.provider != Some("aws")
-        || workers.all(|worker| worker.provider_config.is_none())
+        || context.new.defaulted.workers.iter().all(|worker| worker.provider_config.is_none())
     {
         return;
     }

@@ -60,8 +60,7 @@ pub(super) fn check_node_capacity(context: &ValidationContext<'_, '_>) {
     }
     let mut shares = None;
     for zone in networks.get("zones").items() {
-        let subnets = layout.zone_workers.iter();
-        let mut subnets = subnets.map(|name| CidrField::new(zone.get(name)));
+        let mut subnets = layout.zone_workers.iter().map(|name| CidrField::new(zone.get(name)));
         if let Some(subnet) = subnets.find(|subnet| subnet.cidr.is_some())
             && is_short(&subnet)
         {
@@ -77,7 +76,8 @@ pub(super) fn check_node_capacity(context: &ValidationContext<'_, '_>) {
 fn count_nodes_by_zone<'a>(context: &ValidationContext<'a, '_>) -> HashMap<&'a str, i64> {
     let mut counts: HashMap<&str, i64> = HashMap::new();
     for (pool, worker) in context.new.pools() {
-        let (minimum, zones) = (worker.minimum.unwrap_or(0), pool.get("zones").items());
+        let minimum = worker.minimum.unwrap_or(0);
+        let zones = pool.get("zones").items();
         let length = i64::try_from(zones.len()).unwrap_or(i64::MAX);
         for (zone, index) in zones.zip(0..) {
             let share = minimum / length + i64::from(index < minimum % length);

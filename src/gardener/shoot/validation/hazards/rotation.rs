@@ -65,7 +65,8 @@ pub(super) fn check_etcd_key_rotation(context: &ValidationContext<'_, '_>) {
     let Some(week) = HibernationWeek::read(schedules) else {
         return;
     };
-    let (today, length) = (context.request.now.day(), (end - begin).rem_euclid(SECONDS_PER_DAY));
+    let today = context.request.now.day();
+    let length = (end - begin).rem_euclid(SECONDS_PER_DAY);
     let days = SAMPLED_WEEKS.into_iter().flat_map(|day| day..day + 7);
     let mut windows = days.map(|day| (today + day) * SECONDS_PER_DAY + begin);
     if windows.all(|begin| week.covers(begin, begin + length)) {

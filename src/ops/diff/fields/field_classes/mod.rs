@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use crate::base::revisions::Revisions;
 use crate::ops::diff::FieldEdit;
-use crate::ops::diff::gaps::placeholders::remove_subscripts;
+use crate::ops::diff::results::edited_value::remove_subscripts;
 use conditions::Condition;
 
 /// The old and the new value of a field. `None` if it is not set.

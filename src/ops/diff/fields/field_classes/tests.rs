@@ -34,7 +34,7 @@ fn every_field_of_the_schema_has_a_class() {
 #[test]
 fn only_rows_for_review_name_a_section() {
     let leaves = list_leaves();
-    for (path, class) in &*CLASSES {
+    for (path, class) in CLASSES.iter().collect::<std::collections::BTreeMap<_, _>>() {
         let is_valid = leaves.iter().any(|(leaf, shape)| {
             path == leaf
                 || matches!(shape, Shape::Map(_) | Shape::Raw) && is_below(path, leaf)

@@ -32,8 +32,10 @@ pub(crate) fn find_open_questions<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
-    let (items, index) = (after.objects(), after.index());
+    let before = &revisions.snapshots.old;
+    let after = &revisions.snapshots.new;
+    let items = after.objects();
+    let index = after.index();
     let mut questions = Vec::new();
     let removed = removed_objects(pairs);
     let old_uses = (!removed.is_empty()).then(|| before.uses_as_written());
@@ -106,8 +108,11 @@ fn find_duplicate_shoots<'a>(
     let is_one_landscape = revisions.sources.deployment().is_one_landscape;
     let shoots = changed.values().filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
     let by_key: HashMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
-    let others = revisions.context.items.iter();
-    let others = others.chain(revisions.new.items.iter().filter(|_| is_one_landscape));
+    let others = revisions
+        .context
+        .items
+        .iter()
+        .chain(revisions.new.items.iter().filter(|_| is_one_landscape));
     let mut reported = HashSet::new();
     let duplicates = others.filter_map(|other| {
         let item = *by_key.get(&other.key())?;
@@ -143,9 +148,12 @@ fn find_removed_users<'a>(
     old_uses: &UsageIndex<'a>,
     revisions: &ComparedRevisions<'a>,
 ) -> Option<Vec<Place>> {
-    let (old, new) = (pair.old?, pair.new?);
-    let (before, after) = (&revisions.snapshots.old, &revisions.snapshots.new);
-    let (uses, now) = (old_uses.of(old)?, revisions.settings.now);
+    let old = pair.old?;
+    let new = pair.new?;
+    let before = &revisions.snapshots.old;
+    let after = &revisions.snapshots.new;
+    let uses = old_uses.of(old)?;
+    let now = revisions.settings.now;
     let versions = before.stored_versions(uses, |profile| profile, now);
     let conflicts = after.conflicting_uses((old, new), uses, &versions, now);
     let users: BTreeMap<ObjectId<'a>, Place> = conflicts

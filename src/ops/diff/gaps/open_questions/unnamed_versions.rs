@@ -20,7 +20,8 @@ pub(super) fn find_unnamed_versions<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
 ) -> Vec<OpenQuestion> {
-    let (sources, now) = (revisions.sources, revisions.settings.now);
+    let sources = revisions.sources;
+    let now = revisions.settings.now;
     let mut questions = Vec::new();
     let mut by_profile: Option<BTreeMap<ObjectId<'a>, Vec<UnresolvedShoot<'a>>>> = None;
     for Revisions { old, new: item } in pairs.iter().filter_map(ObjectPair::selected_update) {
@@ -33,8 +34,7 @@ pub(super) fn find_unnamed_versions<'a>(
             revisions.referenced_profile(item).and_then(|item| item.body.profile())
         {
             let lists_version = |version: &str| {
-                let mut available = parent.kubernetes_versions.iter();
-                available.any(|entry| *entry.version == version)
+                parent.kubernetes_versions.iter().any(|entry| *entry.version == version)
             };
             removed.kubernetes.retain(|version, _| !lists_version(version));
             removed.images.retain(|(image, version), _| !has_image_version(parent, image, version));

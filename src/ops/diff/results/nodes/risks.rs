@@ -88,8 +88,10 @@ impl<'a> NodeRisk<'a> {
             items: Vec<T>,
             build: impl Fn(Vec<T>) -> R,
         ) -> Vec<R> {
-            let groups = group_by_key(keys.into_iter().zip(items)).into_iter();
-            groups.map(|(_, items)| build(items)).collect()
+            group_by_key(keys.into_iter().zip(items))
+                .into_iter()
+                .map(|(_, items)| build(items))
+                .collect()
         }
 
         let keys: Vec<K> = self.affected_pools().into_iter().map(key).collect();

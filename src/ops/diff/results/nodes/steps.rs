@@ -68,8 +68,7 @@ impl<'a> PlannedPool<'a> {
 
 impl<'a> ShootPlan<'a> {
     pub(crate) fn planned_pools(&'a self) -> impl Iterator<Item = PlannedPool<'a>> {
-        let changes = self.pools.iter();
-        changes.map(move |change| PlannedPool { shoot: self, change })
+        self.pools.iter().map(move |change| PlannedPool { shoot: self, change })
     }
 }
 
@@ -87,14 +86,15 @@ impl<'a> NodePlan<'a> {
             created: &self.shoots[positions.new],
         });
         let mut risks: Vec<_> = renames.collect();
-        let endangered = self.endangered_shoots.iter();
-        let endangered = endangered.map(|shoot| ((shoot.former_unit, shoot.new_unit), shoot));
-        let handovers = group_by_key(endangered).into_iter();
-        risks.extend(handovers.map(|(_, shoots)| NodeRisk::Handover(shoots)));
+        let endangered =
+            self.endangered_shoots.iter().map(|shoot| ((shoot.former_unit, shoot.new_unit), shoot));
+        risks.extend(
+            group_by_key(endangered).into_iter().map(|(_, shoots)| NodeRisk::Handover(shoots)),
+        );
         risks.extend(self.find_rollbacks());
         risks.extend(self.find_rejected_deletions());
-        let hibernations = self.group_hibernations().into_iter();
-        let mut steps: Vec<_> = hibernations.map(NodeStep::Hibernation).collect();
+        let mut steps: Vec<_> =
+            self.group_hibernations().into_iter().map(NodeStep::Hibernation).collect();
         let mut grouped = HashSet::new();
         for pools in self.group_actions() {
             let first = pools[0];
@@ -150,8 +150,7 @@ impl<'a> NodePlan<'a> {
     /// Groups the Shoots that hibernate and wake at the same times.
     pub(crate) fn group_hibernations(&'a self) -> Vec<Vec<PlannedHibernation<'a>>> {
         let keyed = self.shoots.iter().flat_map(|shoot| {
-            let changes = shoot.hibernations.iter();
-            changes.map(move |change| {
+            shoot.hibernations.iter().map(move |change| {
                 ((change.kind, change.wake), PlannedHibernation { shoot, change })
             })
         });
@@ -161,8 +160,8 @@ impl<'a> NodePlan<'a> {
     fn find_rollbacks(&'a self) -> impl Iterator<Item = NodeRisk<'a>> {
         let pools = self.pools().filter(|pool| pool.may_replace_nodes());
         let keyed = pools.filter_map(|pool| {
-            let mut rollbacks = pool.shoot.rollbacks.iter();
-            let rollback = rollbacks.find(|rollback| rollback.pool == pool.change.name)?;
+            let rollback =
+                pool.shoot.rollbacks.iter().find(|rollback| rollback.pool == pool.change.name)?;
             Some(((&rollback.image, &rollback.running, &rollback.written), (rollback, pool)))
         });
         group_by_key(keyed).into_iter().map(|(_, group)| {
@@ -175,13 +174,15 @@ impl<'a> NodePlan<'a> {
             ShootEvent::Deleted(DeletionOutcome::Rejected(obstacle)) => Some((obstacle, shoot)),
             _ => None,
         });
-        let groups = group_by_key(keyed).into_iter();
-        groups.map(|(obstacle, shoots)| NodeRisk::RejectedDeletion(obstacle, shoots))
+        group_by_key(keyed)
+            .into_iter()
+            .map(|(obstacle, shoots)| NodeRisk::RejectedDeletion(obstacle, shoots))
     }
 
     /// Groups the pools that have the same action for the same reason, in order.
     fn group_actions(&'a self) -> Vec<Vec<PlannedPool<'a>>> {
-        let (mut groups, mut positions) = (Vec::<Vec<_>>::new(), HashMap::new());
+        let mut groups = Vec::<Vec<_>>::new();
+        let mut positions = HashMap::new();
         for pool in self.pools().filter(|pool| pool.change.has_action()) {
             let profile = pool.shoot.changed_profile.filter(|_| pool.is_caused_by_profile());
             let causes = pool.change.action_causes().filter(|_| profile.is_none());

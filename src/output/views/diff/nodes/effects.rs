@@ -57,7 +57,8 @@ fn describe_hibernations(totals: &NodeTotals) -> Vec<String> {
         let is_uniform = others.iter().all(|item| item.recurrence == first.recurrence);
         let recurrence = if is_uniform { first.recurrence } else { Recurrence::Other };
         let wake = if scheduled().any(|item| item.wakes) { "" } else { " with no wake-up" };
-        let (shoots, recurrence) = (list_shoot_names(&names), describe_recurrence(recurrence));
+        let shoots = list_shoot_names(&names);
+        let recurrence = describe_recurrence(recurrence);
         clauses.push(format!("hibernates {shoots} {recurrence}{wake}"));
     }
     clauses
@@ -87,19 +88,20 @@ pub(crate) fn list_shoot_names(names: &[String]) -> String {
 
 /// `removes pool batch of garden-shop/web`, and the same for the pools that are scaled to zero.
 pub(super) fn describe_removed_pools(pools: &[RemovedPoolName]) -> Vec<String> {
-    let forms = [(false, "removes", ""), (true, "scales", " to zero")].into_iter();
-    let clauses = forms.filter_map(|(is_scaled, verb, suffix)| {
-        let selected = || pools.iter().filter(|pool| pool.is_scaled_to_zero == is_scaled);
-        let first = selected().next()?;
-        let names = if selected().all(|pool| pool.pool == first.pool) {
-            format!("pool {}", first.pool)
-        } else {
-            pluralize(selected().count(), "pool")
-        };
-        let mut shoots: Vec<_> = selected().map(|pool| pool.shoot.clone()).collect();
-        shoots.dedup();
-        Some(format!("{verb} {names} of {}{suffix}", list_shoot_names(&shoots)))
-    });
+    let clauses = [(false, "removes", ""), (true, "scales", " to zero")].into_iter().filter_map(
+        |(is_scaled, verb, suffix)| {
+            let selected = || pools.iter().filter(|pool| pool.is_scaled_to_zero == is_scaled);
+            let first = selected().next()?;
+            let names = if selected().all(|pool| pool.pool == first.pool) {
+                format!("pool {}", first.pool)
+            } else {
+                pluralize(selected().count(), "pool")
+            };
+            let mut shoots: Vec<_> = selected().map(|pool| pool.shoot.clone()).collect();
+            shoots.dedup();
+            Some(format!("{verb} {names} of {}{suffix}", list_shoot_names(&shoots)))
+        },
+    );
     clauses.collect()
 }
 
@@ -197,9 +199,10 @@ pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
                 format!("adds at least {added} ({before} → {after})")
             }
         };
-        return match added > 0 || after.minimum > before.minimum {
-            true => (EntryMarker::Added, text),
-            false => (EntryMarker::Changed, text),
+        return if added > 0 || after.minimum > before.minimum {
+            (EntryMarker::Added, text)
+        } else {
+            (EntryMarker::Changed, text)
         };
     }
     let amount = match removed.minimum {
@@ -209,8 +212,9 @@ pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
         0 => format!("may remove {}", removed.describe()),
         least => format!("removes at least {}", NodeRange::exactly(least).describe()),
     };
-    let zones = change.zones.iter();
-    let zones: Vec<String> = zones
+    let zones: Vec<String> = change
+        .zones
+        .iter()
         .filter(|zone| zone.removed_nodes().maximum > 0)
         .map(|zone| {
             let [before, after] = [zone.before, zone.after].map(Option::unwrap_or_default);

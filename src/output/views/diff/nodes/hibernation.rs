@@ -28,7 +28,8 @@ pub(super) fn describe_hibernation<'a>(
         }
         HibernationKind::Scheduled { first, recurrence } => {
             let first = first.map(|time| format!(", first at {time}"));
-            let (recurrence, first) = (describe_recurrence(recurrence), first.unwrap_or_default());
+            let recurrence = describe_recurrence(recurrence);
+            let first = first.unwrap_or_default();
             format!("hibernates {recurrence}: {removal}{first}")
         }
         HibernationKind::Moved { minutes } => {

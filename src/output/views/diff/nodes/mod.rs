@@ -170,7 +170,8 @@ fn describe_fleet<'a>(
     let shoots = count_shoots(pools);
     let owner = if shoots == 1 { "its" } else { "their" };
     let timing = describe_timing(first.shoot, first.change.timing, owner);
-    let (pool_count, shoot_count) = (pluralize(pools.len(), "pool"), pluralize(shoots, "Shoot"));
+    let pool_count = pluralize(pools.len(), "pool");
+    let shoot_count = pluralize(shoots, "Shoot");
     let text = format!("{pool_count} of {shoot_count} ({timing}): {predicate}");
     let causes = pools.iter().flat_map(|pool| {
         let causes = pool.change.action_causes();

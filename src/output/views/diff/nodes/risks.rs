@@ -23,8 +23,10 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
     assessed: &AssessedNodeRisk<'a>,
 ) -> NodeEntry<'a> {
     let mut described = describe_effect(context, category, assessed);
-    let (entry, kind) = (&mut described.entry, assessed.risk.kind());
-    (entry.section, entry.marker) = (category, EntryMarker::Warning);
+    let entry = &mut described.entry;
+    let kind = assessed.risk.kind();
+    entry.section = category;
+    entry.marker = EntryMarker::Warning;
     entry.add_detail("risk", Some(kind.code().to_owned()));
     entry.add_detail("accepted", describe_acceptance(context, kind, &assessed.decision));
     described
@@ -108,7 +110,8 @@ fn describe_effect<'a>(
         NodeRisk::RemovedPools(pools) => {
             let names = pools.iter().map(|pool| RemovedPoolName::new(pool.shoot, pool.removal));
             let effects = describe_removed_pools(&names.collect::<Vec<_>>());
-            let (text, first) = (needs_approval(join_with_and(&effects)), pools[0]);
+            let text = needs_approval(join_with_and(&effects));
+            let first = pools[0];
             summarize(first.shoot, first.removal.place, &first.removal.name, text)
         }
         NodeRisk::RejectedDeletion(obstacle, shoots) => {
@@ -120,13 +123,14 @@ fn describe_effect<'a>(
             described
         }
         NodeRisk::ImageRollback(rollback, pools) => {
-            let (image, running, written) = (&rollback.image, &rollback.running, &rollback.written);
+            let image = &rollback.image;
+            let running = &rollback.running;
+            let written = &rollback.written;
             let text = format!(
                 "the manifest is behind maintenance, and rolls {image} back from {running} to {written}"
             );
             let PlannedPool { shoot, change } = pools[0];
-            let mut causes = change.causes.iter();
-            let cause = causes.find(|cause| cause.field == "machine.image.version");
+            let cause = change.causes.iter().find(|cause| cause.field == "machine.image.version");
             let place = cause.map_or(change.place, |cause| cause.place);
             let mut described = summarize(shoot, place, &change.name, text);
             let help = format!("set the version to {running}");
@@ -151,7 +155,8 @@ fn describe_effect<'a>(
             locate(deleted.item, created.place, "", text)
         }
         NodeRisk::RenamedPool { deleted, created } => {
-            let (old_name, new_name) = (&deleted.change.name, &created.change.name);
+            let old_name = &deleted.change.name;
+            let new_name = &created.change.name;
             let text = format!(
                 "replacing pool {old_name} with {new_name} is not a rolling update: the old nodes \
                  are drained together, regardless of `maxUnavailable`"

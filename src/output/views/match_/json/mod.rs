@@ -360,7 +360,8 @@ fn convert_result<'v>(
     options: MatchDisplayOptions,
 ) -> JsonAnswer<'v> {
     let matcher = view.matcher;
-    let (machine, first) = (group.machines[0], versions.versions[0]);
+    let machine = group.machines[0];
+    let first = versions.versions[0];
     let compared = matcher.compare(view.origins, machine, first);
     let selection =
         |selection: &FlavorSelection<'v>| self::convert_selection(view, first, selection);
@@ -415,8 +416,8 @@ fn convert_version<'v>(
             .map(|(time, to)| Change { time: time.to_string(), classification: to.as_str() })
             .collect(),
         artifacts: view.artifacts.map(|_| {
-            let answers = look_up_artifacts(view, machine, index).into_iter();
-            answers
+            look_up_artifacts(view, machine, index)
+                .into_iter()
                 .map(|regional| JsonArtifact {
                     fallback_flavor: find_fallback(view, (machine, index), &regional)
                         .map(|fallback| fallback.used),
@@ -428,7 +429,8 @@ fn convert_version<'v>(
 }
 
 pub(super) fn convert_artifact<'v>(regional: InRegions<'v, 'v>) -> JsonArtifact<'v> {
-    let (artifact, failure) = (regional.found.as_ref().ok(), regional.found.as_ref().err());
+    let artifact = regional.found.as_ref().ok();
+    let failure = regional.found.as_ref().err();
     JsonArtifact {
         regions: regional.regions,
         artifact: artifact.map(|artifact| artifact.names().collect()),

@@ -199,9 +199,12 @@ impl ManifestLoader<'_> {
             let reported = if is_new { &kustomization.file } else { path };
             let gap = self.add_gap(reported, NOT_RENDERED, help, is_changed && is_selected);
             if is_changed && text.contains("CloudProfile") {
-                let resources = kustomization.resources.iter();
-                gap.unreliable_paths
-                    .extend(resources.map(|path| inputs::absolute_name(&root.join(path))));
+                gap.unreliable_paths.extend(
+                    kustomization
+                        .resources
+                        .iter()
+                        .map(|path| inputs::absolute_name(&root.join(path))),
+                );
             }
         }
     }
@@ -245,11 +248,14 @@ impl ManifestLoader<'_> {
         search: GapSearch<'_>,
         configured: &HashSet<String>,
     ) {
-        let (head, inventory) = (self.head, self.inventory(base, search.directory));
+        let head = self.head;
+        let inventory = self.inventory(base, search.directory);
         // The removal of a landscape, a release or a chart is reported on its own.
-        let deployers = inventory.deployers.iter();
-        let deployed: HashSet<&str> =
-            deployers.flat_map(|deployer| values_files(base.tree, deployer)).collect();
+        let deployed: HashSet<&str> = inventory
+            .deployers
+            .iter()
+            .flat_map(|deployer| values_files(base.tree, deployer))
+            .collect();
         let mut removed_charts: Vec<&GardenerChart> = inventory.charts.iter().collect();
         removed_charts.retain(|chart| !head.contains(&chart.file));
         let is_candidate = |path: &str| {

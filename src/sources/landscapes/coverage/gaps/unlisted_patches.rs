@@ -28,7 +28,8 @@ impl ManifestLoader<'_> {
     /// Adds a note for each added or edited JSON patch that nothing reads.
     pub(crate) fn note_unlisted_patches(&mut self) {
         let Some(base) = self.base else { return };
-        let (head, inventory) = (self.head, self.inventory(self.head_revision(), ""));
+        let head = self.head;
+        let inventory = self.inventory(self.head_revision(), "");
         let builds = |item: &Kustomization| inventory.builds_gardener_objects(head, item);
         for path in head.changed_files(base) {
             if !is_manifest_name(path)

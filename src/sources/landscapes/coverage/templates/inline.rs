@@ -122,8 +122,7 @@ impl ManifestLoader<'_> {
         let mut variables = list_object_variables(&change.old);
         variables.append(&mut list_object_variables(&change.new));
         let touches = |objects: &[Range<usize>], lines: &Range<usize>| {
-            let mut objects = objects.iter();
-            objects.any(|object| lines.start < object.end && object.start < lines.end)
+            objects.iter().any(|object| lines.start < object.end && object.start < lines.end)
         };
         let changes_objects = change.hunks.iter().any(|hunk| {
             touches(&old, &hunk.old)
@@ -231,12 +230,14 @@ fn is_inactive_copy(text: &str) -> bool {
 /// Returns the lines of each object. If one is not written as a YAML block, such as a dictionary in
 /// a program, its extent is unknown and all lines count.
 fn find_object_lines(lines: &CodeLines) -> Vec<Range<usize>> {
-    let (code, version) = (&lines.code, format!("{GROUP}/v"));
+    let code = &lines.code;
+    let version = format!("{GROUP}/v");
     let is_object = |lines: &[String]| {
         let text = lines.join("\n");
         names_gardener_kind(&text) && words(&text).any(|word| word == "spec")
     };
-    let (mut objects, mut has_other_form) = (Vec::<Range<usize>>::new(), false);
+    let mut objects = Vec::<Range<usize>>::new();
+    let mut has_other_form = false;
     for (index, line) in code.iter().enumerate() {
         if !line.contains(&version) || objects.last().is_some_and(|last| last.contains(&index)) {
             continue;
@@ -273,9 +274,10 @@ fn find_object_lines(lines: &CodeLines) -> Vec<Range<usize>> {
 
 /// Returns the variables that the objects in a script use, directly or through its other variables.
 pub(super) fn list_object_variables(lines: &CodeLines) -> BTreeSet<String> {
-    let objects = find_object_lines(lines).into_iter();
-    let mut variables =
-        objects.flat_map(|object| list_variables(&lines.code[object].join("\n"))).collect();
+    let mut variables = find_object_lines(lines)
+        .into_iter()
+        .flat_map(|object| list_variables(&lines.code[object].join("\n")))
+        .collect();
     add_indirect_variables(&mut variables, &[lines]);
     variables
 }

@@ -107,7 +107,8 @@ impl ManifestLoader<'_> {
         let files = list_variable_files(head);
         templates.iter_mut().for_each(|template| template.follow_variables(&files));
         for path in changed {
-            let (old, new) = (base.read_lossy(path), head.read_lossy(path));
+            let old = base.read_lossy(path);
+            let new = head.read_lossy(path);
             let change = TextChange::new(&old, &new);
             if change.hunks.is_empty() || has_same_data(path, &old, &new) {
                 continue;
@@ -202,7 +203,8 @@ impl<'t> ForeignTemplate<'t> {
         }
         // A variable that the file always sets itself is not an input.
         for definition in find_definitions(&lines, &variables.clone()) {
-            let (name, line) = (definition.name, definition.code[0]);
+            let name = definition.name;
+            let line = definition.code[0];
             if line.contains(&format!("{name}=")) && !list_variables(line).contains(name) {
                 variables.remove(name);
             }
@@ -283,8 +285,9 @@ impl<'t> ForeignTemplate<'t> {
 }
 
 fn list_variable_files(tree: &FileTree) -> Vec<VariableFile<'_>> {
-    let paths = tree.files_in("").into_iter();
-    let files = paths
+    let files = tree
+        .files_in("")
+        .into_iter()
         .filter(|path| has_variable_extension(path))
         .map(|path| VariableFile { path, lines: CodeLines::new(&tree.read_lossy(path)) });
     files.filter(|file| can_define_variables(file.path, &file.lines)).collect()

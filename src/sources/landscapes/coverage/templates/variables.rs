@@ -64,7 +64,8 @@ pub(super) fn find_definitions<'l>(
         ["{", first, ..] => indentation(first),
         _ => 0,
     };
-    let (mut definitions, mut index) = (Vec::new(), 0);
+    let mut definitions = Vec::new();
+    let mut index = 0;
     while let Some(line) = code.get(index) {
         let mut length = 1;
         if let Some(name) = find_defined_name(line).filter(|name| variables.contains(*name)) {

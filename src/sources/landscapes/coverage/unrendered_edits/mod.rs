@@ -87,12 +87,11 @@ impl ManifestLoader<'_> {
             let name = self.display_name(&input.path);
             if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
                 let message = format!("{subject} changes no rendered object, and was not checked");
-                let help = match input.is_template {
-                    true => "if these lines are in a branch, add a source with values that take it",
-                    false => {
-                        "look for a misspelled or overridden key, a patch that matches nothing, or \
+                let help = if input.is_template {
+                    "if these lines are in a branch, add a source with values that take it"
+                } else {
+                    "look for a misspelled or overridden key, a patch that matches nothing, or \
                          an unused variable"
-                    }
                 };
                 self.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
             }
@@ -114,10 +113,7 @@ fn describe_edits(edits: &[Edit], input: usize, name: &str) -> Option<(usize, St
     let mut lines: Vec<Range<usize>> = hunks.map(|hunk| hunk.new.clone()).collect();
     lines.stable_sort_by_key(|range| range.start);
     let first = lines.first()?.start + 1;
-    let noun = match lines.iter().all(Range::is_empty) {
-        true => "removal at",
-        false => "edit to",
-    };
+    let noun = if lines.iter().all(Range::is_empty) { "removal at" } else { "edit to" };
     let lines = describe_lines(&lines);
     Some((first, format!("the {noun} {lines} of {name}")))
 }
@@ -133,13 +129,12 @@ impl EditAnalysis<'_, '_> {
         self.remove_refactorings(&mut edits);
         edits.ineffective.retain(|edit| !self.is_equivalent(edit));
         for edit in edits.effective.iter().chain(&edits.required) {
-            match self.inputs[edit.input].is_template {
-                true => edits.ineffective.extend(self.find_unused_branches(edit)),
-                false => {
-                    let mut lines = self.classify_values(edit);
-                    edits.ineffective.append(&mut lines.ineffective);
-                    edits.undetermined.append(&mut lines.undetermined);
-                }
+            if self.inputs[edit.input].is_template {
+                edits.ineffective.extend(self.find_unused_branches(edit));
+            } else {
+                let mut lines = self.classify_values(edit);
+                edits.ineffective.append(&mut lines.ineffective);
+                edits.undetermined.append(&mut lines.undetermined);
             }
         }
         edits
@@ -180,7 +175,8 @@ impl EditAnalysis<'_, '_> {
     }
 
     fn classify_hunks(&mut self, input: usize, edits: &mut ClassifiedEdits) {
-        let (file, mut required) = (&self.inputs[input], Vec::new());
+        let file = &self.inputs[input];
+        let mut required = Vec::new();
         for hunk in &file.change.hunks {
             let hunks = vec![hunk.clone()];
             let edit = Edit { input, hunks };
@@ -241,7 +237,9 @@ impl EditAnalysis<'_, '_> {
     /// rendered, so no probe can show its effect.
     fn is_foreign(&self, input: &EditedInput, line: &ValueLine<'_>) -> bool {
         let find = || {
-            let (tree, mut foreign, mut own) = (self.loader.head, HashSet::new(), HashSet::new());
+            let tree = self.loader.head;
+            let mut foreign = HashSet::new();
+            let mut own = HashSet::new();
             for path in tree.manifests_in("") {
                 let text = tree.read_lossy(path);
                 let uses = text.split("${").skip(1);
@@ -301,7 +299,8 @@ impl EditAnalysis<'_, '_> {
 
     /// Tests the branches that a hunk of a template adds, which its other lines can hide.
     fn find_unused_branches(&mut self, edit: &Edit) -> Vec<Edit> {
-        let (lines, mut unused) = (&self.inputs[edit.input].change.new, Vec::new());
+        let lines = &self.inputs[edit.input].change.new;
+        let mut unused = Vec::new();
         for hunk in &edit.hunks {
             let indices: Vec<usize> = lines.indices(hunk.new.clone()).collect();
             let is_boundary =
@@ -320,7 +319,8 @@ impl EditAnalysis<'_, '_> {
 
     /// Tests the lines of a hunk whose values are not among those that reverting it removes.
     fn classify_values(&mut self, edit: &Edit) -> ClassifiedEdits {
-        let (input, mut edits) = (&self.inputs[edit.input], ClassifiedEdits::default());
+        let input = &self.inputs[edit.input];
+        let mut edits = ClassifiedEdits::default();
         let change = &input.change;
         // The output of this probe is cached.
         self.revert(&[edit]);
@@ -341,8 +341,8 @@ impl EditAnalysis<'_, '_> {
                 replaced.add_line(&line);
             }
             // A line that was only indented or moved is not an edit.
-            let old = change.old.code[hunk.old.clone()].iter();
-            let old: HashSet<&str> = old.map(|line| line.trim()).collect();
+            let old: HashSet<&str> =
+                change.old.code[hunk.old.clone()].iter().map(|line| line.trim()).collect();
             lines.retain(|(index, line)| {
                 !(old.contains(change.new.code[*index].trim())
                     || effect.confirm(line, &written, &replaced)

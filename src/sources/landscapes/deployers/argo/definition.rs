@@ -106,7 +106,8 @@ pub(super) fn add_source(
     spec: &Value,
     context: &SourceContext<'_>,
 ) {
-    let (tree, mut source) = (context.tree, ApplicationSource::new(application, spec));
+    let tree = context.tree;
+    let mut source = ApplicationSource::new(application, spec);
     let is_local = source.may_be_local(context);
     if is_local {
         source.read_overrides(tree);
@@ -114,7 +115,8 @@ pub(super) fn add_source(
             definition.upstream = Some(normalize_url(source.location().url));
         }
     }
-    let (files, helm) = (source.list_helm_files(), &source.spec["helm"]);
+    let files = source.list_helm_files();
+    let helm = &source.spec["helm"];
     for file in &files {
         definition.add_values_file("", file);
     }

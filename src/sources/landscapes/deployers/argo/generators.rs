@@ -106,8 +106,9 @@ impl<'r> GeneratorRunner<'r> {
                 .ok_or(Unknown::Invalid("has a list element that is not a map"))?;
             if self.syntax == TemplateSyntax::Flat {
                 if let Some(Value::Object(values)) = parameters.remove("values") {
-                    let values = values.into_iter();
-                    parameters.extend(values.map(|(key, value)| (format!("values.{key}"), value)));
+                    parameters.extend(
+                        values.into_iter().map(|(key, value)| (format!("values.{key}"), value)),
+                    );
                 }
                 if !parameters.values().all(Value::is_string) {
                     return Err(Unknown::Invalid(
@@ -130,7 +131,8 @@ impl<'r> GeneratorRunner<'r> {
             SourceRevision::Current
         });
         let is_current = matches!(revision, SourceRevision::Current);
-        let (tree, mut sets) = (revision.select(self.context.tree, None), Vec::new());
+        let tree = revision.select(self.context.tree, None);
+        let mut sets = Vec::new();
         let directories = list_at(git, "/directories");
         if directories.is_empty() {
             for file in select_paths(tree.files_in(""), list_at(git, "/files"), true) {
@@ -183,7 +185,8 @@ impl<'r> GeneratorRunner<'r> {
             path["filename"] = name.into();
             path["filenameNormalized"] = normalize(name).into();
         }
-        let (prefix, mut parameters) = (string_at(git, "/pathParamPrefix"), Parameters::new());
+        let prefix = string_at(git, "/pathParamPrefix");
+        let mut parameters = Parameters::new();
         if self.syntax == TemplateSyntax::Flat {
             let key = match prefix {
                 "" => "path".to_owned(),
@@ -300,10 +303,7 @@ fn select_paths<'t>(mut paths: Vec<&'t str>, entries: &[Value], are_files: bool)
             let is_match = |path: &&str| pattern.matches(path);
             paths.iter().copied().filter(is_match).collect()
         };
-        match entry["exclude"] == true {
-            true => excluded.extend(matches),
-            false => selected.extend(matches),
-        }
+        if entry["exclude"] == true { excluded.extend(matches) } else { selected.extend(matches) }
     }
     paths.retain(|path| selected.contains(path) && !excluded.contains(path));
     paths
@@ -314,8 +314,7 @@ fn parse_items(text: &str) -> Option<Vec<Parameters>> {
     if !yaml::read(text).iter().all(YamlDocument::readable) {
         return None;
     }
-    let mut documents = parse_documents(text).into_iter();
-    let items = match documents.find(|document| !document.is_null()) {
+    let items = match parse_documents(text).into_iter().find(|document| !document.is_null()) {
         Some(Value::Array(items)) => items,
         document => Vec::from_iter(document),
     };

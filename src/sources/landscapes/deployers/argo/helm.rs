@@ -26,13 +26,13 @@ impl<'a> ApplicationSource<'a> {
     pub(crate) fn resolve_file(&self, text: &str) -> Option<FileReference<'a>> {
         let named = text.strip_prefix('$').and_then(|rest| rest.split_once('/'));
         let referenced = named.and_then(|(name, rest)| {
-            let mut sources = self.application.sources().iter();
-            Some((sources.find(|source| source["ref"] == name)?, rest))
+            Some((self.application.sources().iter().find(|source| source["ref"] == name)?, rest))
         });
         let text = self.expand_variables(referenced.map_or(text, |(_, rest)| rest));
-        let directory = match referenced.is_some() || text.starts_with('/') {
-            true => "",
-            false => self.path.as_deref()?,
+        let directory = if referenced.is_some() || text.starts_with('/') {
+            ""
+        } else {
+            self.path.as_deref()?
         };
         let path = join_path(directory, text.trim_start_matches('/'));
         Some(FileReference {
@@ -44,9 +44,9 @@ impl<'a> ApplicationSource<'a> {
     /// Lists the `valueFiles` and the files of `fileParameters`, which may have wildcards.
     pub(crate) fn list_helm_files(&self) -> Vec<String> {
         let helm = &self.spec["helm"];
-        let parameters = list_at(helm, "/fileParameters").iter();
-        let texts = strings_in(&helm["valueFiles"]).into_iter();
-        let texts = texts.chain(parameters.map(|parameter| string_at(parameter, "/path")));
+        let texts = strings_in(&helm["valueFiles"]).into_iter().chain(
+            list_at(helm, "/fileParameters").iter().map(|parameter| string_at(parameter, "/path")),
+        );
         let files = texts.filter_map(|text| self.resolve_file(text));
         files.map(|file| file.path).collect()
     }
@@ -57,14 +57,13 @@ impl<'a> ApplicationSource<'a> {
         let read = |key| helm[key].as_str().filter(|text| !text.is_empty());
         let name = read("releaseName").unwrap_or(self.application.name());
         let namespace = read("namespace").or(self.application.namespace());
-        let api_versions = strings_in(&helm["apiVersions"]).into_iter();
         HelmRelease {
             chart: self.path.clone().unwrap_or_default(),
             values: Vec::new(),
             release: Some(name.to_owned()),
             namespace: namespace.map(str::to_owned),
             kube_version: read("kubeVersion").map(str::to_owned),
-            api_versions: api_versions.map(str::to_owned).collect(),
+            api_versions: strings_in(&helm["apiVersions"]).into_iter().map(str::to_owned).collect(),
         }
     }
 }
@@ -91,7 +90,8 @@ pub(super) fn build_job(
     tree: &FileTree,
     context: &SourceContext<'_>,
 ) -> Result<RenderJob, Unknown> {
-    let (helm, mut release) = (&source.spec["helm"], source.describe_release());
+    let helm = &source.spec["helm"];
+    let mut release = source.describe_release();
     // Helm would evaluate it as a template.
     if release.release.iter().any(|name| name.contains("{{")) {
         return Err(Unknown::Invalid("has an invalid release name"));
@@ -128,7 +128,8 @@ pub(super) fn build_job(
 impl HelmJobBuilder<'_> {
     fn list_values_files(&mut self) -> Result<Vec<HelmFile>, Unknown> {
         let helm = &self.source.spec["helm"];
-        let (named, mut files) = (self.source.list_helm_files(), Vec::new());
+        let named = self.source.list_helm_files();
+        let mut files = Vec::new();
         for text in strings_in(&helm["valueFiles"]) {
             let may_be_missing = helm["ignoreMissingValueFiles"] == true;
             files.extend(self.find_files(text, &named, may_be_missing)?);
@@ -176,13 +177,12 @@ impl HelmJobBuilder<'_> {
         for parameter in list_at(helm, "/parameters") {
             let value = Some(&parameter["value"]).filter(|value| !value.is_null());
             let value = value.and_then(format_scalar).unwrap_or_default();
-            let (name, value) = (
-                string_at(parameter, "/name"),
-                escape_commas(&self.source.expand_variables(&value)),
-            );
-            match parameter["forceString"] == true {
-                true => job.set_string(name, &value),
-                false => job.set_value(name, &value),
+            let name = string_at(parameter, "/name");
+            let value = escape_commas(&self.source.expand_variables(&value));
+            if parameter["forceString"] == true {
+                job.set_string(name, &value);
+            } else {
+                job.set_value(name, &value);
             }
         }
         for parameter in list_at(helm, "/fileParameters") {
@@ -226,8 +226,9 @@ pub(super) fn has_only_values_files(helm: &Value) -> bool {
 
 /// Keeps Helm from splitting a value, unless it is a list such as `{a,b}`.
 fn escape_commas(value: &str) -> String {
-    match value.starts_with('{') && value.ends_with('}') {
-        true => value.to_owned(),
-        false => value.replace("\\,", ",").replace(',', "\\,"),
+    if value.starts_with('{') && value.ends_with('}') {
+        value.to_owned()
+    } else {
+        value.replace("\\,", ",").replace(',', "\\,")
     }
 }

@@ -71,7 +71,8 @@ impl IgnoredFields {
 
 /// Converts a jq expression that has only keys, indices and `[]` to a JSON pointer.
 pub(super) fn convert_jq_path(expression: &str) -> Option<String> {
-    let (mut rest, mut pointer) = (expression.trim(), String::new());
+    let mut rest = expression.trim();
+    let mut pointer = String::new();
     while !rest.is_empty() {
         let bracketed = rest.strip_prefix('.').unwrap_or(rest).strip_prefix('[');
         let (segment, after) = if let Some(inside) = bracketed {

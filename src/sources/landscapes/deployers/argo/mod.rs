@@ -129,10 +129,8 @@ impl Deployer for ArgoCd {
     }
 
     fn remove_render_inputs(&self, object: &mut Value) {
-        let spec = match object["kind"] == APPLICATION_SET.name {
-            true => "/spec/template/spec",
-            false => "/spec",
-        };
+        let spec =
+            if object["kind"] == APPLICATION_SET.name { "/spec/template/spec" } else { "/spec" };
         let Some(Value::Object(spec)) = object.pointer_mut(spec) else {
             return;
         };

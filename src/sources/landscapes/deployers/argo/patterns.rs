@@ -43,8 +43,7 @@ impl PathPattern {
     }
 
     pub(crate) fn matches(&self, path: &str) -> bool {
-        let mut patterns = self.alternatives.iter();
-        patterns.any(|pattern| pattern.matches_with(path, self.options))
+        self.alternatives.iter().any(|pattern| pattern.matches_with(path, self.options))
     }
 }
 
@@ -55,7 +54,8 @@ fn collapse_stars(pattern: &str) -> String {
 }
 
 fn expand_braces(pattern: &str) -> Vec<String> {
-    let (mut pending, mut expanded) = (vec![pattern.to_owned()], Vec::new());
+    let mut pending = vec![pattern.to_owned()];
+    let mut expanded = Vec::new();
     for _ in 0..MAX_ALTERNATIVES {
         let Some(pattern) = pending.pop() else { break };
         let innermost = pattern

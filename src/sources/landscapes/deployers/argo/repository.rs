@@ -22,7 +22,8 @@ impl GitLocation<'_> {
 
     /// Returns whether the checkout is named like the repository.
     pub(crate) fn names_checkout(self, context: &SourceContext<'_>) -> bool {
-        let (url, directory) = (normalize_url(self.url), context.tree.root.file_name());
+        let url = normalize_url(self.url);
+        let directory = context.tree.root.file_name();
         directory.is_some_and(|name| name.eq_ignore_ascii_case(split_path(&url).1))
     }
 

@@ -49,7 +49,8 @@ impl<'a> ApplicationSource<'a> {
 
     /// Returns whether the directory is in this repository, or in one that may be a mirror of it.
     pub(crate) fn may_be_local(&self, context: &SourceContext<'_>) -> bool {
-        let (location, tree) = (self.location(), context.tree);
+        let location = self.location();
+        let tree = context.tree;
         match (self.path.as_deref(), location.is_own(context)) {
             (None, _) => false,
             // Every repository has a root, so that path alone does not identify this one.
@@ -89,8 +90,7 @@ impl<'a> ApplicationSource<'a> {
             ("kustomize", SourceType::Kustomize),
             ("directory", SourceType::Directory),
         ];
-        let mut explicit = explicit.into_iter();
-        match explicit.find(|(key, _)| !is_zero(&self.spec[key])) {
+        match explicit.into_iter().find(|(key, _)| !is_zero(&self.spec[key])) {
             _ if self.spec["plugin"].is_object() => SourceType::Plugin,
             Some((_, source_type)) => source_type,
             None => detect_type(tree, self.path.as_deref().unwrap_or_default()),

@@ -48,7 +48,8 @@ impl SyncPolicy {
     }
 
     pub(crate) fn describe_unit(&self) -> ApplyUnit {
-        let (metadata, options) = (&self.application["metadata"], self.options());
+        let metadata = &self.application["metadata"];
+        let options = self.options();
         let finalizers = strings_in(&metadata["finalizers"]);
         let is_cascading = |name: &&str| name.split('/').next() == Some(RESOURCES_FINALIZER);
         ApplyUnit {
@@ -91,8 +92,7 @@ impl SyncPolicy {
         if let Some(option) = options.find(is_unknown) {
             return Some(Unknown::SyncOption(option.to_owned()));
         }
-        let mut hooks = HOOK_ANNOTATIONS.into_iter();
-        match hooks.find(|name| !annotation(object, name).is_empty()) {
+        match HOOK_ANNOTATIONS.into_iter().find(|name| !annotation(object, name).is_empty()) {
             Some(name) => Some(Unknown::Hook(name)),
             None => IgnoredFields::read(&self.application, key)
                 .unknown

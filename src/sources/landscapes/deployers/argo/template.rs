@@ -24,12 +24,13 @@ pub(super) enum TemplateSyntax {
 
 impl TemplateSyntax {
     pub(crate) fn from_spec(spec: &Value) -> Self {
-        match spec["goTemplate"] == true {
-            true => Self::Go {
+        if spec["goTemplate"] == true {
+            Self::Go {
                 rejects_missing_keys: strings_in(&spec["goTemplateOptions"])
                     .contains(&"missingkey=error"),
-            },
-            false => Self::Flat,
+            }
+        } else {
+            Self::Flat
         }
     }
 
@@ -140,7 +141,8 @@ impl<'p> TemplateFiller<'p> {
                     expression = rest;
                 }
                 if let Some(rest) = expression.strip_suffix(" -") {
-                    (expression, text) = (rest, text.trim_start());
+                    expression = rest;
+                    text = text.trim_start();
                 }
             }
             let value = if self.inserted_length > MAX_LENGTH {
@@ -214,9 +216,10 @@ impl<'p> TemplateFiller<'p> {
             };
             if value.is_none() {
                 // `index` ignores the option for missing keys, but cannot descend into one.
-                let is_accepted = match indices.is_empty() {
-                    true => !rejects_missing_keys,
-                    false => position >= field_count && position + 1 == steps.len(),
+                let is_accepted = if indices.is_empty() {
+                    !rejects_missing_keys
+                } else {
+                    position >= field_count && position + 1 == steps.len()
                 };
                 return is_accepted.then(|| Some(NO_VALUE.to_owned())).ok_or_else(missing);
             }

@@ -68,7 +68,8 @@ pub(super) fn translate(
 
 impl UnitBuilder<'_> {
     fn add_source(&mut self, source: &mut ApplicationSource<'_>) -> Result<(), Unknown> {
-        let (context, chart) = (self.context, string_at(&source.spec, "/chart"));
+        let context = self.context;
+        let chart = string_at(&source.spec, "/chart");
         self.application.unknown.clone().map_or(Ok(()), Err)?;
         if !chart.is_empty() {
             return Err(Unknown::RemoteChart(chart.to_owned()));
@@ -161,7 +162,9 @@ impl UnitBuilder<'_> {
     }
 
     fn finish(self) -> DeploymentUnit {
-        let (application, file, mut unit) = (self.application, &self.owner.file, self.unit);
+        let application = self.application;
+        let file = &self.owner.file;
+        let mut unit = self.unit;
         let destination = application.destination();
         unit.landscape = destination.map(str::to_owned);
         unit.apply.destination = destination.map(|name| Destination {

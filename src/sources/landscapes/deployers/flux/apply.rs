@@ -73,19 +73,22 @@ impl UnitPolicy for KustomizationPolicy {
         member.outlives_unit = !member.is_pruned;
         for rule in list_at(&self.0, "/ignore") {
             if selects(&rule["target"], object) == Some(true) {
-                let paths = strings_in(&rule["paths"]).into_iter();
-                member.kept_fields.extend(paths.map(str::to_owned));
+                member
+                    .kept_fields
+                    .extend(strings_in(&rule["paths"]).into_iter().map(str::to_owned));
             }
         }
     }
 
     fn find_defects(&self, documents: &[(&str, &DocumentOutline)]) -> Vec<String> {
-        let (mut defects, mut files) = (Vec::new(), HashMap::new());
+        let mut defects = Vec::new();
+        let mut files = HashMap::new();
         for (file, document) in documents {
             let Some(identity @ [_, kind, _, name]) = document.identity() else {
-                defects.push(match document.object.is_null() {
-                    true => format!("{file} is not valid YAML"),
-                    false => format!("{file} has a document without `kind` or `metadata.name`"),
+                defects.push(if document.object.is_null() {
+                    format!("{file} is not valid YAML")
+                } else {
+                    format!("{file} has a document without `kind` or `metadata.name`")
                 });
                 continue;
             };

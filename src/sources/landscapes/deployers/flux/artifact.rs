@@ -46,11 +46,13 @@ pub(super) struct Artifact<'t> {
 impl<'t> Artifact<'t> {
     /// `spec` is that of the source object.
     pub(crate) fn new(tree: &'t FileTree, spec: &Value) -> Self {
-        let sparse = strings_in(&spec["sparseCheckout"]).into_iter();
         Self {
             tree: Cow::Borrowed(tree),
             included: BTreeMap::new(),
-            sparse_directories: sparse.filter_map(artifact_path).collect(),
+            sparse_directories: strings_in(&spec["sparseCheckout"])
+                .into_iter()
+                .filter_map(artifact_path)
+                .collect(),
             rules: parse_rules(spec["ignore"].as_str().unwrap_or_default()),
             file_rules: RefCell::default(),
         }
@@ -92,7 +94,8 @@ impl<'t> Artifact<'t> {
             }
         }
         // Unlike in git, the last rule wins even below an ignored directory.
-        let (mut omission, mut has_rules) = (None, false);
+        let mut omission = None;
+        let mut has_rules = false;
         let mut apply = |rules: &[Gitignore], relative: &str, reason| {
             for rule in rules {
                 has_rules = true;
@@ -113,9 +116,10 @@ impl<'t> Artifact<'t> {
         }
         apply(&self.rules, path, "`ignore` of the Flux source excludes it");
         let is_default = |part: &str| IGNORED_BY_DEFAULT.contains(&part);
-        match has_rules {
-            true => omission,
-            false => path.split('/').any(is_default).then_some("Flux ignores it by default"),
+        if has_rules {
+            omission
+        } else {
+            path.split('/').any(is_default).then_some("Flux ignores it by default")
         }
     }
 

@@ -102,10 +102,7 @@ pub(super) fn translate(
     };
     let is_transformed =
         !definition.overrides.is_null() || !definition.settings["commonMetadata"].is_null();
-    let contents = match is_transformed {
-        true => build.transform(),
-        false => build.copy(),
-    };
+    let contents = if is_transformed { build.transform() } else { build.copy() };
     unit.parts.extend(
         contents.into_iter().map(|content| UnitPart { revision: source.revision.clone(), content }),
     );
@@ -133,7 +130,8 @@ impl<'a> Resources<'a> {
     fn list(artifact: &'a Artifact<'_>, directory: &str, context: &UnitContext<'_>) -> Self {
         let mut files = artifact.files_in(directory);
         files.retain(|file| !(context.is_excluded)(artifact.origin(file)));
-        let (mut kustomizations, mut charts) = (BTreeMap::new(), BTreeSet::new());
+        let mut kustomizations = BTreeMap::new();
+        let mut charts = BTreeSet::new();
         for file in &files {
             match split_path(file) {
                 (parent, CHART_FILE) => drop(charts.insert(parent)),
@@ -174,9 +172,10 @@ impl Build<'_> {
         let mut contents = vec![self.read_files(&self.resources.files)];
         for (directory, file) in &self.resources.kustomizations {
             let generated = BTreeMap::new();
-            contents.push(match (self.context.is_needed)(self.artifact.origin(file)) {
-                true => PartContent::Job(self.kustomize_offline(directory, generated)),
-                false => PartContent::Trial(self.kustomize(directory, generated)),
+            contents.push(if (self.context.is_needed)(self.artifact.origin(file)) {
+                PartContent::Job(self.kustomize_offline(directory, generated))
+            } else {
+                PartContent::Trial(self.kustomize(directory, generated))
             });
         }
         if list_patches(self.spec).next().is_some() {
@@ -218,7 +217,9 @@ impl Build<'_> {
 
     /// Returns the kustomization file that Flux writes, by path.
     fn generate(&self, files: &[&str], is_kept: fn(&Value) -> bool) -> BTreeMap<String, String> {
-        let (spec, directory, tree) = (self.spec, self.directory, &*self.artifact.tree);
+        let spec = self.spec;
+        let directory = self.directory;
+        let tree = &*self.artifact.tree;
         let (file, kustomization) = match self.resources.kustomizations.get(directory) {
             Some(file) => ((*file).to_owned(), parse_documents(&tree.read_lossy(file)).pop()),
             None => {
@@ -268,15 +269,18 @@ impl Build<'_> {
         directory: &str,
         generated: BTreeMap<String, String>,
     ) -> Box<RenderJob> {
-        let (tree, options) = (&self.artifact.tree, self.context.options);
+        let tree = &self.artifact.tree;
+        let options = self.context.options;
         let mut job = RenderJob::kustomize_offline(tree, directory, generated, options);
         self.artifact.restrict(&mut job);
         Box::new(job)
     }
 
     fn find_defects(&self) -> Vec<String> {
-        let charts = self.resources.charts.iter();
-        let mut defects: Vec<String> = charts
+        let mut defects: Vec<String> = self
+            .resources
+            .charts
+            .iter()
             .map(|chart| {
                 format!("its path contains the chart `{chart}`, whose files are not manifests")
             })
@@ -289,10 +293,13 @@ impl Build<'_> {
 
     /// Lists the files that would otherwise pass for plain manifests which are applied somehow.
     fn list_undeployed(&self) -> Vec<UndeployedFile> {
-        let (artifact, tree) = (self.artifact, &*self.artifact.tree);
-        let json_files = self.resources.json_files.iter();
-        let json_files =
-            json_files.map(|file| (artifact.origin(file), "Flux applies only YAML files"));
+        let artifact = self.artifact;
+        let tree = &*self.artifact.tree;
+        let json_files = self
+            .resources
+            .json_files
+            .iter()
+            .map(|file| (artifact.origin(file), "Flux applies only YAML files"));
         let mut links = tree.files_in(self.directory);
         links.retain(|file| is_manifest_name(file) && artifact.find_omission(file) == Some(LINK));
         let links = links.into_iter().flat_map(|file| [file, tree.real_path(file)]);

@@ -123,9 +123,10 @@ impl Deployer for Flux {
     }
 
     fn translate_unrelated(&self, object: &Value) -> Option<ApplyUnit> {
-        Some(match object["kind"] == KUSTOMIZATION.name {
-            true => apply::describe_kustomization(object),
-            false => apply::describe_release(object),
+        Some(if object["kind"] == KUSTOMIZATION.name {
+            apply::describe_kustomization(object)
+        } else {
+            apply::describe_release(object)
         })
     }
 

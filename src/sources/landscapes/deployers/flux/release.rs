@@ -98,7 +98,8 @@ pub(super) fn translate(
     definition: &Definition,
     context: &UnitContext<'_>,
 ) -> DeploymentUnit {
-    let (spec, file) = (&object["spec"], &definition.file);
+    let spec = &object["spec"];
+    let file = &definition.file;
     let mut unit = DeploymentUnit::new(describe_release(object), ReleasePolicy);
     unit.gaps = find_unknown_fields(object, file, FIELDS);
     for key in ["force", "preserveValues"] {
@@ -107,10 +108,12 @@ pub(super) fn translate(
             unit.gaps.push(unsupported_field(object, file, &path, &true.into()));
         }
     }
-    let (mut chart, mut owner) = (&spec["chart"]["spec"], object);
+    let mut chart = &spec["chart"]["spec"];
+    let mut owner = object;
     let reference = ObjectReference::read(&spec["chartRef"], object);
     if let Some(found) = context.source.objects.find(&reference) {
-        (chart, owner) = (&found.object["spec"], &found.object);
+        chart = &found.object["spec"];
+        owner = &found.object;
         let file = found.files.first().unwrap_or(file);
         unit.gaps.extend(find_unknown_fields(owner, file, CHART_FIELDS));
         if chart["suspend"] == true {
@@ -179,7 +182,8 @@ fn find_cached_chart(
 }
 
 fn name_release(object: &Value) -> String {
-    let (spec, name) = (&object["spec"], string_at(object, "/metadata/name"));
+    let spec = &object["spec"];
+    let name = string_at(object, "/metadata/name");
     let name = match (spec["releaseName"].as_str(), spec["targetNamespace"].as_str()) {
         (Some(name), _) => name.to_owned(),
         (None, Some(namespace)) => format!("{namespace}-{name}"),

@@ -266,7 +266,8 @@ impl<'c> FluxSource<'c> {
     }
 
     fn add_gaps(&mut self, file: &str, definition: &Definition) {
-        let (object, spec) = (self.object, &self.object["spec"]);
+        let object = self.object;
+        let spec = &self.object["spec"];
         let ObjectReference { kind, name, .. } = ObjectReference::to(object);
         let known = if kind == GIT_REPOSITORY { GIT_FIELDS } else { PUBLISHED_FIELDS };
         self.gaps = find_unknown_fields(object, file, known);
@@ -279,11 +280,12 @@ impl<'c> FluxSource<'c> {
         }
         let url = normalize_url(string_at(spec, "/url"));
         let mut add = |problem: String, help: &str, cause: Value, scope| {
-            let (file, help) = (file.to_owned(), help.to_owned());
+            let file = file.to_owned();
+            let help = help.to_owned();
             self.gaps.push(UnitGap { file, problem, help, cause, scope });
         };
-        let (subject, location) =
-            (definition.describe(), json!([url, spec["ref"], spec["prefix"]]));
+        let subject = definition.describe();
+        let location = json!([url, spec["ref"], spec["prefix"]]);
         let unrendered = GapScope::Unrendered(definition.targets.clone());
         match (&self.revision, self.finder.identify(object)) {
             (SourceRevision::Unavailable, Identity::Similar | Identity::Foreign) => add(

@@ -30,7 +30,9 @@ impl Assignment {
         let read = |item: &str| {
             if is_quoted { unescape(item).into() } else { parse_scalar(&unescape(item)) }
         };
-        let (mut assignments, mut path, mut text) = (Vec::new(), path, text);
+        let mut assignments = Vec::new();
+        let mut path = path;
+        let mut text = text;
         loop {
             let (value, rest) = match text.strip_prefix('{') {
                 Some(list) => {
@@ -67,7 +69,8 @@ impl Assignment {
     fn is_shared(&self, mut values: &Value, mut inline: &Value) -> bool {
         for segment in &self.path[..self.path.len() - 1] {
             let Segment::Key(key) = segment else { break };
-            (values, inline) = (&values[key], &inline[key]);
+            values = &values[key];
+            inline = &inline[key];
             if !(values.is_object() && inline.is_object()) {
                 return inline.is_object() || inline.is_array();
             }

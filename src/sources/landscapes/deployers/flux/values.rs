@@ -26,8 +26,10 @@ pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectRef
 }
 
 fn list_keys(object: &Value) -> impl Iterator<Item = &String> {
-    let fields = ["data", "stringData"].into_iter();
-    fields.filter_map(|field| object[field].as_object()).flat_map(|data| data.keys())
+    ["data", "stringData"]
+        .into_iter()
+        .filter_map(|field| object[field].as_object())
+        .flat_map(|data| data.keys())
 }
 
 /// Reads a key of a ConfigMap or Secret. Returns `None` if it is missing or encrypted.
@@ -72,7 +74,8 @@ pub(super) fn add_variables(
 ) {
     let mut variables = Variables { follows_build: true, ..Variables::default() };
     let objects = context.source.objects;
-    let (mut is_unknown, mut is_complete) = (false, true);
+    let mut is_unknown = false;
+    let mut is_complete = true;
     for (reference, item) in list_references(object) {
         let Some(found) = objects.find(&reference) else {
             is_complete = false;
@@ -141,7 +144,8 @@ pub(super) fn add_values(
     job: &mut RenderJob,
     unit: &mut DeploymentUnit,
 ) -> bool {
-    let (mut values, mut is_complete) = (json!({}), true);
+    let mut values = json!({});
+    let mut is_complete = true;
     let inline = object["spec"].get("values").filter(|inline| !inline.is_null());
     let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {

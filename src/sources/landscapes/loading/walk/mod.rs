@@ -143,7 +143,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     }
 
     fn enter(&mut self, entry: &str, mode: ApplyMode) {
-        let (tree, inventory) = (self.revision.tree, self.inventory);
+        let tree = self.revision.tree;
+        let inventory = self.inventory;
         let mut variables =
             Variables { follows_build: mode == ApplyMode::Flux, ..Variables::default() };
         variables.extend(self.configured.unwrap_or_default());
@@ -172,7 +173,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let parts = parts
             .into_iter()
             .map(|content| UnitPart { revision: SourceRevision::Current, content });
-        let (revision, loaded) = (self.revision, self.result.0.entry(None).or_default());
+        let revision = self.revision;
+        let loaded = self.result.0.entry(None).or_default();
         let UnitOutput { mut manifests, inputs, .. } =
             self.loader.load_parts(revision, parts.collect(), &[], loaded);
         let inputs: Vec<&str> = inputs.iter().map(String::as_str).collect();
@@ -182,7 +184,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             }
         }
         let loaded = self.loaded();
-        let (count, units) = (loaded.manifests.len(), loaded.units.len());
+        let count = loaded.manifests.len();
+        let units = loaded.units.len();
         let start = self.pending.len();
         let manifests = self.collect(manifests, &inputs).manifests;
         let mut apply = ApplyUnit::for_directory(entry, mode);
@@ -199,9 +202,10 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         };
         if self.pending[start..].iter().any(is_bootstrap) {
             for pending in self.pending.split_off(start) {
-                match is_bootstrap(&pending) {
-                    true => self.pending.push(pending),
-                    false => drop(self.seen.remove(&pending.id())),
+                if is_bootstrap(&pending) {
+                    self.pending.push(pending);
+                } else {
+                    self.seen.remove(&pending.id());
                 }
             }
             let loaded = self.loaded();
@@ -211,7 +215,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     }
 
     fn deploy(&mut self, pending: &PendingObject) {
-        let (loader, inventory, tree) = (&*self.loader, self.inventory, self.revision.tree);
+        let loader = &*self.loader;
+        let inventory = self.inventory;
+        let tree = self.revision.tree;
         let context = UnitContext {
             source: SourceContext {
                 tree: self.revision.tree,
@@ -228,7 +234,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         };
         let deployer = pending.definition.kind.deployer();
         let units = deployer.translate(&pending.object, &pending.definition, &context);
-        let (root, origins) = (loader.cache.landscape.clone(), self.list_origins(pending));
+        let root = loader.cache.landscape.clone();
+        let origins = self.list_origins(pending);
         if deployer.has_destinations() && units.iter().any(|unit| !unit.parts.is_empty()) {
             self.loader.cache.values_paths.extend(pending.definition.source_files.iter().cloned());
         }
@@ -246,7 +253,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     /// Lists the values files and patches that a rendered object with a destination comes from.
     fn list_origins(&self, pending: &PendingObject) -> Vec<String> {
-        let (sources, head) = (&self.loader.sources, self.loader.head);
+        let sources = &self.loader.sources;
+        let head = self.loader.head;
         let files = sources.get(pending.place.file).rendered_from();
         let files = files.filter(|_| pending.definition.kind.deployer().has_destinations());
         let paths = files.into_iter().flatten().map(|file| sources.get(*file).path());
@@ -260,7 +268,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     /// Of two objects with one name, the cluster keeps whichever was applied last.
     fn report_namesake(&mut self, pending: &PendingObject) {
-        let (definition, reference) = (&pending.definition, ObjectReference::to(&pending.object));
+        let definition = &pending.definition;
+        let reference = ObjectReference::to(&pending.object);
         let Some(first) = self.followed.find(&reference) else {
             let files = vec![definition.file.clone()];
             return self.followed.insert(pending.object.clone(), files);
@@ -272,8 +281,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let [file, other] = files;
         if self.revision.is_head && file != other && first.object["spec"] != pending.object["spec"]
         {
-            let (name, is_changed) =
-                (self.loader.display_name(other), self.loader.has_changed_data(file));
+            let name = self.loader.display_name(other);
+            let is_changed = self.loader.has_changed_data(file);
             let problem =
                 format!("has {}, which {name} defines differently", definition.describe());
             self.loader.add_gap(file, &problem, "rename one of them", is_changed);
@@ -281,12 +290,14 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     }
 
     fn load_unit(&mut self, mut unit: DeploymentUnit, pending: &PendingObject) {
-        let (revision, definition) = (self.revision, &pending.definition);
+        let revision = self.revision;
+        let definition = &pending.definition;
         let loaded = self.result.0.entry(self.landscape.clone()).or_default();
         let output = self.loader.render_unit(revision, &mut unit, definition, loaded);
-        let inputs: Vec<&str> = match output.is_chart {
-            true => vec![&definition.file],
-            false => output.inputs.iter().map(String::as_str).collect(),
+        let inputs: Vec<&str> = if output.is_chart {
+            vec![&definition.file]
+        } else {
+            output.inputs.iter().map(String::as_str).collect()
         };
         let Batch { manifests, children } = self.collect(output.manifests, &inputs);
         let mut outlines = manifests.iter().map(|manifest| self.loader.outline(*manifest));
@@ -326,7 +337,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let mut children = Vec::new();
         let inputs: HashSet<&str> = inputs.iter().copied().collect();
         for manifest in &manifests {
-            let (mut has_objects, mut has_release) = (false, false);
+            let mut has_objects = false;
+            let mut has_release = false;
             for document in self.loader.outline(*manifest).iter() {
                 let place = Place { file: manifest.file, span: document.name_span };
                 if document.gardener_key().is_some() {
@@ -349,7 +361,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     /// Queues a deployer's object that may lead to Gardener objects, and returns whether it installs
     /// a chart. Stores the objects that those refer to.
     fn follow(&mut self, object: &Value, place: Place, inputs: &HashSet<&str>) -> Option<bool> {
-        let (tree, inventory) = (self.revision.tree, self.inventory);
+        let tree = self.revision.tree;
+        let inventory = self.inventory;
         self.store(object, inputs);
         let mut definition =
             Definition::from_object("", object).filter(|found| found.kind.is_rendered())?;

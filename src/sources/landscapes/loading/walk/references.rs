@@ -23,8 +23,13 @@ impl DeployerWalk<'_, '_> {
                 found.into_iter().find(|files| !files.is_empty()).unwrap_or_default(),
             );
         } else if is_source_object(object) {
-            let written = self.inventory.sources.list(&reference).into_iter();
-            files.extend(written.flat_map(|source| source.files.clone()));
+            files.extend(
+                self.inventory
+                    .sources
+                    .list(&reference)
+                    .into_iter()
+                    .flat_map(|source| source.files.clone()),
+            );
         } else {
             return;
         }
@@ -91,7 +96,8 @@ impl DeployerWalk<'_, '_> {
 
     /// Takes the source objects that no unit creates from the closest file that defines them.
     fn read_undeployed_sources(&mut self, pending: &PendingObject) {
-        let (sources, file) = (&self.inventory.sources, &pending.definition.file);
+        let sources = &self.inventory.sources;
+        let file = &pending.definition.file;
         // Each one can refer to others.
         while let Some(source) = self
             .find_missing(pending)
@@ -105,10 +111,13 @@ impl DeployerWalk<'_, '_> {
     /// Looks for the ConfigMaps and Secrets that no unit creates: beside the deployer's object, or
     /// else in the only file that defines them, unless that belongs to another cluster.
     fn read_undeployed_values(&mut self, pending: &PendingObject) {
-        let (inventory, directory) = (self.inventory, split_path(&pending.definition.file).0);
+        let inventory = self.inventory;
+        let directory = split_path(&pending.definition.file).0;
         let list_missing = |walk: &Self| {
-            let missing = walk.find_missing(pending).into_iter();
-            missing.filter(ObjectReference::is_value_object).map(|reference| reference.name)
+            walk.find_missing(pending)
+                .into_iter()
+                .filter(ObjectReference::is_value_object)
+                .map(|reference| reference.name)
         };
         self.landscape.clone_from(&pending.landscape);
         for name in list_missing(self) {

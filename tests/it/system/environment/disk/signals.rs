@@ -122,7 +122,8 @@ fn stopped(begin: &str) -> (Dir, Run) {
 fn signals_leave_no_partial_files() {
     // The test runner's parent may ignore some signals.
     const BEGIN: &str = "ulimit -c 0; exec env --default-signal=HUP,INT,QUIT,TERM";
-    let (old, new) = (faulty().into_bytes(), healthy().into_bytes());
+    let old = faulty().into_bytes();
+    let new = healthy().into_bytes();
     let rounds = if crate::common::recorded::all_cases() { 12 } else { 2 };
     for (signal, number) in [("TERM", 15), ("INT", 2), ("HUP", 1), ("QUIT", 3), ("KILL", 9)] {
         for _ in 0..rounds {

@@ -46,12 +46,14 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
     let is_hidden = !syncs && hides_fields(config);
     let mut decoder = DECODER;
     if has_dns {
-        (decoder.wrong_header, decoder.wrong_type) = (MutatorDenies, MutatorDenies);
+        decoder.wrong_header = MutatorDenies;
+        decoder.wrong_type = MutatorDenies;
     } else if is_hidden {
         decoder.wrong_type = FailLater;
     }
     if syncs {
-        (decoder.missing_header, decoder.unknown_field) = (Accept, Accept);
+        decoder.missing_header = Accept;
+        decoder.unknown_field = Accept;
     }
     if !extension.decode_with(&decoder, config, None) || is_hidden {
         return true;
@@ -125,7 +127,8 @@ fn validate_credentials(
     provider: ShootField<'_>,
     resources: &ResourceIndex<'_, '_>,
 ) {
-    let (secret, credentials) = (provider.get("secretName"), provider.get("credentials"));
+    let secret = provider.get("secretName");
+    let credentials = provider.get("credentials");
     let (reference, kinds): (_, &[&str]) = match (secret.is_empty(), credentials.is_empty()) {
         (false, true) => (secret, &["Secret"]),
         (true, false) => (credentials, &["Secret", WORKLOAD_IDENTITY]),

@@ -109,7 +109,8 @@ fn may_be_stored(context: &ValidationContext<'_, '_>, entry: ShootField<'_>) -> 
 
 /// The webhook decodes the old configuration too, even that of a disabled entry.
 fn rejects_old_entry(config: ShootField<'_>, old_entry: ShootField<'_>) -> bool {
-    let (collector, old) = (config.collector, old_entry.get("providerConfig"));
+    let collector = config.collector;
+    let old = old_entry.get("providerConfig");
     // The extension has accepted the fields of an enabled entry, and may know those that remain.
     let allows_unknown_fields = is_enabled(old_entry)
         || collector.release().is_newer_than_snapshots()
@@ -198,7 +199,8 @@ pub(super) fn index_by_upstream(caches: ShootField<'_>) -> HashMap<&str, ShootFi
 }
 
 fn validate_update(caches: ShootField<'_>, old_caches: ShootField<'_>) {
-    let (collector, old_caches) = (caches.collector, index_by_upstream(old_caches));
+    let collector = caches.collector;
+    let old_caches = index_by_upstream(old_caches);
     for cache in caches.items() {
         let Some(old) = collector.isolate(|| old_caches.get(cache.get("upstream").text())) else {
             continue;
@@ -226,7 +228,8 @@ fn require_same_size(cache: ShootField<'_>, old: ShootField<'_>) {
 
 fn require_same_class(cache: ShootField<'_>, old: ShootField<'_>) {
     const CLASS: &str = "volume.storageClassName";
-    let (class, old_class) = (cache.get(CLASS), old.get(CLASS));
+    let class = cache.get(CLASS);
+    let old_class = old.get(CLASS);
     if class.optional_text() != old_class.optional_text() {
         class.immutable(old_class).help(RECREATE);
     }

@@ -102,7 +102,8 @@ fn decode_cache_config(context: &ValidationContext<'_, '_>, config: ShootField<'
 }
 
 fn validate_against_caches<'a>(mirrors: ShootField<'a>, caches: ShootField<'a>) {
-    let (caches, mut seen) = (index_by_upstream(caches), SeenValues::default());
+    let caches = index_by_upstream(caches);
+    let mut seen = SeenValues::default();
     for upstream in mirrors.items().map(|mirror| mirror.get("upstream")) {
         mirrors.collector.isolate(|| {
             let name = upstream.text();

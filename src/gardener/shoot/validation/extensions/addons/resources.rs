@@ -27,7 +27,8 @@ impl<'c, 'a> ResourceIndex<'c, 'a> {
         };
         context.collector.isolate(|| {
             for resource in resources.items() {
-                let (name, target) = (resource.get("name"), resource.get("resourceRef.name"));
+                let name = resource.get("name");
+                let target = resource.get("resourceRef.name");
                 index.has_unknown_names |= name.is_unknown();
                 index.by_name.entry(name.text()).or_insert(resource);
                 index.names_by_target.insert(target.text(), name.text());

@@ -82,7 +82,8 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
         return true;
     }
     // Most infrastructure errors are reported without the path of `infrastructureConfig`.
-    let (section, root) = (configs.infrastructure, context.new.root);
+    let section = configs.infrastructure;
+    let root = context.new.root;
     run_checks(context, configs, &[validate_zone_names]);
     collector.stop_on_error();
     collector.report_under(section, root, || validate_update(configs));
@@ -175,7 +176,8 @@ fn validate_zone_names(context: &ValidationContext<'_, '_>, configs: &ProviderCo
 
 fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     for pool in context.new.workers.items() {
-        let (root, data) = (pool.get("volume"), pool.get("dataVolumes"));
+        let root = pool.get("volume");
+        let data = pool.get("dataVolumes");
         shared::require_root_volume(root);
         shared::validate_data_volumes(data, 11);
         for volume_type in data.items().chain([root]).map(|volume| volume.get("type")) {
@@ -242,9 +244,11 @@ fn validate_ranges(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
 fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let zones = configs.networks.get("zones");
     let needs_subnet = context.new.has_ip_family("IPv4");
-    let (mut any_managed, mut any_existing) = (false, false);
+    let mut any_managed = false;
+    let mut any_existing = false;
     for zone in zones.items() {
-        let (is_managed, is_existing) = (zone.has("workers"), zone.has("workersSubnetID"));
+        let is_managed = zone.has("workers");
+        let is_existing = zone.has("workersSubnetID");
         any_managed |= is_managed;
         any_existing |= is_existing;
         if !is_managed && !is_existing && needs_subnet {
@@ -340,7 +344,8 @@ fn validate_update(configs: &ProviderConfigs<'_>) {
         ],
     );
     new.require_unchanged_once_set(old, &["elasticFileSystem", "networks.vpc.ipv6IpamPool"]);
-    let (zones, old_zones) = (new.get("networks.zones"), old.get("networks.zones"));
+    let zones = new.get("networks.zones");
+    let old_zones = old.get("networks.zones");
     if zones.items().len() < old_zones.items().len() {
         zones
             .forbidden(Immutable, "must keep all existing zones")

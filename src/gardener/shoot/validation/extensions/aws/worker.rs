@@ -106,11 +106,13 @@ fn validate_volume(volume: ShootField<'_>, settings: ShootField<'_>) {
 }
 
 fn validate_data_volumes(pool: ShootField<'_>, config: ShootField<'_>) {
-    let (volumes, entries) = (pool.get("dataVolumes"), config.get("dataVolumes"));
+    let volumes = pool.get("dataVolumes");
+    let entries = config.get("dataVolumes");
     let settings = index_by_name(entries);
     let mut typed_names = HashSet::new();
     for (index, volume) in volumes.items().enumerate() {
-        let (name, volume_type) = (volume.get("name").text(), volume.get("type"));
+        let name = volume.get("name").text();
+        let volume_type = volume.get("type");
         if !volume_type.is_set() {
             continue;
         }
@@ -145,7 +147,8 @@ fn validate_instance_profile(profile: ShootField<'_>) {
 }
 
 fn validate_cpu_options(options: ShootField<'_>) {
-    let (cores, threads) = (options.get("coreCount"), options.get("threadsPerCore"));
+    let cores = options.get("coreCount");
+    let threads = options.get("threadsPerCore");
     match (cores.is_set(), threads.is_set()) {
         (true, true) => check_rows(options, &[row(&["threadsPerCore"], Number(Between("1", "2")))]),
         (true, false) => {
@@ -181,7 +184,8 @@ fn validate_network_interface(interface: ShootField<'_>) {
     check_rows(interface, NETWORK_INTERFACE);
     let number = |path| interface.get(path).integer().unwrap_or(0);
     let range = interface.get("networkCardIndexRange");
-    let (first, last) = (number("networkCardIndexRange.from"), number("networkCardIndexRange.to"));
+    let first = number("networkCardIndexRange.from");
+    let last = number("networkCardIndexRange.to");
     if range.is_set() && interface.has("networkCardIndex") {
         interface
             .invalid(Conflict, "must not set both `networkCardIndex` and `networkCardIndexRange`");

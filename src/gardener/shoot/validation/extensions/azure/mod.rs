@@ -151,7 +151,8 @@ fn validate_unsupported_settings(
 
 fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>) {
     for pool in context.new.workers.items() {
-        let (root, data) = (pool.get("volume"), pool.get("dataVolumes"));
+        let root = pool.get("volume");
+        let data = pool.get("dataVolumes");
         shared::require_root_volume(root);
         shared::validate_data_volumes(data, 64);
         for encrypted in data.items().chain([root]).filter_map(|volume| volume.find("encrypted")) {
@@ -231,12 +232,11 @@ fn validate_existing_subnet(
 }
 
 fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let (vnet, workers) = (configs.networks.get("vnet"), configs.networks.get("workers"));
-    let (group, range, plan) = (
-        vnet.get("resourceGroup"),
-        CidrField::new(vnet.get("cidr")),
-        vnet.get("ddosProtectionPlanID"),
-    );
+    let vnet = configs.networks.get("vnet");
+    let workers = configs.networks.get("workers");
+    let group = vnet.get("resourceGroup");
+    let range = CidrField::new(vnet.get("cidr"));
+    let plan = vnet.get("ddosProtectionPlanID");
     if vnet.has("name") != group.is_set() {
         vnet.invalid(Conflict, "must set both `name` and `resourceGroup`, or neither");
         return;
@@ -298,7 +298,8 @@ fn validate_single_subnet(context: &ValidationContext<'_, '_>, configs: &Provide
         return;
     }
     check_rows(gateway, &[IDLE_TIMEOUT, SKU]);
-    let (zone, addresses) = (gateway.get("zone"), gateway.get("ipAddresses"));
+    let zone = gateway.get("zone");
+    let addresses = gateway.get("ipAddresses");
     let address_zones = addresses.items().filter_map(|address| address.find("zone"));
     match gateway_sku(gateway) {
         "StandardV2" => {
@@ -331,7 +332,8 @@ fn validate_zonal_subnets(context: &ValidationContext<'_, '_>, configs: &Provide
             .forbidden(Conflict, "must be set per zone when `networks.zones` is used")
             .reported_as(networks.get("workers"));
     }
-    let (mut names, mut subnets) = (SeenValues::default(), DisjointRanges::default());
+    let mut names = SeenValues::default();
+    let mut subnets = DisjointRanges::default();
     for zone in zones.items() {
         let name = zone.get("name");
         names.require_unique(name.text(), name).error_type(Invalid).reported_as(zone);
@@ -362,8 +364,10 @@ fn validate_update(context: &ValidationContext<'_, '_>, configs: &ProviderConfig
     if new.get("zoned").is_true() != old.get("zoned").is_true() {
         new.get("zoned").immutable(old.get("zoned"));
     }
-    let (vnet, old_vnet) = (new.get("networks.vnet"), old.get("networks.vnet"));
-    let (range, old_range) = (vnet.get("cidr"), old_vnet.get("cidr"));
+    let vnet = new.get("networks.vnet");
+    let old_vnet = old.get("networks.vnet");
+    let range = vnet.get("cidr");
+    let old_range = old_vnet.get("cidr");
     if !old_range.is_set() || old_vnet.has("name") && old_vnet.has("resourceGroup") {
         vnet.require_unchanged(old_vnet, &["name", "resourceGroup"]);
     } else if range.is_set() {
@@ -394,7 +398,8 @@ fn validate_subnet_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfi
         return existing_network::require_unchanged(new, old, &["subnet.name"]);
     }
     let (zones, old_zones) = (new.get("zones"), old.get("zones"));
-    let (count, old_count) = (zones.items().len(), old_zones.items().len());
+    let count = zones.items().len();
+    let old_count = old_zones.items().len();
     if new.has("workers") && old.has("workers") || count + old_count == 0 {
         new.require_unchanged(old, &["workers"]);
     }

@@ -151,8 +151,8 @@ fn validate_existing_subnet(
         networks,
         &["worker", "workers", "internal", "cloudNAT", "flowLogs", "mtu", "vpc.cloudRouter"],
     );
-    let (services, pod_range) =
-        (networks.get("subnetServices"), subnet.get("podSecondaryRangeName"));
+    let services = networks.get("subnetServices");
+    let pod_range = subnet.get("podSecondaryRangeName");
     if !context.new.has_ip_family("IPv6") {
         for field in [services, pod_range].into_iter().filter(|field| !field.is_empty()) {
             field.flag(Conflict, "requires IPv6 in `networking.ipFamilies`");
@@ -209,11 +209,9 @@ fn validate_cloud_nat(nat: ShootField<'_>) {
     if let Some(names) = nat.find("natIPNames").filter(ShootField::is_empty) {
         names.invalid(Missing, "must not be an empty list");
     }
-    let (dynamic, min, max) = (
-        nat.get("enableDynamicPortAllocation"),
-        nat.get("minPortsPerVM"),
-        nat.get("maxPortsPerVM"),
-    );
+    let dynamic = nat.get("enableDynamicPortAllocation");
+    let min = nat.get("minPortsPerVM");
+    let max = nat.get("maxPortsPerVM");
     if !dynamic.is_true() {
         if max.is_set() {
             max.invalid(Conflict, "requires `enableDynamicPortAllocation: true`");
@@ -260,7 +258,8 @@ fn validate_hyperdisks(storage: ShootField<'_>) {
             (IOPS, row(&[IOPS], Number(Above("0")))),
             (THROUGHPUT, row(&[THROUGHPUT], Format(QUANTITY))),
         ] {
-            let (field, is_required) = (section.get(parameter), parameters.contains(&parameter));
+            let field = section.get(parameter);
+            let is_required = parameters.contains(&parameter);
             if is_required == field.is_set() {
                 check_rows(section, &[check]);
             } else if is_required {

@@ -120,7 +120,8 @@ fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &Provid
 }
 
 fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
-    let (infrastructure, networks) = (configs.infrastructure, configs.networks);
+    let infrastructure = configs.infrastructure;
+    let networks = configs.networks;
     if let Some(router) =
         networks.find("router").filter(|_| infrastructure.has("floatingPoolSubnetName"))
     {
@@ -149,7 +150,8 @@ fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConf
     if networks.has("subnetId") {
         return;
     }
-    let (workers, pool) = (worker_range(networks).field, networks.get("subnetPool"));
+    let workers = worker_range(networks).field;
+    let pool = networks.get("subnetPool");
     if workers.is_empty() && !pool.is_set() {
         workers.required("or `networks.subnetPool` is required");
     } else if !workers.is_empty() && pool.is_set() {

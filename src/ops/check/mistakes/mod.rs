@@ -16,57 +16,56 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
 use crate::check::rules::{FindingBuilder, Rule};
 use crate::check::suppress::{SuppressionIndex, set_anchors};
-use crate::ops::assessment::{Assessment, Category, ItemContent, SkippedStage, Slip};
+use crate::ops::assessment::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 
 pub(crate) use comparison::compare_landscapes;
 pub(crate) use landscapes::LandscapeFiles;
 
 /// A warning, and what the first line of the report says about it.
-struct SlipFinding {
-    slip: Slip,
+struct MistakeFinding {
+    mistake: LikelyMistake,
     finding: Finding,
 }
 
 /// What the other landscapes reveal about the change to one.
 #[derive(Default)]
-pub(crate) struct LandscapeSlips {
-    warnings: Vec<SlipFinding>,
+pub(crate) struct LandscapeMistakes {
+    warnings: Vec<MistakeFinding>,
     skipped_stages: Vec<SkippedStage>,
     /// The versions whose previous stage is not in the input.
     unchecked: Vec<(String, Finding)>,
 }
 
-impl LandscapeSlips {
-    /// Adds these slips, those that the base reveals, and those among the new lint warnings.
+impl LandscapeMistakes {
+    /// Adds these mistakes, those that the base reveals, and those among the new lint warnings.
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
-        let (mut reported, mut slips) = (HashSet::new(), Vec::new());
+        let mut reported = HashSet::new();
+        let mut mistakes = Vec::new();
         for item in &assessment.items {
             if let ItemContent::Finding(finding) = &item.content
                 && matches!(item.category, Category::Error | Category::Warning)
-                && let Some(slip) = Slip::from_lint(finding)
+                && let Some(mistake) = LikelyMistake::from_lint(finding)
             {
                 reported.insert(finding.place);
-                slips.extend((finding.severity > Severity::Note).then_some(slip));
+                mistakes.extend((finding.severity > Severity::Note).then_some(mistake));
             }
         }
         let mut warnings = profiles::find_resized_machine_types(assessment.comparison);
         warnings.extend(self.warnings);
-        warnings.extend(profiles::find_empty_regions(assessment, &mut slips));
+        warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
         let map = SourceMap::new(request.sources);
-        for SlipFinding { slip, mut finding } in apply_settings(warnings, request) {
+        for MistakeFinding { mistake, mut finding } in apply_settings(warnings, request) {
             map.relocate(&mut finding);
             if reported.contains(&finding.place) {
                 continue;
             }
-            slips.extend((finding.severity > Severity::Note).then_some(slip));
-            let category = match finding.severity >= request.deny {
-                true => Category::Error,
-                false => Category::Warning,
-            };
+            mistakes.extend((finding.severity > Severity::Note).then_some(mistake));
+            let category =
+                if finding.severity >= request.deny { Category::Error } else { Category::Warning };
             assessment.add_findings(category, [finding]);
         }
-        assessment.summary.slips.extend(slips);
+        assessment.summary.mistakes.extend(mistakes);
         for mut stage in self.skipped_stages {
             map.relocate(&mut stage.finding);
             assessment.add_skipped_stage(stage);
@@ -79,16 +78,21 @@ impl LandscapeSlips {
 }
 
 /// Applies the rule selection, severities and suppressions, as `lint` does.
-fn apply_settings(mut warnings: Vec<SlipFinding>, request: CheckRequest<'_>) -> Vec<SlipFinding> {
-    let (sources, settings) = (request.sources, request.settings);
+fn apply_settings(
+    mut warnings: Vec<MistakeFinding>,
+    request: CheckRequest<'_>,
+) -> Vec<MistakeFinding> {
+    let sources = request.sources;
+    let settings = request.settings;
     let used: HashSet<_> = warnings.iter().map(|one| one.finding.place.file).collect();
     let inputs = request.new.iter().copied();
     let inputs: Vec<InputFile> = inputs.filter(|input| used.contains(&input.file)).collect();
     let files = parse_files(sources, &inputs);
     let landscape = Landscape::new(&files);
     let mut suppressions = SuppressionIndex::new(files.iter(), landscape.items.iter(), sources);
-    warnings.retain_mut(|SlipFinding { finding, .. }| {
-        let (rule, file) = (finding.rule, finding.place.file);
+    warnings.retain_mut(|MistakeFinding { finding, .. }| {
+        let rule = finding.rule;
+        let file = finding.place.file;
         let severity = settings.choice.severity(rule, file);
         finding.severity = severity.unwrap_or(finding.severity);
         set_anchors(std::slice::from_mut(finding), files.iter());
@@ -99,9 +103,9 @@ fn apply_settings(mut warnings: Vec<SlipFinding>, request: CheckRequest<'_>) -> 
     warnings
 }
 
-impl SlipFinding {
+impl MistakeFinding {
     fn new(
-        slip: Slip,
+        mistake: LikelyMistake,
         rule: &'static Rule,
         profile: &DecodedObject<'_>,
         report: FindingBuilder,
@@ -109,6 +113,6 @@ impl SlipFinding {
         let mut findings = Vec::new();
         rule.reporter_of(profile, &mut findings).report(report);
         let finding = findings.pop()?;
-        Some(Self { slip, finding })
+        Some(Self { mistake, finding })
     }
 }

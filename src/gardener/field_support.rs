@@ -80,7 +80,8 @@ impl UnknownField {
     /// The objects of its section that enclose the field, outermost first.
     fn list_owners(&self) -> Option<Vec<TypedPath>> {
         let steps = self.path.steps();
-        let (mut shape, mut owners) = (Some(Shape::Object(self.section.schema)), Vec::new());
+        let mut shape = Some(Shape::Object(self.section.schema));
+        let mut owners = Vec::new();
         for (depth, step) in steps.iter().enumerate().skip(self.section.path.steps().len()) {
             shape = match shape? {
                 Shape::Object(object_type) => {
@@ -126,7 +127,7 @@ impl UnknownField {
 
 /// What is known about an unknown field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FieldStanding {
+pub(crate) enum FieldSupport {
     /// The settings declare it, or a stored object has it.
     Confirmed,
     /// The selected release may be newer than cpcap's tables.
@@ -146,32 +147,33 @@ pub(crate) struct FieldClassifier<'a> {
 }
 
 impl FieldClassifier<'_> {
-    pub(crate) fn classify(&self, field: &UnknownField) -> FieldStanding {
+    pub(crate) fn classify(&self, field: &UnknownField) -> FieldSupport {
         let names = field.path.steps().iter().filter_map(PathStep::name);
         let names = names.flat_map(|name| name.split('.'));
         if self.evidence.is_declared(self.kind.as_str(), &names) {
-            return FieldStanding::Confirmed;
+            return FieldSupport::Confirmed;
         }
         let identity = field.identify(self.kind, self.object);
         if let Some(change) = find_field_change(self.kind.as_str(), &field.path) {
             // If a selected release has removed a stored field, the garden is about to be upgraded.
             let is_upgrade = matches!(change.effect, ReleaseEffect::RemovesField(..))
                 && !self.release.is_assumed();
-            return match !is_upgrade && self.evidence.is_stored(&identity.field) {
-                true => FieldStanding::Confirmed,
-                false => FieldStanding::Rejected,
+            return if !is_upgrade && self.evidence.is_stored(&identity.field) {
+                FieldSupport::Confirmed
+            } else {
+                FieldSupport::Rejected
             };
         }
         if self.is_exported_status(field) || self.evidence.is_stored(&identity.field) {
-            FieldStanding::Confirmed
+            FieldSupport::Confirmed
         } else if self.is_mistake(field) {
-            FieldStanding::Rejected
+            FieldSupport::Rejected
         } else if self.may_be_newer(field) && !self.is_misplaced(field) {
-            FieldStanding::MaybeNewer
+            FieldSupport::MaybeNewer
         } else if self.evidence.is_in_base(&identity) {
-            FieldStanding::InBase
+            FieldSupport::InBase
         } else {
-            FieldStanding::Rejected
+            FieldSupport::Rejected
         }
     }
 
@@ -193,7 +195,7 @@ impl FieldClassifier<'_> {
     ) {
         problems.retain(|problem| {
             let field = section.to_unknown_field(problem);
-            field.is_none_or(|field| self.classify(&field) == FieldStanding::Rejected)
+            field.is_none_or(|field| self.classify(&field) == FieldSupport::Rejected)
         });
     }
 
@@ -212,9 +214,10 @@ impl FieldClassifier<'_> {
             Some(_) => "your version of the extension",
             None => "your Gardener",
         };
-        let alternative = match is_newer || self.is_misplaced(field) {
-            true => "",
-            false => ", or set a newer `gardener-version`",
+        let alternative = if is_newer || self.is_misplaced(field) {
+            ""
+        } else {
+            ", or set a newer `gardener-version`"
         };
         Some(format!(
             "if {owner} has this field, add `extra-fields: {{{}: [\"{}\"]}}` to .cpcap.yaml{alternative}",
@@ -227,7 +230,8 @@ impl FieldClassifier<'_> {
     pub(crate) fn find_intended_path(&self, field: &UnknownField) -> Option<FieldPath> {
         let owners = field.list_owners().filter(|_| !field.is_one_of_many)?;
         let (owner, outer) = owners.split_last()?;
-        let (tree, name) = (self.object.tree(), field.name());
+        let tree = self.object.tree();
+        let name = field.name();
         let value = field.path.find_node(tree, self.object.node()?)?;
         let accepts_value = |known: &LocatedField| has_shape(tree, value, &known.field.shape);
         // Further away, only a structure is evidence: names such as `type` and `kind` are everywhere.
@@ -261,7 +265,8 @@ impl FieldClassifier<'_> {
         if !field.has_plausible_name() || find_rename(field.owner, field.name()).is_some() {
             return true;
         }
-        let (tree, parent) = (self.object.tree(), field.path.parent().unwrap_or_default());
+        let tree = self.object.tree();
+        let parent = field.path.parent().unwrap_or_default();
         let map = self.object.node().and_then(|root| parent.find_node(tree, root));
         let Some(map) = map.filter(|_| !field.is_one_of_many) else {
             return false;

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::SlipFinding;
+use super::MistakeFinding;
 use super::landscapes::{LandscapeProfile, ProfileManifest};
 use crate::analysis::messages::{group_by_key, image_version, pluralize, quoted};
 use crate::analysis::resolution::extension::ProfileExtension;
@@ -15,7 +15,7 @@ use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::lookup::references::{
     ReferenceUse, are_different_releases, list_references,
 };
-use crate::ops::assessment::Slip;
+use crate::ops::assessment::LikelyMistake;
 
 /// What a reference is selected by. The flavors of one architecture share a slot.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -62,7 +62,7 @@ struct Mismatch<'a> {
 pub(super) fn compare_images<'a>(
     profile: &LandscapeProfile<'a>,
     others: &[LandscapeProfile<'a>],
-) -> Vec<SlipFinding> {
+) -> Vec<MistakeFinding> {
     let own = ImageIndex::new(*profile);
     if !own.images.iter().any(|image| image.is_new) {
         return Vec::new();
@@ -79,9 +79,9 @@ pub(super) fn compare_images<'a>(
     });
     let warn = |(_, mismatches): (_, Vec<Mismatch<'_>>)| {
         let first = mismatches.first()?;
-        let slip = Slip::ProviderImage((*first.own.usage.artifact).to_owned());
+        let mistake = LikelyMistake::ProviderImage((*first.own.usage.artifact).to_owned());
         let report = first.report(mismatches.len());
-        SlipFinding::new(slip, &landscape_mismatch::RULE, profile.new.item, report)
+        MistakeFinding::new(mistake, &landscape_mismatch::RULE, profile.new.item, report)
     };
     group_by_key(mismatches).into_iter().filter_map(warn).collect()
 }
@@ -92,7 +92,8 @@ fn find_mismatch<'a>(
     index: &ImageIndex<'a>,
     others: &[OtherLandscape<'a>],
 ) -> Option<Mismatch<'a>> {
-    let (mut agreeing, mut mismatches) = (1, Vec::new());
+    let mut agreeing = 1;
+    let mut mismatches = Vec::new();
     for other in others {
         match other.index.find(&own) {
             Some(same) if !same.is_new => return None,
@@ -124,8 +125,10 @@ impl<'a> ImageIndex<'a> {
 
     /// The entry with the same reference in the same slot.
     fn find(&self, image: &MappedImage<'a>) -> Option<&MappedImage<'a>> {
-        let mut entries = self.by_slot.get(&image.slot)?.iter();
-        entries.find(|entry| *entry.usage.artifact == *image.usage.artifact)
+        self.by_slot
+            .get(&image.slot)?
+            .iter()
+            .find(|entry| *entry.usage.artifact == *image.usage.artifact)
     }
 
     /// Landscapes in different accounts have different IDs for every version, which is no mistake.
@@ -150,7 +153,8 @@ impl<'a> OtherLandscape<'a> {
         own: MappedImage<'a>,
         index: &ImageIndex<'a>,
     ) -> Option<Mismatch<'a>> {
-        let (slot, theirs) = (own.slot, &self.index);
+        let slot = own.slot;
+        let theirs = &self.index;
         let contradicts = |other: &&MappedImage<'a>| {
             let architectures = other.slot.architecture.zip(slot.architecture);
             architectures.is_some_and(|(first, second)| first != second)
@@ -179,8 +183,9 @@ fn list_images<'a>(manifest: ProfileManifest<'a>, rules: &ProviderRules) -> Vec<
     let vocabulary = Vocabulary::new(&manifest.spec.machine_capabilities);
     let mut images = Vec::new();
     for (position, image, entry) in section.config.entries() {
-        let uses = list_references(fields, &vocabulary, entry).into_iter();
-        let uses = uses.filter(|usage| template(*usage.artifact).is_none());
+        let uses = list_references(fields, &vocabulary, entry)
+            .into_iter()
+            .filter(|usage| template(*usage.artifact).is_none());
         images.extend(uses.map(|usage| MappedImage {
             slot: ImageSlot {
                 image: *image.name,
@@ -201,8 +206,10 @@ fn list_images<'a>(manifest: ProfileManifest<'a>, rules: &ProviderRules) -> Vec<
 impl Mismatch<'_> {
     /// `count` is the number of mismatches in the version.
     fn report(&self, count: usize) -> FindingBuilder {
-        let (own, other) = (self.own.slot, self.other.slot);
-        let (artifact, landscape) = (self.own.usage.artifact, quoted(self.profile.landscape));
+        let own = self.own.slot;
+        let other = self.other.slot;
+        let artifact = self.own.usage.artifact;
+        let landscape = quoted(self.profile.landscape);
         let name = |slot: ImageSlot<'_>| quoted(&image_version(slot.image, slot.version));
         let problem = match own.architecture.zip(other.architecture) {
             _ if own == other => format!(

@@ -60,9 +60,10 @@ impl<'a> LandscapeFiles<'a> {
     ) -> Vec<LandscapeProfile<'a>> {
         let pair = |new: ProfileManifest<'a>| {
             let is_edited = self.old.iter().all(|input| input.file != new.item.file);
-            let old = match is_edited {
-                true => list_profiles(old).find(|old| old.name() == new.name()),
-                false => Some(new),
+            let old = if is_edited {
+                list_profiles(old).find(|old| old.name() == new.name())
+            } else {
+                Some(new)
             };
             LandscapeProfile { landscape: self.name, settings: self.settings, new, old, is_edited }
         };

@@ -1,20 +1,20 @@
 //! Compares each edited CloudProfile with its counterparts in the other landscapes.
 
 use super::landscapes::LandscapeFiles;
-use super::{LandscapeSlips, images, promotion};
+use super::{LandscapeMistakes, images, promotion};
 use crate::analysis::landscape::{Landscape, parse_files};
 
-/// Returns the slips of each landscape. `order` is the configured promotion order.
+/// Returns the mistakes of each landscape. `order` is the configured promotion order.
 pub(crate) fn compare_landscapes(
     landscapes: &[LandscapeFiles<'_>],
     order: &[&str],
-) -> Vec<LandscapeSlips> {
-    let mut slips = Vec::new();
-    slips.resize_with(landscapes.len(), LandscapeSlips::default);
+) -> Vec<LandscapeMistakes> {
+    let mut mistakes = Vec::new();
+    mistakes.resize_with(landscapes.len(), LandscapeMistakes::default);
     if landscapes.len() < 2 && order.is_empty()
         || landscapes.iter().all(|one| one.list_profile_files(one.new, one.old).is_empty())
     {
-        return slips;
+        return mistakes;
     }
     let parsed: Vec<_> = landscapes
         .iter()
@@ -32,16 +32,16 @@ pub(crate) fn compare_landscapes(
         .map(|(files, (old, new))| files.pair_revisions(old, new))
         .collect();
     let loaded: Vec<_> = landscapes.iter().map(|one| one.name).collect();
-    for (index, (own, slips)) in profiles.iter().zip(&mut slips).enumerate() {
+    for (index, (own, mistakes)) in profiles.iter().zip(&mut mistakes).enumerate() {
         for profile in own.iter().filter(|profile| profile.is_edited) {
             let others = profiles.iter().enumerate();
             let others: Vec<_> = others
                 .filter(|(position, _)| *position != index)
                 .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
                 .collect();
-            slips.warnings.extend(images::compare_images(profile, &others));
-            promotion::check_promotions(profile, &others, order, &loaded, slips);
+            mistakes.warnings.extend(images::compare_images(profile, &others));
+            promotion::check_promotions(profile, &others, order, &loaded, mistakes);
         }
     }
-    slips
+    mistakes
 }

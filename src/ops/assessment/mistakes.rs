@@ -22,7 +22,7 @@ pub(super) fn summarize_finding(finding: &Finding) -> Option<String> {
 
 /// What a new warning is about, if it rules out a green verdict. The most important kind sorts first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Slip {
+pub(crate) enum LikelyMistake {
     ProviderImage(String),
     MachineType(String),
     /// The number in a machine type's `memory`.
@@ -34,7 +34,7 @@ pub(crate) enum Slip {
     Design(String),
 }
 
-impl Slip {
+impl LikelyMistake {
     pub(crate) fn from_lint(finding: &Finding) -> Option<Self> {
         if DESIGN_RULES.iter().any(|rule| rule.name == finding.rule) {
             return summarize_finding(finding).map(Self::Design);

@@ -1,8 +1,8 @@
-//! The slips that the base of a profile reveals.
+//! The mistakes that the base of a profile reveals.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::SlipFinding;
+use super::MistakeFinding;
 use crate::analysis::impact::{ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::{quoted, quoted_short_list};
 use crate::base::finding::Severity;
@@ -17,13 +17,13 @@ use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
-use crate::ops::assessment::{Assessment, ItemContent, Slip};
+use crate::ops::assessment::{Assessment, ItemContent, LikelyMistake};
 use crate::ops::diff::Comparison;
 
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;
 
-pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<SlipFinding> {
+pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<MistakeFinding> {
     let mut warnings = Vec::new();
     for object in comparison.objects() {
         let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
@@ -37,8 +37,8 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
                     == (ImpactKind::Changed, ImpactEntryKind::MachineType)
                 && !change.pools.is_empty()
             {
-                let pools = change.pools.iter();
-                let shoots = pools.map(|pool| qualified_name(pool.namespace, pool.shoot));
+                let shoots =
+                    change.pools.iter().map(|pool| qualified_name(pool.namespace, pool.shoot));
                 users.entry(&entry.name).or_default().extend(shoots);
             }
         }
@@ -55,9 +55,9 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Sli
                     users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
                 })
             {
-                let slip = Slip::MachineType((*new.name).to_owned());
+                let mistake = LikelyMistake::MachineType((*new.name).to_owned());
                 let rule = &resized_machine_type::RULE;
-                warnings.extend(SlipFinding::new(slip, rule, object.item, report));
+                warnings.extend(MistakeFinding::new(mistake, rule, object.item, report));
             }
         }
     }
@@ -80,7 +80,8 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
                 object.item.object.kind == ObjectKind::CloudProfile
                     && finding.subject == *object.item.subject()
             })?;
-            let (provider, name) = (*new.profile.provider_type, finding.value.as_deref()?);
+            let provider = *new.profile.provider_type;
+            let name = finding.value.as_deref()?;
             let family = find_family(provider, name)?;
             let members = new.profile.machine_types.iter().enumerate();
             let members: Vec<_> = members
@@ -113,12 +114,12 @@ fn read_architecture<'t>(machine_type: &MachineType<'t>) -> &'t str {
 }
 
 /// Finds the added regions in which no version has a provider image. Where `lint` has reported the
-/// versions, they are only added to `slips`. It takes them for existing problems if they lack another
+/// versions, they are only added to `mistakes`. It takes them for existing problems if they lack another
 /// region in the base.
 pub(super) fn find_empty_regions(
     assessment: &Assessment<'_>,
-    slips: &mut Vec<Slip>,
-) -> Vec<SlipFinding> {
+    mistakes: &mut Vec<LikelyMistake>,
+) -> Vec<MistakeFinding> {
     let mut warnings = Vec::new();
     for object in assessment.comparison.objects() {
         let Some([old, new]) = object.profiles else {
@@ -153,9 +154,9 @@ pub(super) fn find_empty_regions(
             _ => None,
         });
         for (index, region) in added {
-            let slip = Slip::EmptyRegion((*region.name).to_owned());
+            let mistake = LikelyMistake::EmptyRegion((*region.name).to_owned());
             if let Some(severity) = reported {
-                slips.extend((severity > Severity::Note).then_some(slip));
+                mistakes.extend((severity > Severity::Note).then_some(mistake));
                 continue;
             }
             let message = format!(
@@ -167,7 +168,7 @@ pub(super) fn find_empty_regions(
             let report = FindingBuilder::new(region.name.span, path, message)
                 .help("add the region to the image versions in `providerConfig`");
             let rule = &no_artifact::RULE;
-            warnings.extend(SlipFinding::new(slip, rule, object.item, report));
+            warnings.extend(MistakeFinding::new(mistake, rule, object.item, report));
         }
     }
     warnings

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::landscapes::{LandscapeProfile, ProfileManifest};
-use super::{LandscapeSlips, SlipFinding};
+use super::{LandscapeMistakes, MistakeFinding};
 use crate::analysis::messages::quoted;
 use crate::analysis::messages::rejections::format_version;
 use crate::base::coverage::UNCHECKED_PROMOTION;
@@ -17,7 +17,7 @@ use crate::check::rules::FindingBuilder;
 use crate::check::rules::change::landscape_mismatch;
 use crate::gardener::capability::traits;
 use crate::gardener::maintenance::just_after;
-use crate::ops::assessment::{SkippedStage, Slip};
+use crate::ops::assessment::{LikelyMistake, SkippedStage};
 
 /// The usual words in landscape names, from the first stage to the last.
 const USUAL_STAGES: [&[&str]; 4] = [
@@ -42,13 +42,13 @@ pub(super) fn check_promotions<'a>(
     others: &[LandscapeProfile<'a>],
     order: &[&str],
     loaded: &[&str],
-    slips: &mut LandscapeSlips,
+    mistakes: &mut LandscapeMistakes,
 ) {
     let position = order.iter().position(|name| *name == profile.landscape);
     for promotion in list_promotions(profile) {
         match position {
-            Some(position) => promotion.check_stages(&order[..position], others, loaded, slips),
-            None if order.is_empty() => slips.warnings.extend(promotion.find_preview(others)),
+            Some(position) => promotion.check_stages(&order[..position], others, loaded, mistakes),
+            None if order.is_empty() => mistakes.warnings.extend(promotion.find_preview(others)),
             None => {}
         }
     }
@@ -59,8 +59,13 @@ fn list_promotions<'a>(profile: &'a LandscapeProfile<'a>) -> Vec<Promotion<'a>> 
     let (Some(old), now) = (profile.old, profile.settings.now) else {
         return Vec::new();
     };
-    let images = profile.new.spec.machine_images.iter();
-    let images = images.map(|image| *image.name).filter(|name| !name.is_empty());
+    let images = profile
+        .new
+        .spec
+        .machine_images
+        .iter()
+        .map(|image| *image.name)
+        .filter(|name| !name.is_empty());
     let mut promotions = Vec::new();
     for image in std::iter::once("").chain(images) {
         let previous = list_versions(old, image);
@@ -82,8 +87,7 @@ fn list_versions<'a>(manifest: ProfileManifest<'a>, image: &str) -> Vec<&'a Expi
     if image.is_empty() {
         return manifest.spec.kubernetes_versions.iter().collect();
     }
-    let images = manifest.spec.machine_images.iter();
-    let images = images.filter(|entry| *entry.name == image);
+    let images = manifest.spec.machine_images.iter().filter(|entry| *entry.name == image);
     let versions = images.flat_map(|entry| entry.versions.iter());
     versions.map(|version| &version.expirable).collect()
 }
@@ -122,20 +126,23 @@ impl<'a> Promotion<'a> {
     }
 
     fn describe(&self) -> String {
-        match self.time == self.profile.settings.now {
-            true => format!("{} becomes supported", self.name()),
-            false => format!("{} becomes supported on {}", self.name(), self.time.date()),
+        if self.time == self.profile.settings.now {
+            format!("{} becomes supported", self.name())
+        } else {
+            format!("{} becomes supported on {}", self.name(), self.time.date())
         }
     }
 
     fn is_released_in(&self, manifest: ProfileManifest<'a>) -> bool {
-        let (versions, now) = (list_versions(manifest, self.image), self.profile.settings.now);
+        let versions = list_versions(manifest, self.image);
+        let now = self.profile.settings.now;
         is_released(&versions, *self.entry.version, self.time, now)
     }
 
     fn find_entry(&self, manifest: ProfileManifest<'a>) -> Option<&'a ExpirableVersion<'a>> {
-        let mut versions = list_versions(manifest, self.image).into_iter();
-        versions.find(|entry| *entry.version == *self.entry.version)
+        list_versions(manifest, self.image)
+            .into_iter()
+            .find(|entry| *entry.version == *self.entry.version)
     }
 
     /// Whether a landscape has the version only as deprecated or expired.
@@ -171,7 +178,7 @@ impl<'a> Promotion<'a> {
         earlier: &[&str],
         others: &[LandscapeProfile<'a>],
         loaded: &[&str],
-        slips: &mut LandscapeSlips,
+        mistakes: &mut LandscapeMistakes,
     ) {
         for stage in earlier.iter().rev() {
             if !loaded.contains(stage) {
@@ -185,7 +192,7 @@ impl<'a> Promotion<'a> {
                     ),
                     ..self.build_finding(UNCHECKED_PROMOTION, message)
                 };
-                return slips.unchecked.push((self.name(), finding));
+                return mistakes.unchecked.push((self.name(), finding));
             }
             let Some(other) = others.iter().find(|other| {
                 other.landscape == *stage && !list_versions(other.new, self.image).is_empty()
@@ -210,7 +217,7 @@ impl<'a> Promotion<'a> {
                  it from then on",
                 self.describe()
             );
-            return slips.skipped_stages.push(SkippedStage {
+            return mistakes.skipped_stages.push(SkippedStage {
                 image: self.image.to_owned(),
                 version: (*self.entry.version).to_owned(),
                 finding: self.build_finding("check/risk", message),
@@ -229,7 +236,7 @@ impl<'a> Promotion<'a> {
     }
 
     /// Without a configured order, warns about a preview in a landscape that may be an earlier stage.
-    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<SlipFinding> {
+    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<MistakeFinding> {
         let own = guess_stage(self.profile.landscape);
         let mut bases = others.iter().filter_map(|other| other.old);
         let is_under_way = bases.any(|base| self.is_released_in(base));
@@ -256,7 +263,8 @@ impl<'a> Promotion<'a> {
             .value(*self.entry.version)
             .also_in(place, format!("the entry in landscape {landscape}"))
             .help("promote it there first, or list the stages in `check.promotion-order` in .cpcap.yaml");
-        let (slip, item) = (Slip::EarlyPromotion(self.name()), self.profile.new.item);
-        SlipFinding::new(slip, &landscape_mismatch::RULE, item, report)
+        let mistake = LikelyMistake::EarlyPromotion(self.name());
+        let item = self.profile.new.item;
+        MistakeFinding::new(mistake, &landscape_mismatch::RULE, item, report)
     }
 }
