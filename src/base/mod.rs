@@ -11,6 +11,7 @@ pub(crate) mod line_diff;
 pub(crate) mod memo;
 #[allow(missing_docs)]
 pub mod model;
+pub(crate) mod pairing;
 pub mod release;
 pub(crate) mod revisions;
 pub(crate) mod sanitize;

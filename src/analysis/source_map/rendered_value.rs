@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use super::overlays::OutputName;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Span;
-use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+use crate::base::yaml::{NodeId, Tree, TreeStep};
 
 /// A name with more parts than this is only recognized as a whole.
 const MAX_NAME_PARTS: usize = 8;
@@ -73,7 +73,7 @@ impl<'t> RenderedValue<'t> {
                 }
             }
         }
-        if !is_collection(tree, node) {
+        if !tree.is_collection(node) {
             path.push(value.with_text(tree.key(node), false));
         }
         path
@@ -178,13 +178,13 @@ pub(super) fn find_scalar_value(tree: &Tree<'_>, span: Span) -> Option<Span> {
         };
     }
     let value = tree.span(node);
-    (is_key && !is_collection(tree, node) && !value.is_empty()).then_some(value)
+    (is_key && !tree.is_collection(node) && !value.is_empty()).then_some(value)
 }
 
 /// Returns the name or version of a list item.
 pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
     let entry = tree.get(item, "name").or_else(|| tree.get(item, "version"))?;
-    let is_scalar = !is_collection(tree, entry.value) && !tree.span(entry.value).is_empty();
+    let is_scalar = !tree.is_collection(entry.value) && !tree.span(entry.value).is_empty();
     is_scalar.then_some(entry.value)
 }
 
@@ -192,8 +192,4 @@ pub(super) fn find_identity(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
 pub(super) fn object_field<'t>(tree: &'t Tree<'_>, object: NodeId, key: &str) -> Option<&'t str> {
     let metadata = tree.get(object, "metadata")?.value;
     Some(tree.key(tree.get(metadata, key)?.value))
-}
-
-pub(super) fn is_collection(tree: &Tree<'_>, node: NodeId) -> bool {
-    matches!(tree.value(node), NodeValue::Mapping | NodeValue::Sequence)
 }

@@ -2,9 +2,9 @@
 //!
 //! A line diff cannot tell which list item an added line belongs to, so this compares the trees.
 
-use std::collections::{BTreeMap, HashMap};
-
-use super::rendered_value::{find_identity, is_collection, object_field};
+use super::rendered_value::{find_identity, object_field};
+use crate::base::pairing::{PairedMember, number_repeats, pair_by_key};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::base::yaml::{MappingEntry, NodeId, NodeValue, Tree, YamlDocument};
 
@@ -55,51 +55,49 @@ pub(super) fn find_edited_values(
     old: &[YamlDocument<'_>],
     new: &[YamlDocument<'_>],
 ) -> Vec<EditedValue> {
-    let mut before = index_objects(old);
-    let after = index_objects(new);
-    let is_single = before.len() == 1 && after.len() == 1;
+    let mut before = identify_objects(old);
+    let after = identify_objects(new);
+    // The only object of a file is the same object, even if it is renamed.
+    if let ([(old_name, _)], [(new_name, _)]) = (before.as_mut_slice(), after.as_slice()) {
+        *old_name = *new_name;
+    }
+    let pairing = pair_by_key(&before, &after);
     let mut edits = Vec::new();
     let document = |old, new| EditedValue { key: String::new(), old, new, parent: None };
-    for (identity, (new, new_root)) in after {
-        let counterpart = if is_single {
-            before.pop_first().map(|(_, root)| root)
-        } else {
-            before.remove(&identity)
-        };
-        match counterpart {
+    for member in pairing.members {
+        let (new, new_root) = member.new;
+        match member.old {
             Some((old, old_root)) => {
-                let edits = &mut edits;
-                TreeComparer { old, new, edits }.compare(old_root, new_root, "", None);
+                TreeComparer { old, new, edits: &mut edits }.compare(old_root, new_root, "", None);
             }
             None => edits.push(document(None, Some(Extent::of_node(new, new_root)))),
         }
     }
-    let removed = before.into_values();
-    edits.extend(removed.map(|(old, root)| document(Some(Extent::of_node(old, root)), None)));
+    for (_, (old, root)) in pairing.removed {
+        edits.push(document(Some(Extent::of_node(old, root)), None));
+    }
     edits
 }
 
 /// A name, with the number of earlier items that have the same one.
 type Identity<'t> = ([&'t str; 3], usize);
 
-fn number_repeats<'t>(
-    names: impl Iterator<Item = [&'t str; 3]>,
-) -> impl Iterator<Item = Identity<'t>> {
-    let mut counts: HashMap<_, usize> = HashMap::new();
-    names.map(move |name| {
-        let count = counts.entry(name).or_default();
-        *count += 1;
-        (name, *count - 1)
-    })
+/// Returns the root of each readable document, sorted by identity.
+fn identify_objects<'t>(
+    documents: &'t [YamlDocument<'t>],
+) -> Vec<(Identity<'t>, (&'t Tree<'t>, NodeId))> {
+    let named_roots = documents
+        .iter()
+        .filter(|document| document.readable())
+        .filter_map(|document| Some((&document.tree, document.tree.root()?)))
+        .map(|(tree, root)| (name_item(tree, root), (tree, root)));
+    let mut objects = number_repeats(named_roots);
+    objects.stable_sort_by_key(|(identity, _)| *identity);
+    objects
 }
 
-fn index_objects<'t>(
-    documents: &'t [YamlDocument<'t>],
-) -> BTreeMap<Identity<'t>, (&'t Tree<'t>, NodeId)> {
-    let readable = documents.iter().filter(|document| document.readable());
-    let roots = readable.filter_map(|document| Some((&document.tree, document.tree.root()?)));
-    let names = roots.clone().map(|(tree, root)| name_item(tree, root));
-    number_repeats(names).zip(roots).collect()
+fn identify_items<'t>(tree: &'t Tree<'t>, items: &[NodeId]) -> Vec<(Identity<'t>, usize)> {
+    number_repeats(items.iter().map(|item| name_item(tree, *item)).zip(0..))
 }
 
 fn name_item<'t>(tree: &'t Tree<'t>, item: NodeId) -> [&'t str; 3] {
@@ -133,7 +131,7 @@ impl TreeComparer<'_, '_> {
             self.add(key, Some(old), Some(new), parent);
         } else if is == NodeValue::Mapping {
             self.compare_maps(old, new);
-        } else if is_collection(self.new, new) {
+        } else if self.new.is_collection(new) {
             self.compare_lists(old, new, key);
         }
     }
@@ -142,16 +140,15 @@ impl TreeComparer<'_, '_> {
         let old = self.old;
         let new = self.new;
         let parent = Some(new.span(new_map));
-        let entries = old.entries(old_map);
-        let mut before: BTreeMap<_, _> = entries.map(|entry| (old.key(entry.key), entry)).collect();
-        for entry in new.entries(new_map) {
-            let key = new.key(entry.key);
-            match before.remove(key) {
+        let mut pairing = pair_by_key(&old.named_entries(old_map), &new.named_entries(new_map));
+        for PairedMember { key, old: previous, new: entry } in pairing.members {
+            match previous {
                 Some(previous) => self.compare(previous.value, entry.value, key, parent),
                 None => self.add(key, None, Some(Extent::of_entry(new, entry)), parent),
             }
         }
-        for (key, entry) in before {
+        pairing.removed.stable_sort_by_key(|(key, _)| *key);
+        for (key, entry) in pairing.removed {
             self.add(key, Some(Extent::of_entry(old, entry)), None, parent);
         }
     }
@@ -163,20 +160,21 @@ impl TreeComparer<'_, '_> {
         let new_items = new.items(new_list);
         let parent = Some(new.span(new_list));
         let known = self.edits.len();
-        let old_names = number_repeats(old_items.iter().map(|item| name_item(old, *item)));
-        let mut before: BTreeMap<_, usize> = old_names.zip(0..).collect();
-        let new_names = number_repeats(new_items.iter().map(|item| name_item(new, *item)));
+        let mut pairing =
+            pair_by_key(&identify_items(old, old_items), &identify_items(new, new_items));
         let mut first_moved = None;
-        for (position, (name, &item)) in new_names.zip(new_items).enumerate() {
-            match before.remove(&name) {
+        for member in pairing.members {
+            let item = new_items[member.new];
+            match member.old {
                 Some(index) => {
-                    first_moved = first_moved.or((index != position).then_some(item));
+                    first_moved = first_moved.or((index != member.new).then_some(item));
                     self.compare(old_items[index], item, key, parent);
                 }
                 None => self.add(key, None, Some(Extent::of_node(new, item)), parent),
             }
         }
-        for index in before.into_values() {
+        pairing.removed.stable_sort_by_key(|(identity, _)| *identity);
+        for (_, index) in pairing.removed {
             self.add(key, Some(Extent::of_node(old, old_items[index])), None, parent);
         }
         if let Some(item) = first_moved.filter(|_| self.edits.len() == known) {

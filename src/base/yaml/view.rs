@@ -187,6 +187,16 @@ impl Tree<'_> {
         MappingEntries::Written(self.written_pairs(id).iter())
     }
 
+    /// The [entries](Self::entries) of a map, each with the text of its key.
+    pub(crate) fn named_entries(&self, id: NodeId) -> Vec<(&str, MappingEntry)> {
+        self.entries(id).map(|entry| (self.key(entry.key), entry)).collect()
+    }
+
+    /// Whether a node is a map, a list, or an alias of one.
+    pub(crate) fn is_collection(&self, id: NodeId) -> bool {
+        matches!(self.value(id), NodeValue::Mapping | NodeValue::Sequence)
+    }
+
     /// The entries that are overridden by a duplicate key.
     pub fn replaced(&self, id: NodeId) -> impl Iterator<Item = MappingEntry> {
         let effective =

@@ -1,7 +1,6 @@
 //! Compares two revisions of a manifest, and lists the changed entries and list items.
 
-use std::collections::HashMap;
-
+use crate::base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
 use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
 
@@ -60,24 +59,17 @@ pub(super) struct Change<'t> {
 pub(super) fn identity_node(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
     let field = IDENTIFYING_FIELDS.iter().find_map(|name| tree.get(item, name));
     let node = field.map_or(item, |entry| entry.value);
-    (!is_collection(tree, node) && !tree.key(node).is_empty()).then_some(node)
-}
-
-pub(super) fn is_collection(tree: &Tree<'_>, node: NodeId) -> bool {
-    matches!(tree.value(node), NodeValue::Mapping | NodeValue::Sequence)
+    (!tree.is_collection(node) && !tree.key(node).is_empty()).then_some(node)
 }
 
 /// Returns the identity of each item that has one, with its index.
 pub(super) fn identify_items<'t>(tree: &'t Tree<'t>, list: NodeId) -> Vec<(Identity<'t>, usize)> {
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    let identify = |(index, item): (usize, &NodeId)| {
-        let name = tree.key(identity_node(tree, *item)?);
-        let count = counts.entry(name).or_default();
-        *count += 1;
-        Some(((name, *count - 1), index))
-    };
-    let items = tree.items(list).iter().enumerate();
-    items.filter_map(identify).collect()
+    let named_items = tree
+        .items(list)
+        .iter()
+        .enumerate()
+        .filter_map(|(index, item)| Some((tree.key(identity_node(tree, *item)?), index)));
+    number_repeats(named_items)
 }
 
 pub(super) fn find_changes<'t>(
@@ -171,31 +163,26 @@ impl<'t> Comparison<'t, '_> {
     fn compare_maps(&mut self, old: NodeId, new: NodeId) {
         let current = self.current;
         let intended = self.intended.tree;
+        let Pairing { members, mut removed } =
+            pair_by_key(&current.named_entries(old), &intended.named_entries(new));
         // A template renders a missing value as null, which the API server treats as unset.
-        let mut removed: Vec<_> = current
-            .entries(old)
-            .filter(|entry| intended.get(new, current.key(entry.key)).is_none())
-            .filter(|entry| current.value(entry.value) != NodeValue::Null)
-            .collect();
-        for entry in intended.entries(new) {
-            let key = intended.key(entry.key);
+        removed.retain(|(_, entry)| current.value(entry.value) != NodeValue::Null);
+        for PairedMember { key, old: previous, new: entry } in members {
             let set = Operation::Set { map: new, key };
-            if let Some(previous) = current.get(old, key) {
+            if let Some(previous) = previous {
                 if !self.compare(Step::Key(key), previous.value, entry.value) {
                     self.push(Step::Key(key), set);
                 }
-            } else if let Some(index) = removed
-                .iter()
-                .position(|other| current.to_json(other.value) == intended.to_json(entry.value))
-            {
-                let from = current.key(removed.remove(index).key);
+            } else if let Some(index) = removed.iter().position(|(_, other)| {
+                current.to_json(other.value) == intended.to_json(entry.value)
+            }) {
+                let (from, _) = removed.remove(index);
                 self.push(Step::Key(key), Operation::Rename { from, to: key });
             } else if intended.value(entry.value) != NodeValue::Null {
                 self.push(Step::Key(key), set);
             }
         }
-        for entry in removed {
-            let key = current.key(entry.key);
+        for (key, _) in removed {
             self.push(Step::Key(key), Operation::Remove(key));
         }
     }
@@ -212,24 +199,22 @@ impl<'t> Comparison<'t, '_> {
             return old_items.len() == new_items.len()
                 && pairs.all(|(index, (old, new))| self.compare(Step::Index(index), *old, *new));
         }
-        let mut unmatched: HashMap<Identity<'t>, usize> = old_names.iter().copied().collect();
-        let mut matches: Vec<_> =
-            new_names.iter().map(|(name, _)| unmatched.remove(name)).collect();
+        let Pairing { mut members, mut removed } = pair_by_key(&old_names, &new_names);
         // A map that takes the place of another has only been renamed.
-        for (index, matched) in matches.iter_mut().enumerate() {
-            if matched.is_none()
-                && old_items.len() == new_items.len()
-                && is_collection(intended, new_items[index])
-            {
-                *matched = unmatched.remove(&old_names[index].0);
+        removed.retain(|&(_, index)| {
+            let is_renamed = old_items.len() == new_items.len()
+                && members[index].old.is_none()
+                && intended.is_collection(new_items[index]);
+            if is_renamed {
+                members[index].old = Some(index);
             }
-        }
-        if !is_unordered && !matches.iter().flatten().is_sorted()
-            || matches.iter().all(Option::is_none)
-        {
+            !is_renamed
+        });
+        let kept: Vec<usize> = members.iter().filter_map(|member| member.old).collect();
+        if kept.is_empty() || (!is_unordered && !kept.is_sorted()) {
             return old_items.is_empty() && new_items.is_empty();
         }
-        for ((name, index), matched) in new_names.into_iter().zip(matches) {
+        for PairedMember { key: name, old: matched, new: index } in members {
             let Some(matched) = matched else {
                 self.push(Step::Item(name), Operation::Insert { list: new, index });
                 continue;
@@ -239,8 +224,8 @@ impl<'t> Comparison<'t, '_> {
                 return false;
             }
         }
-        for (name, _) in old_names.iter().filter(|(name, _)| unmatched.contains_key(name)) {
-            self.push(Step::Item(*name), Operation::Delete(*name));
+        for (name, _) in removed {
+            self.push(Step::Item(name), Operation::Delete(name));
         }
         true
     }

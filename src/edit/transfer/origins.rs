@@ -2,9 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use super::changes::{
-    Change, Identity, Operation, Step, identify_items, identity_node, is_collection,
-};
+use super::changes::{Change, Identity, Operation, Step, identify_items, identity_node};
 use crate::analysis::embedded::string_field;
 use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
@@ -143,7 +141,7 @@ impl<'t> OriginIndex<'t> {
         let mut items = Occurrences::new();
         for (number, document) in documents.iter().enumerate() {
             let tree = document.tree();
-            let collections = tree.ids().filter(|node| is_collection(tree, *node));
+            let collections = tree.ids().filter(|node| tree.is_collection(*node));
             for node in collections.filter(|node| tree.target(*node) == *node) {
                 for ((name, _), (_, member)) in index_members(tree, node) {
                     containers.entry(name).or_default().push((number, node));
@@ -194,7 +192,7 @@ impl<'t> OriginIndex<'t> {
         for parent in self.rank(tree, parents).into_iter().rev() {
             let source = self.documents[parent.document].tree();
             let child = follow_step(source, parent.node, step).map(|child| source.target(child));
-            if let Some(child) = child.filter(|child| is_collection(source, *child)) {
+            if let Some(child) = child.filter(|child| source.is_collection(*child)) {
                 inherited.insert((parent.document, child), parent.score * PARENT_WEIGHT);
             }
         }

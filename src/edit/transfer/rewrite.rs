@@ -1,6 +1,6 @@
 //! Makes a change in a source collection, in the style of that file.
 
-use super::changes::{Change, Identity, Operation, identify_items, identity_node, is_collection};
+use super::changes::{Change, Identity, Operation, identify_items, identity_node};
 use super::origins::{SourceDocument, compute_similarity, index_members};
 use crate::base::finding::Edit;
 use crate::base::source::Span;
@@ -141,7 +141,7 @@ struct FragmentBuilder<'a> {
 impl FragmentBuilder<'_> {
     fn build_item(&self, node: NodeId) -> FragmentItem {
         let tree = self.intended.tree;
-        if !is_collection(tree, node) {
+        if !tree.is_collection(node) {
             let value = Fragment::Flow(tree.to_json(node));
             return FragmentItem { comment_source: None, value };
         }

@@ -8,6 +8,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::pairing::{PairedMember, pair_by_key};
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
@@ -333,28 +334,31 @@ fn absent_value(parent: Cursor<'_>) -> Cursor<'_> {
     parent.field("\0")
 }
 
-/// Pairs the fields of two maps, in alphabetical order.
-fn pair_fields<'t>(maps: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
-    let mut fields = BTreeMap::new();
-    let neither = maps.map(absent_value);
-    for side in Side::BOTH {
-        for (name, value) in maps[side].map(|name, value| (*name, value)).value {
-            fields.entry(name).or_insert(neither)[side] = value;
-        }
-    }
-    fields
+/// Pairs the fields of two maps.
+fn pair_fields(maps: Revisions<Cursor<'_>>) -> BTreeMap<&str, Revisions<Cursor<'_>>> {
+    pair_members(maps, |map| map.map(|name, value| (*name, value)).value)
 }
 
 /// Pairs the entries of two lists by name.
-fn pair_entries<'t>(lists: Revisions<Cursor<'t>>) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
-    let mut entries = BTreeMap::new();
-    let neither = lists.map(absent_value);
-    for side in Side::BOTH {
-        for entry in lists[side].list(|entry| entry).value {
-            entries.entry(entry_name(entry)).or_insert(neither)[side] = entry;
-        }
+fn pair_entries(lists: Revisions<Cursor<'_>>) -> BTreeMap<&str, Revisions<Cursor<'_>>> {
+    pair_members(lists, |list| list.list(|entry| (entry_name(entry), entry)).value)
+}
+
+/// Pairs the members of two collections in alphabetical order. A missing member is an unset value.
+fn pair_members<'t>(
+    parents: Revisions<Cursor<'t>>,
+    list_members: fn(Cursor<'t>) -> Vec<(&'t str, Cursor<'t>)>,
+) -> BTreeMap<&'t str, Revisions<Cursor<'t>>> {
+    let absent = parents.map(absent_value);
+    let pairing = pair_by_key(&list_members(parents.old), &list_members(parents.new));
+    let mut pairs = BTreeMap::new();
+    for PairedMember { key, old, new } in pairing.members {
+        pairs.insert(key, Revisions::new(old.unwrap_or(absent.old), new));
     }
-    entries
+    for (key, old) in pairing.removed {
+        pairs.insert(key, Revisions::new(old, absent.new));
+    }
+    pairs
 }
 
 /// Whether every entry of a list has a name of its own.
