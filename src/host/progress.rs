@@ -43,7 +43,7 @@ impl StatusLine {
             _ if self.objects_read > 0 => {
                 line += &format!("read {} stored objects", self.objects_read);
             }
-            (done, total) if done < total => line += &format!("{done}/{total} objects"),
+            (done, total) if done < total => line += &format!("{done} of {total} objects"),
             _ => line += "working",
         }
         line += &format!(" ({}s)", elapsed.as_secs());
@@ -163,7 +163,7 @@ mod tests {
         line.clear(&mut terminal);
         assert_eq!(
             String::from_utf8_lossy(&terminal),
-            "\r\x1b[Klint: working (1s)\r\x1b[Klint: 3/9 objects (2s)\r\x1b[K"
+            "\r\x1b[Klint: working (1s)\r\x1b[Klint: 3 of 9 objects (2s)\r\x1b[K"
         );
     }
 }

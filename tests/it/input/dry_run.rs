@@ -126,6 +126,40 @@ fn fail_with(message: &str) -> String {
 }
 
 #[test]
+fn many_objects_share_a_run_of_kubectl() {
+    let dir = branch(&[]);
+    for number in 100..300 {
+        dir.write(&format!("s{number}.json"), shoot(&format!("s{number}")).to_string());
+    }
+    let run = |answer_for_one: &str| {
+        let tools = install_kubectl(&format!(
+            r#"case "$*" in
+                 get*) echo '{{"apiVersion": "v1", "items": [], "kind": "List"}}' ;;
+                 *) names=$(grep -o '"s[0-9][0-9]*"'); echo "$names"
+                    case "$names" in *s150*) {answer_for_one} ;; esac ;;
+               esac"#
+        ));
+        let path = format!("{}:{}", tools.path().display(), std::env::var("PATH").unwrap());
+        let ran = dir.run_with(&CHECK, "", &[("PATH", &path)]);
+        let calls = fs::read_to_string(tools.path().join("kubectl.log")).unwrap();
+        (calls.matches("--dry-run=server").count(), ran.stdout)
+    };
+    let (runs, report) = run(":");
+    assert!(runs == 10 && report.contains("Server dry run: 200 accepted"), "{runs}: {report}");
+
+    let (runs, report) =
+        run(&fail_with(r#"The Shoot "s150" is invalid: spec.region: Forbidden: closed"#));
+    assert!(runs == 30 && report.contains("199 accepted, 1 rejected"), "{runs}: {report}");
+    assert!(report.contains("reject Shoot garden-shop/s150"), "{report}");
+
+    let (runs, report) = run("echo 'Warning: outdated' >&2");
+    assert!(runs == 30 && report.matches("outdated").count() == 1, "{runs}: {report}");
+
+    let (_, report) = run(&fail_with("Unable to connect to the server"));
+    assert!(report.contains("50 accepted") && report.contains("149 not sent"), "{report}");
+}
+
+#[test]
 fn each_apply_mode_has_its_request() {
     let dir = branch(&[("web.yaml", web("/spec/purpose", "production"))]);
     let common = "--dry-run=server --filename=- --validate=strict --output=name";

@@ -42,7 +42,8 @@ pub(crate) const DRY_RUN_ACCEPTED: &str = "check/dry-run-accepted";
 
 /// The API server of a garden.
 pub(crate) trait DryRunServer {
-    fn send(&self, request: &DryRunRequest) -> DryRunAnswer;
+    /// Returns the answers in order, up to and including the first [`DryRunAnswer::Failed`].
+    fn send(&self, requests: &[&DryRunRequest]) -> Vec<DryRunAnswer>;
 
     /// Returns the stored objects of a resource, or an error message.
     fn list(&self, resource: &str, namespace: &str) -> Result<Vec<Json>, String>;
@@ -153,23 +154,21 @@ impl<'s> ServerDryRun<'s> {
         let stored = StoredObjects::new(self.server);
         let quotas = Quotas::new(&edits, &stored);
         let context = ReviewContext { paired, edits: &edits, isolated, quotas, by_neighbors };
-        // Without a server, each further request would wait for the time limit.
-        let mut has_failed = false;
-        for edit in edits.iter().filter(|edit| needs_confirmation(edit, &edits)) {
-            let request = if has_failed {
-                Err(SkipReason::EarlierFailure)
-            } else {
-                build_request(edit, &stored, paired.sources)
-            };
+        let planned: Vec<_> = edits
+            .iter()
+            .filter(|edit| needs_confirmation(edit, &edits))
+            .map(|edit| (edit, build_request(edit, &stored, paired.sources)))
+            .collect();
+        let requests: Vec<_> =
+            planned.iter().filter_map(|(_, request)| request.as_ref().ok()).collect();
+        let mut answers = self.server.send(&requests).into_iter();
+        for (edit, request) in planned {
             let review = ObjectReview::new(&context, edit, findings);
-            let result = match request {
-                Ok(request) => {
-                    let answer = self.server.send(&request);
-                    has_failed = matches!(answer, DryRunAnswer::Failed(_));
-                    review.evaluate(answer)
-                }
-                Err(reason) => review.skip(reason),
-            };
+            let result =
+                match request.and_then(|_| answers.next().ok_or(SkipReason::EarlierFailure)) {
+                    Ok(answer) => review.evaluate(answer),
+                    Err(reason) => review.skip(reason),
+                };
             self.results.borrow_mut().push(result);
         }
     }

@@ -26,6 +26,7 @@ pub(crate) struct DryRunRequest {
     pub verb: DryRunVerb,
 }
 
+#[derive(PartialEq)]
 pub(crate) enum DryRunVerb {
     Create,
     Replace,
