@@ -1,4 +1,4 @@
-//! Finds the lines that a patch must not show as context, because they may hold a secret.
+//! Finds the lines that a patch must not show, because they may hold a secret.
 //!
 //! The text is read by its indentation, because it may be a template or have YAML inside strings.
 
@@ -101,10 +101,18 @@ pub(crate) fn names_credential(key: &str) -> bool {
 
 /// Returns for each line of `source` whether it may hold a secret.
 pub(crate) fn find_secret_lines(source: &Source) -> Vec<bool> {
-    let lines: Vec<Line<'_>> = source.text().split_inclusive('\n').map(Line::new).collect();
-    let in_secret = find_secret_objects(&lines);
     // The secrets of a chart are in its values, under any key.
-    let is_confidential = source.is_confidential && !source.path().contains("/templates/");
+    classify_lines(source.text(), source.is_confidential && !source.path().contains("/templates/"))
+}
+
+/// Returns for each line whether it has the value of a Secret, or of a key such as `password`.
+pub(super) fn find_secret_values(text: &str) -> Vec<bool> {
+    classify_lines(text, false)
+}
+
+fn classify_lines(text: &str, is_confidential: bool) -> Vec<bool> {
+    let lines: Vec<Line<'_>> = text.split_inclusive('\n').map(Line::new).collect();
+    let in_secret = find_secret_objects(&lines);
     let mut enclosing: Vec<&Line<'_>> = Vec::new();
     let classify = |(line, is_in_secret): (_, bool)| {
         let line: &Line<'_> = line;

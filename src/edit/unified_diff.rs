@@ -1,9 +1,11 @@
 //! Formats an edit as a unified diff.
 
+use std::collections::HashSet;
 use std::ops::Range;
 
 use similar::ChangeTag;
 
+use super::secret_lines::find_secret_values;
 use crate::base::line_diff::diff_lines;
 
 const CONTEXT_LINES: usize = 3;
@@ -14,11 +16,18 @@ pub(crate) struct UnifiedDiff {
     /// Whether a hunk ends without context before the end of the file, which `git apply` accepts
     /// only with `--unidiff-zero`.
     pub lacks_context: bool,
+    /// Whether a changed line is masked, so that the patch does not apply.
+    pub hides_changes: bool,
 }
 
 /// Compares two texts. The context of a hunk stops at each line of `old` that is marked `hidden`,
 /// because a masked line would not apply.
 pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff {
+    let secrets: HashSet<&str> = [old, new]
+        .into_iter()
+        .flat_map(|text| text.split_inclusive('\n').zip(find_secret_values(text)))
+        .filter_map(|(line, is_secret)| is_secret.then_some(line))
+        .collect();
     let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
     let lines = diff_lines(&old, &new);
     let mut hidden = hidden.iter();
@@ -30,7 +39,7 @@ pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff
         })
         .collect();
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
-    let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false };
+    let mut diff = UnifiedDiff { hunks: String::new(), lacks_context: false, hides_changes: false };
     let mut inserted = 0;
     let mut deleted = 0;
     for range in add_context(changed, &is_context) {
@@ -47,6 +56,11 @@ pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff
         inserted += insertions;
         deleted += deletions;
         for (tag, line) in hunk {
+            if *tag != ChangeTag::Equal && secrets.contains(line) {
+                diff.hides_changes = true;
+                diff.hunks += &format!("{tag}(hidden)\n");
+                continue;
+            }
             diff.hunks += &format!("{tag}{line}");
             if !line.ends_with('\n') {
                 diff.hunks += "\n\\ No newline at end of file\n";

@@ -460,7 +460,9 @@ pub(super) fn print_diff(
         return Ok(false);
     }
     let diff = unified_diff(old, new, &find_secret_lines(source));
-    if diff.lacks_context {
+    if diff.hides_changes {
+        io.complain(&format!("note: changed lines of {} that hold secrets are hidden, so do not apply this patch; let cpcap write the file", source.name()));
+    } else if diff.lacks_context {
         io.complain(&format!(
             "note: lines of {} that may hold secrets are left out; apply the patch with `git apply -p0 --unidiff-zero`",
             source.name()

@@ -27,7 +27,7 @@ pub(super) fn render_findings(
     if findings.is_empty() {
         return match &describe_hidden(hidden)[..] {
             [] => html! { p { "No findings." } },
-            notes => html! { p { "No findings to show: " (notes.join(", ")) "." } },
+            notes => html! { p { "Not shown: " (notes.join(", ")) "." } },
         };
     }
     let mut shown: Vec<&Finding> = findings.to_vec();
@@ -111,7 +111,7 @@ fn severity_classes(severity: Severity) -> &'static str {
 
 /// Describes the findings that are not listed, such as `3 findings suppressed`.
 pub(super) fn describe_hidden(hidden: FilteredCounts) -> Vec<String> {
-    [(hidden.silenced, "suppressed"), (hidden.not_shown, "below the displayed level")]
+    [(hidden.silenced, "suppressed"), (hidden.not_shown, "of lower severity (use --level note)")]
         .into_iter()
         .filter(|(count, _)| *count > 0)
         .map(|(count, reason)| format!("{} {reason}", pluralize(count, "finding")))

@@ -87,7 +87,7 @@ fn hiding_findings_does_not_change_the_status() {
     }
     run(&["--baseline", "base.json", "--level", "warning"]);
     let state = state_of("bad");
-    assert!(state.contains("suppressed") && state.contains("below the displayed level"), "{state}");
+    assert!(state.contains("suppressed") && state.contains("of lower severity"), "{state}");
 }
 
 #[test]

@@ -120,7 +120,7 @@ fn rollout_with_helm() {
     assert_eq!(read(&dir, "chart/values.yaml"), values(&profile));
 }
 
-/// Adds a version to a shared base. The mock renderer runs `fault` on its `nth` call. Returns whether
+/// Adds a version to a shared base. The mock renderer runs `problem` on its `nth` call. Returns whether
 /// the command succeeded, and the base.
 fn add_with_faulty_renderer(problem: &str, nth: usize) -> (bool, String) {
     let overlay = "resources: [../base/profile.yaml]\n";

@@ -56,3 +56,11 @@ fn a_note_names_the_flag_for_a_hunk_without_context() {
     let text = format!("{PROFILE}  providerConfig: {{password: hunter2}}\n");
     assert!(check_patch(&text, COMMANDS[0]));
 }
+
+#[test]
+fn a_changed_line_with_a_secret_is_hidden() {
+    let text = format!("{}  # password: hunter2\n", PROFILE.trim_end());
+    let ran = Dir::with(&[("all.yaml", &text)]).run(&[COMMANDS[0], &["--diff"]].concat());
+    assert!(ran.stdout.ends_with("-(hidden)\n+(hidden)\n"), "{}", ran.stdout);
+    assert!(ran.stderr.contains("do not apply this patch"), "{}", ran.stderr);
+}

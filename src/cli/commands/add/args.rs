@@ -63,7 +63,7 @@ pub(in crate::cli) struct AddArgs {
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// Profile to edit if several match.
+    /// Choose among several profiles in the file that `--profile` names.
     ///
     /// Takes NAME or NAMESPACE/NAME.
     #[arg(long, value_name = "NAME", help_heading = "Input")]

@@ -8,7 +8,7 @@ use crate::cli::destination::{Destination, DestinationParser};
 use crate::sources::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
 use crate::sources::settings::args::SettingsArgs;
 
-/// Check a branch before it is merged.
+/// Check a branch before it is merged; to compare two files, use `diff`.
 ///
 /// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
 /// overlays and Flux objects are rendered first. Fails if the API server would reject the change, if it adds an
@@ -26,7 +26,7 @@ pub(in crate::cli) struct CheckArgs {
     /// the default branch.
     #[arg(long, value_name = "REV", help_heading = "Input")]
     pub base: Option<String>,
-    /// Compare two files or directories that your own tool rendered.
+    /// Compare output that your own tool rendered, instead of git revisions.
     ///
     /// Needs no git, and runs no renderer. Write LANDSCAPE=OLD LANDSCAPE=NEW to name the landscape.
     /// Can be repeated.

@@ -15,7 +15,7 @@ use crate::sources::values::{self, TimeArg};
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;
 
-/// Compare two revisions and show the impact on Shoots.
+/// Compare any two revisions; to gate a pull request, use `check`.
 ///
 /// Validates the new objects as updates of the old ones, and lists the affected worker pools. The
 /// report covers compatibility, flavors, image references, defaults, classifications and

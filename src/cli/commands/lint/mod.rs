@@ -4,6 +4,7 @@ pub(in crate::cli) mod args;
 mod offered_fixes;
 mod scope;
 mod upgrade;
+mod values_files;
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -67,6 +68,7 @@ fn lint_and_report(
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let mut outcome = lint_landscapes(args, landscapes, io)?;
+    values_files::reject_unrendered(args, loaded, &outcome, &io.cwd)?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }

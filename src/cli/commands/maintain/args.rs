@@ -89,7 +89,7 @@ pub(in crate::cli) struct MaintainArgs {
     /// Explain why other versions were not selected.
     ///
     /// Also shows long lists in full. JSON always includes the explanations.
-    #[arg(long, visible_alias = "expand", help_heading = "Output")]
+    #[arg(long, alias = "expand", help_heading = "Output")]
     pub explain: bool,
     #[command(flatten)]
     pub display: DisplayArgs,

@@ -9,7 +9,7 @@ use crate::sources::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, P
 use crate::sources::flags::{InputArgs, ProviderArgs};
 use crate::sources::settings::args::GateArgs;
 
-/// Merge NamespacedCloudProfiles with their parents.
+/// Merge NamespacedCloudProfiles with their parents; for Kustomize, use `--render`.
 ///
 /// Prints each object with the `status.cloudProfileSpec` that the Gardener controller computes.
 /// Parent entries come first, architectures are defaulted, and quantities and timestamps are

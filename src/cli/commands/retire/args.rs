@@ -32,7 +32,7 @@ pub(in crate::cli) struct RetireArgs {
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// CloudProfile to edit if several match.
+    /// Choose among several profiles in the file that `--profile` names.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
     /// Edit every matching CloudProfile.

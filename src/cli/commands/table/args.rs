@@ -48,7 +48,7 @@ pub(in crate::cli) struct TableArgs {
         help_heading = "Table"
     )]
     pub availability: Option<AvailabilityArg>,
-    /// Show the regions that provide each image version.
+    /// Show image versions by region; to filter, use `--region`.
     ///
     /// Based on the flavors or architectures in `providerConfig`.
     #[arg(long, conflicts_with_all = ["by", "availability"], help_heading = "Table")]
@@ -81,7 +81,7 @@ pub(in crate::cli) struct TableArgs {
     /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::parse_classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
-    /// Filter by region name or glob.
+    /// Filter by region name or glob; for the table of regions, use `--regions`.
     ///
     /// Applies to `--availability` and `--regions`. Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]

@@ -15,7 +15,8 @@ pub const LIMIT: usize = COMMENT_LIMIT;
 const SECTION_OVERHEAD: usize = 300;
 /// More routine edits than this are collapsed.
 const MAX_VISIBLE_EDITS: usize = 15;
-const EDIT_TABLE_HEADER: &str = "\n| Edit | Where |\n| --- | --- |\n";
+/// A second column for the location would leave no room for the edit on a phone.
+const EDIT_TABLE_HEADER: &str = "\n| Edit |\n| --- |\n";
 
 impl ChangeReport {
     /// Renders the report within [`LIMIT`], keeping the most severe entries of each section.
@@ -144,9 +145,12 @@ fn format_entry(entry: &ReportEntry, is_table: bool) -> String {
     if is_table {
         let mut lines = entry.detail_lines();
         lines.insert(0, entry.text.clone());
-        let mut places = vec![entry.describe_location(), entry.object.clone()];
+        let mut places = vec![entry.object.clone(), entry.describe_location()];
         places.retain(|place| !place.is_empty());
-        return format!("| {} | {} |\n", join_lines(&lines), join_lines(&places));
+        if !places.is_empty() {
+            lines.push(format!("in {}", places.join(", ")));
+        }
+        return format!("| {} |\n", join_lines(&lines));
     }
     let icon = match entry.marker {
         EntryMarker::Failure => "❌ ",
