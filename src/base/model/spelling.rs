@@ -128,7 +128,7 @@ pub fn is_location_typo(name: &str, region: &str) -> bool {
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    differs_by_one_typo as mistake, is_location_typo as is_place_slip, unique_closest_match as only,
+    differs_by_one_typo as slip, is_location_typo as is_place_slip, unique_closest_match as only,
 };
 
 #[cfg(test)]
