@@ -44,7 +44,7 @@ pub(crate) struct InputArgs {
 /// Selects the objects that exist in the garden cluster.
 #[derive(Clone, Debug, Default, Args)]
 pub(crate) struct StoredArgs {
-    /// Read live objects from a kubectl export; for manifests, use `--with`.
+    /// Read a kubectl export; for manifests, use `--with`.
     ///
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
     /// ideally with `--show-managed-fields`, or `-` for stdin. Project members use `-n NAMESPACE`
@@ -85,7 +85,7 @@ pub(crate) struct LandscapeArgs {
     /// A landscape is one Gardener installation, defined under `landscapes` in .cpcap.yaml.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub landscape: Option<String>,
-    /// Run Kustomize first; for output that you rendered, use `check --rendered`.
+    /// Run Kustomize; for other tools, use `check --rendered`.
     ///
     /// Builds each top-level kustomization. You do not need this option if .cpcap.yaml defines
     /// `landscapes`.
@@ -200,7 +200,7 @@ pub(crate) struct ProfileArgs {
 /// Files that are only used to resolve references.
 #[derive(Clone, Debug, Default, Args)]
 pub(crate) struct ContextArgs {
-    /// Also read related manifests; for a kubectl export, use `--stored`.
+    /// Read related manifests; for an export, use `--stored`.
     ///
     /// These manifests are used to resolve references, such as the parent of a
     /// NamespacedCloudProfile. Takes a file, a directory or a glob. Can be repeated.

@@ -63,7 +63,7 @@ pub(in crate::cli) struct AddArgs {
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// Choose among several profiles in the file that `--profile` names.
+    /// Choose one of several profiles in a `--profile` file.
     ///
     /// Takes NAME or NAMESPACE/NAME.
     #[arg(long, value_name = "NAME", help_heading = "Input")]

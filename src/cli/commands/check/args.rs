@@ -26,7 +26,7 @@ pub(in crate::cli) struct CheckArgs {
     /// the default branch.
     #[arg(long, value_name = "REV", help_heading = "Input")]
     pub base: Option<String>,
-    /// Compare output that your own tool rendered, instead of git revisions.
+    /// Compare output that you rendered, instead of git revisions.
     ///
     /// Needs no git, and runs no renderer. Write LANDSCAPE=OLD LANDSCAPE=NEW to name the landscape.
     /// Can be repeated.

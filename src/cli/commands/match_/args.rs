@@ -96,13 +96,13 @@ pub(in crate::cli) struct MatchArgs {
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: MatchFormat,
-    /// Show why a flavor is selected; for complete lists, use `--expand`.
+    /// Show why a flavor wins; for full lists, use `--expand`.
     ///
     /// Lists the capability values of each flavor, and shows why the other flavors were not
     /// selected.
     #[arg(long, help_heading = "Output")]
     pub explain: bool,
-    /// List identical results individually; for reasons, use `--explain`.
+    /// List every result; for the reasons, use `--explain`.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]

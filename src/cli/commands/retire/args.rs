@@ -32,7 +32,7 @@ pub(in crate::cli) struct RetireArgs {
 
     #[command(flatten)]
     pub profile: ProfileArgs,
-    /// Choose among several profiles in the file that `--profile` names.
+    /// Choose one of several profiles in a `--profile` file.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
     /// Edit every matching CloudProfile.

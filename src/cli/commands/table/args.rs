@@ -81,7 +81,7 @@ pub(in crate::cli) struct TableArgs {
     /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::parse_classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
-    /// Filter by region name or glob; for the table of regions, use `--regions`.
+    /// Filter by region; for images by region, use `--regions`.
     ///
     /// Applies to `--availability` and `--regions`. Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]

@@ -155,7 +155,7 @@ fn sources_start_git_and_open_no_connection() {
     assert_eq!(
         starts,
         [
-            "src/sources/landscapes/render.rs: program",
+            "src/sources/landscapes/rendering/render.rs: program",
             "src/sources/repository/git.rs: \"git\"",
             "src/sources/runner/stored/live.rs: \"kubectl\""
         ]
