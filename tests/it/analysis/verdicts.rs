@@ -331,7 +331,7 @@ fn unchecked_shoot_fields_are_listed() {
         (
             "{version: 1.32.5}",
             "{version: 1.32.5, kubeAPIServer: {}, kubelet: {maxPods: 9}}",
-            &["spec.kubernetes.kubeAPIServer"],
+            &["spec.kubernetes.kubelet"],
         ),
         (
             "    type: aws\n",
@@ -339,11 +339,14 @@ fn unchecked_shoot_fields_are_listed() {
             &["spec.provider.controlPlaneConfig"],
         ),
         ("minimum: 2", "minimum: 1", &[]),
-        // The node plan explains these.
+        // A rollout does not explain an unusual value.
         (
             "minimum: 2",
             "providerConfig: {apiVersion: aws.provider.extensions.gardener.cloud/v1alpha1, kind: WorkerConfig}\n      kubernetes: {kubelet: {maxPods: 9, kubeReserved: {cpu: 10m}}}\n      minimum: 2",
-            &[],
+            &[
+                "spec.provider.workers[].kubernetes.kubelet",
+                "spec.provider.workers[].providerConfig",
+            ],
         ),
         ("minimum: 2", "kubernetes: {kubelet: {kubeReserved: {cpu: 10m}}}\n      minimum: 2", &[]),
         ("{version: 1.32.5}", "{version: 1.33.1}", &[]),

@@ -265,8 +265,8 @@ fn parsers_agree_on_mutated_files() {
         let mut quick = 0;
         for _ in 0..count {
             let found = same(&trees::input(&corpus, &mut rng));
-            documents = documents + found.0;
-            quick = quick + found.1;
+            documents += found.0;
+            quick += found.1;
         }
         // The comparison is only meaningful if both parsers are exercised.
         assert!(quick * 4 > documents && quick * 10 < documents * 9, "{quick} of {documents}");

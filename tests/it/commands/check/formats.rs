@@ -192,7 +192,7 @@ fn the_page_shows_a_diff_as_text() {
     let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml")), ("web.yaml", &shoot)]);
     commit(&dir);
     let extension = "  extensions: [{type: own, providerConfig: {note: a<b>, apiKey: hunter2}}]\n";
-    dir.write("web.yaml", &shoot.replacen("  region:", &format!("{extension}  region:"), 1));
+    dir.write("web.yaml", shoot.replacen("  region:", &format!("{extension}  region:"), 1));
     let page = dir.run(&["check", "--base", "main", "--format", "html"]).stdout;
     let diff = "<pre class=\"value-diff\"><ins>+ providerConfig:</ins>\n\
                 <ins>+   apiKey: (hidden)</ins>\n\
