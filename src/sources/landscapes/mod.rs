@@ -1,5 +1,6 @@
 //! Loads the manifests of each landscape from plain files, kustomizations, Helm charts and deployers.
 
+mod assembly;
 mod coverage;
 mod deployers;
 mod error;
@@ -19,7 +20,7 @@ pub(crate) use coverage::unread_templates::warn_about_unread_templates;
 pub(crate) use files::content::{find_syntax_error, has_nested_object, has_object_document};
 pub(crate) use init::proposal::{Proposal, propose_landscapes};
 pub(crate) use loading::globs::SourcePattern;
-pub(crate) use loading::loader::LandscapeManifests;
+pub(crate) use loading::manifests::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
 pub(crate) use selection::select_landscapes;

@@ -6,7 +6,8 @@ use std::path::PathBuf;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
-use crate::sources::landscapes::loading::loader::{LandscapeManifests, SKIPPED};
+use crate::sources::landscapes::loading::loader::SKIPPED;
+use crate::sources::landscapes::loading::manifests::LandscapeManifests;
 use crate::sources::landscapes::workspace::{Workspace, open_work_tree};
 use crate::sources::reader::InputReader;
 

@@ -12,19 +12,31 @@ use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
 use crate::sources::flags::InputArgs;
-use crate::sources::landscapes::coverage::gaps::{GapSearch, LoadMode};
+use crate::sources::landscapes::assembly::discovery::discover;
+use crate::sources::landscapes::assembly::removed::{RemainingLandscape, load_removed};
+use crate::sources::landscapes::assembly::revisions::assemble;
+use crate::sources::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
+use crate::sources::landscapes::coverage::gaps::{find_former_values_gaps, find_gaps};
 use crate::sources::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
-use crate::sources::landscapes::coverage::removed::RemainingLandscape;
-use crate::sources::landscapes::coverage::review::find_added_suppressions;
+use crate::sources::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
+use crate::sources::landscapes::coverage::unrendered_edits::note_unrendered_edits;
 use crate::sources::landscapes::deployers::{self, Deployer};
 use crate::sources::landscapes::files::content::{
     contains_gardener_objects, names_gardener_kind, object_identities,
 };
+use crate::sources::landscapes::loading::destinations::find_unselected_destinations;
+use crate::sources::landscapes::loading::failures::resolve_failures;
 use crate::sources::landscapes::loading::loaded::LoadedSources;
-use crate::sources::landscapes::loading::loader::{
-    LandscapeManifests, LoaderCache, ManifestLoader, Revision, SKIPPED,
-};
+use crate::sources::landscapes::loading::loader::cache::LoaderCache;
+use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision, SKIPPED};
+use crate::sources::landscapes::loading::manifests::LandscapeManifests;
+use crate::sources::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::sources::landscapes::loading::sources::load_landscape;
 use crate::sources::landscapes::rendering::render::RenderOptions;
+use crate::sources::landscapes::unit_changes::deployer_gaps::find_deployer_gaps;
+use crate::sources::landscapes::unit_changes::destination_aliases::find_destination_aliases;
+use crate::sources::landscapes::unit_changes::undeployed_sources::find_unlisted_sources;
+use crate::sources::landscapes::unit_changes::unit_gaps::note_undeployed_edits;
 use crate::sources::reader::InputReader;
 use crate::sources::repository::{
     FileTree, Repository, is_hidden, is_within, join_path, split_path,
@@ -125,7 +137,7 @@ impl<'a> Workspace<'a> {
         let directory = self.config_directory.clone();
         let mut loaded = Vec::new();
         if self.landscapes.is_empty() {
-            loaded = self.loader.discover(directories).map_err(CliError::operation)?;
+            loaded = discover(&mut self.loader, directories).map_err(CliError::operation)?;
             if let Some(name) = selected {
                 loaded.retain(|landscape| landscape.name() == Some(name));
                 if loaded.is_empty() {
@@ -146,10 +158,10 @@ impl<'a> Workspace<'a> {
             for landscape in self.landscapes {
                 loaded.push(self.load_landscape(landscape)?);
             }
-            self.loader.find_unselected_destinations();
+            find_unselected_destinations(&mut self.loader);
             self.find_gaps(LoadMode::Configured, &directory, &[]);
         }
-        self.loader.find_destination_aliases(&loaded);
+        find_destination_aliases(&mut self.loader, &loaded);
         // A file outside the landscapes may hide a user in any of them.
         for gap in self.loader.take_gaps() {
             for landscape in
@@ -169,14 +181,14 @@ impl<'a> Workspace<'a> {
         landscapes: &mut Vec<LandscapeManifests>,
         allows_templates: bool,
     ) -> ChangeReview {
-        self.loader.note_unrendered_edits(self.landscapes, &self.config_directory);
-        self.loader.note_unlisted_patches();
-        self.loader.note_undeployed_edits();
+        note_unrendered_edits(&mut self.loader, self.landscapes, &self.config_directory);
+        note_unlisted_patches(&mut self.loader);
+        note_undeployed_edits(&mut self.loader);
         self.note_missing_objects(landscapes);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         let Revisions { old, new } = &self.config_files;
         let mut policy_changes =
-            self.loader.find_nested_configs(Revisions::new(old.as_deref(), new.as_deref()));
+            find_nested_configs(&self.loader, Revisions::new(old.as_deref(), new.as_deref()));
         let file = self.loader.display_name(new.as_deref().unwrap_or(NAME));
         policy_changes.extend(self.renames.iter().map(|Revisions { old, new }| PolicyChange {
             file: file.clone(),
@@ -246,7 +258,7 @@ impl<'a> Workspace<'a> {
             })
             .collect();
         let directory = self.base_config_directory().to_owned();
-        self.loader.load_removed(&directory, landscape, &remaining)
+        load_removed(&mut self.loader, &directory, landscape, &remaining)
     }
 
     /// A repository in which nothing is visible passes, but must not look as if it had been checked.
@@ -300,24 +312,30 @@ impl<'a> Workspace<'a> {
 
     fn load_landscape(&mut self, landscape: &LandscapeConfig) -> CliResult<LandscapeManifests> {
         let head = self.loader.head_revision();
-        let new = self.loader.load_landscape(head, &self.config_directory, landscape, false);
+        let new = load_landscape(&mut self.loader, head, &self.config_directory, landscape, false);
         // The base is rendered as it was defined then, because a changed source list is a change too.
         let previous = self.find_previous(landscape, &new);
         let old = self.loader.base_revision().map(|base| match &previous {
             Some(previous) => self.load_previous(base, previous),
             None => {
                 let is_adoption = self.base_landscapes().is_empty();
-                self.loader.load_landscape(base, &self.config_directory, landscape, is_adoption)
+                load_landscape(
+                    &mut self.loader,
+                    base,
+                    &self.config_directory,
+                    landscape,
+                    is_adoption,
+                )
             }
         });
         let loader = &mut self.loader;
-        loader
-            .resolve_failures(Some(&landscape.name), previous.is_none())
+        resolve_failures(loader, Some(&landscape.name), previous.is_none())
             .map_err(CliError::operation)?;
         let old = old.unwrap_or_default();
         self.deployed.old.extend_deployed(&old);
         self.deployed.new.extend_deployed(&new);
-        let mut manifests = loader.assemble(Some(landscape.name.clone()), Revisions::new(old, new));
+        let mut manifests =
+            assemble(loader, Some(landscape.name.clone()), Revisions::new(old, new));
         let mut texts = manifests
             .new
             .iter()
@@ -341,7 +359,7 @@ impl<'a> Workspace<'a> {
 
     fn load_previous(&mut self, base: Revision<'_>, landscape: &LandscapeConfig) -> LoadedSources {
         let directory = self.config_files.old.as_deref().map_or("", |file| split_path(file).0);
-        self.loader.load_landscape(base, directory, landscape, false)
+        load_landscape(&mut self.loader, base, directory, landscape, false)
     }
 
     fn base_landscapes(&self) -> &[LandscapeConfig] {
@@ -445,16 +463,16 @@ impl<'a> Workspace<'a> {
             sources.filter_map(deployers::find_configured).map(Deployer::name).collect();
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
-        self.loader.find_deployer_gaps(search, &followed);
+        find_deployer_gaps(&mut self.loader, search, &followed);
         if mode == LoadMode::Configured && !followed.is_empty() {
-            self.loader.find_unlisted_sources(&self.deployed, directory);
+            find_unlisted_sources(&mut self.loader, &self.deployed, directory);
         }
         for revision in self.loader.revisions() {
             if mode != LoadMode::Selected && (searches_base || revision.is_head) {
-                self.loader.find_gaps(revision, search);
+                find_gaps(&mut self.loader, revision, search);
             } else if mode == LoadMode::Configured {
                 let configured = self.list_base_values_files();
-                self.loader.find_former_values_gaps(revision, search, &configured);
+                find_former_values_gaps(&mut self.loader, revision, search, &configured);
             }
         }
     }

@@ -38,124 +38,126 @@ pub(crate) struct EditedInput {
     pub is_template: bool,
 }
 
-impl ManifestLoader<'_> {
-    /// Returns whether a renderer or a deployer makes a Gardener object from a file, in either revision.
-    pub(crate) fn is_object_input(&self, path: &str, inventory: &SourceInventory) -> bool {
-        let cache = &self.cache;
-        let texts = || {
-            let trees = std::iter::once(self.head).chain(self.base);
-            trees.map(|tree| tree.read_lossy(path)).collect::<Vec<_>>()
-        };
-        let is_about_gardener = |text: &String| {
-            text.contains(GROUP) || names_gardener_kind(text) || contains_gardener_objects(text)
-        };
-        let is_deployer_input = inventory.deployers.iter().any(|deployer| {
-            deployer.file == path
-                || deployer.source_files.iter().any(|file| file == path)
-                || inventory.value_object_files(deployer).any(|file| file == path)
-        });
-        if is_deployer_input && cache.deployer_paths.contains(path) {
-            return true;
-        }
-        if !cache.object_inputs.contains_key(path) {
-            let has_variables = |text: &String| text.contains("${") && is_about_gardener(text);
-            return cache.substituted_paths.contains(path) && texts().iter().any(has_variables);
-        }
-        let Some(chart) = inventory.find_chart(path) else {
-            // A replacement can copy the data of a ConfigMap into any object.
-            let is_relevant =
-                |text: &String| is_about_gardener(text) || text.contains("kind: ConfigMap");
-            return cache.values_paths.contains(path)
-                || inventory.fragments.contains(path)
-                || texts().iter().any(is_relevant);
-        };
-        let relative = path[chart.len()..].trim_start_matches('/');
-        if cache.values_paths.contains(path) || relative == "values.yaml" {
-            true
-        } else if is_documentation(path) && !relative.starts_with("files/") {
-            false
-        } else if let Some(name) = relative.strip_prefix("templates/") {
-            let may_feed = |text: &String| {
-                is_about_gardener(text)
-                    || text.contains("define ")
-                    || !text.is_empty() && top_level_value(text, "kind").is_none()
-            };
-            !name.starts_with("tests/") && texts().iter().any(may_feed)
-        } else {
-            is_chart_metadata(path)
-                || !relative.starts_with("ci/")
-                    && inventory.charts.iter().any(|chart| {
-                        chart.reads_files && chart.inputs.iter().any(|input| input == path)
-                    })
-                || texts().iter().any(|text| contains_gardener_objects(text))
-        }
+/// Returns whether a renderer or a deployer makes a Gardener object from a file, in either revision.
+pub(crate) fn is_object_input(
+    loader: &ManifestLoader<'_>,
+    path: &str,
+    inventory: &SourceInventory,
+) -> bool {
+    let cache = &loader.cache;
+    let texts = || {
+        let trees = std::iter::once(loader.head).chain(loader.base);
+        trees.map(|tree| tree.read_lossy(path)).collect::<Vec<_>>()
+    };
+    let is_about_gardener = |text: &String| {
+        text.contains(GROUP) || names_gardener_kind(text) || contains_gardener_objects(text)
+    };
+    let is_deployer_input = inventory.deployers.iter().any(|deployer| {
+        deployer.file == path
+            || deployer.source_files.iter().any(|file| file == path)
+            || inventory.value_object_files(deployer).any(|file| file == path)
+    });
+    if is_deployer_input && cache.deployer_paths.contains(path) {
+        return true;
     }
+    if !cache.object_inputs.contains_key(path) {
+        let has_variables = |text: &String| text.contains("${") && is_about_gardener(text);
+        return cache.substituted_paths.contains(path) && texts().iter().any(has_variables);
+    }
+    let Some(chart) = inventory.find_chart(path) else {
+        // A replacement can copy the data of a ConfigMap into any object.
+        let is_relevant =
+            |text: &String| is_about_gardener(text) || text.contains("kind: ConfigMap");
+        return cache.values_paths.contains(path)
+            || inventory.fragments.contains(path)
+            || texts().iter().any(is_relevant);
+    };
+    let relative = path[chart.len()..].trim_start_matches('/');
+    if cache.values_paths.contains(path) || relative == "values.yaml" {
+        true
+    } else if is_documentation(path) && !relative.starts_with("files/") {
+        false
+    } else if let Some(name) = relative.strip_prefix("templates/") {
+        let may_feed = |text: &String| {
+            is_about_gardener(text)
+                || text.contains("define ")
+                || !text.is_empty() && top_level_value(text, "kind").is_none()
+        };
+        !name.starts_with("tests/") && texts().iter().any(may_feed)
+    } else {
+        is_chart_metadata(path)
+            || !relative.starts_with("ci/")
+                && inventory.charts.iter().any(|chart| {
+                    chart.reads_files && chart.inputs.iter().any(|input| input == path)
+                })
+            || texts().iter().any(|text| contains_gardener_objects(text))
+    }
+}
 
-    /// Lists the inputs in which more than comments, formatting or the path changed.
-    pub(crate) fn list_edited_inputs(
-        &self,
-        base: &FileTree,
-        inventory: &SourceInventory,
-    ) -> Vec<EditedInput> {
-        let head = self.head;
-        let cache = &self.cache;
-        let changed = head.changed_files(base);
-        let mut deleted: Vec<DeletedFile<'_>> = changed
-            .iter()
-            .filter(|path| !head.contains(path))
-            .filter(|path| {
-                cache.rendered_paths.contains(**path) || cache.deployer_paths.contains(**path)
-            })
-            .map(|path| DeletedFile { path, text: base.read_lossy(path), is_moved: false })
-            .collect();
-        let mut inputs = Vec::new();
-        let mut add = |path: &str, old: &str, new: &str| {
-            let is_template = path.split('/').any(|part| part == "templates")
-                && inventory.find_chart(path).is_some();
-            if is_template || !has_same_data(path, old, new) {
-                inputs.push(EditedInput {
-                    path: path.to_owned(),
-                    change: TextChange::new(old, new),
-                    is_template,
-                });
-            }
-        };
-        let is_candidate = |path: &str| {
-            head.real_path(path) == path
-                && !cache.unchecked.contains_key(path)
-                && !is_chart_metadata(path)
-                && self.is_object_input(path, inventory)
-        };
-        let compares_lines = deleted.len() * changed.len() <= MAX_RENAME_CANDIDATES;
-        for path in changed.iter().filter(|path| head.contains(path)) {
-            // The objects of a file that only the base uses are compared like any others.
-            if cache.object_inputs.get(*path) == Some(&false) || !is_candidate(path) {
-                continue;
-            }
-            let new = head.read_lossy(path);
-            if base.contains(path) {
-                add(path, &base.read_lossy(path), &new);
-            } else if let Some(origin) = find_origin(path, &new, &mut deleted, compares_lines) {
-                origin.is_moved = true;
-                add(path, &origin.text, &new);
-            } else {
-                add(path, "", &new);
-            }
+/// Lists the inputs in which more than comments, formatting or the path changed.
+pub(crate) fn list_edited_inputs(
+    loader: &ManifestLoader<'_>,
+    base: &FileTree,
+    inventory: &SourceInventory,
+) -> Vec<EditedInput> {
+    let head = loader.head;
+    let cache = &loader.cache;
+    let changed = head.changed_files(base);
+    let mut deleted: Vec<DeletedFile<'_>> = changed
+        .iter()
+        .filter(|path| !head.contains(path))
+        .filter(|path| {
+            cache.rendered_paths.contains(**path) || cache.deployer_paths.contains(**path)
+        })
+        .map(|path| DeletedFile { path, text: base.read_lossy(path), is_moved: false })
+        .collect();
+    let mut inputs = Vec::new();
+    let mut add = |path: &str, old: &str, new: &str| {
+        let is_template =
+            path.split('/').any(|part| part == "templates") && inventory.find_chart(path).is_some();
+        if is_template || !has_same_data(path, old, new) {
+            inputs.push(EditedInput {
+                path: path.to_owned(),
+                change: TextChange::new(old, new),
+                is_template,
+            });
         }
-        // Helm reads a template without any reference to it, whose removal would show the edit.
-        for file in deleted.iter().filter(|file| !file.is_moved) {
-            let chart = inventory.find_chart(file.path);
-            let is_rendered = chart.and_then(|chart| join_path(chart, CHART_FILE));
-            if is_rendered.is_some_and(|chart| cache.object_inputs.get(&chart) == Some(&true))
-                && file.path.split('/').any(|part| part == "templates")
-                && is_candidate(file.path)
-            {
-                add(file.path, &file.text, "");
-            }
+    };
+    let is_candidate = |path: &str| {
+        head.real_path(path) == path
+            && !cache.unchecked.contains_key(path)
+            && !is_chart_metadata(path)
+            && is_object_input(loader, path, inventory)
+    };
+    let compares_lines = deleted.len() * changed.len() <= MAX_RENAME_CANDIDATES;
+    for path in changed.iter().filter(|path| head.contains(path)) {
+        // The objects of a file that only the base uses are compared like any others.
+        if cache.object_inputs.get(*path) == Some(&false) || !is_candidate(path) {
+            continue;
         }
-        inputs.retain(|input| !input.change.hunks.is_empty());
-        inputs
+        let new = head.read_lossy(path);
+        if base.contains(path) {
+            add(path, &base.read_lossy(path), &new);
+        } else if let Some(origin) = find_origin(path, &new, &mut deleted, compares_lines) {
+            origin.is_moved = true;
+            add(path, &origin.text, &new);
+        } else {
+            add(path, "", &new);
+        }
     }
+    // Helm reads a template without any reference to it, whose removal would show the edit.
+    for file in deleted.iter().filter(|file| !file.is_moved) {
+        let chart = inventory.find_chart(file.path);
+        let is_rendered = chart.and_then(|chart| join_path(chart, CHART_FILE));
+        if is_rendered.is_some_and(|chart| cache.object_inputs.get(&chart) == Some(&true))
+            && file.path.split('/').any(|part| part == "templates")
+            && is_candidate(file.path)
+        {
+            add(file.path, &file.text, "");
+        }
+    }
+    inputs.retain(|input| !input.change.hunks.is_empty());
+    inputs
 }
 
 struct DeletedFile<'t> {

@@ -4,7 +4,6 @@ pub(super) mod edited_inputs;
 pub(super) mod gaps;
 pub(super) mod probe;
 pub(super) mod reach;
-pub(super) mod removed;
 pub(super) mod review;
 pub(super) mod templates;
 pub(super) mod unread_templates;

@@ -7,11 +7,14 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::LandscapeConfig;
 use crate::base::source::{FileId, Sources};
+use crate::sources::landscapes::assembly::discovery::discover;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::files::hunks::{CodeLines, words};
 use crate::sources::landscapes::files::value_lines::Scalars;
-use crate::sources::landscapes::loading::loader::{LoaderCache, ManifestLoader};
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::loader::cache::LoaderCache;
 use crate::sources::landscapes::loading::probe_monitor::{ProbeMonitor, ProbeOutcome};
+use crate::sources::landscapes::loading::sources::load_landscape;
 use crate::sources::landscapes::scanning::object_filter::ObjectFilter;
 use crate::sources::repository::{FileTree, split_path};
 
@@ -205,11 +208,12 @@ impl<'p, 'a> Prober<'p, 'a> {
         let mut manifests: Vec<InputFile> = Vec::new();
         if let Some(landscape) = landscape {
             let revision = loader.head_revision();
-            let loaded = loader.load_landscape(revision, self.config_directory, landscape, false);
+            let loaded =
+                load_landscape(&mut loader, revision, self.config_directory, landscape, false);
             manifests = loaded.manifests;
             loader.add_embedded(&mut manifests);
         } else {
-            match loader.discover(&[String::new()]) {
+            match discover(&mut loader, &[String::new()]) {
                 Ok(found) => manifests.extend(found.into_iter().flat_map(|found| found.new)),
                 Err(failure) => contents.errors.push(failure.error),
             }

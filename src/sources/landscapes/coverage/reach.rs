@@ -11,13 +11,18 @@ use crate::base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
 use crate::base::revisions::Revisions;
 use crate::base::source::GapEffect;
 use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
-use crate::sources::landscapes::coverage::edited_inputs::has_same_data;
-use crate::sources::landscapes::coverage::templates::{TEMPLATE_HELP, TemplateReferences};
+use crate::sources::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
+use crate::sources::landscapes::coverage::templates::{
+    TEMPLATE_HELP, TemplateReferences, has_changed_code, list_unfilled_templates,
+    list_unread_templates,
+};
 use crate::sources::landscapes::files::content::{
     find_syntax_error, has_only_kubernetes_objects, is_documentation,
 };
 use crate::sources::landscapes::files::hunks::{YTT_CODE, list_names};
-use crate::sources::landscapes::loading::loader::{LandscapeManifests, ManifestLoader};
+use crate::sources::landscapes::loading::inline_objects::has_inline_objects;
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::manifests::LandscapeManifests;
 use crate::sources::landscapes::rendering::helm::GardenerChart;
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
 use crate::sources::repository::{FileTree, is_manifest_name, is_within, split_path};
@@ -101,7 +106,7 @@ impl PathTracer<'_, '_> {
         let has_objects = self.has_objects(path);
         let feeds_objects = || {
             has_objects
-                || self.inventories.iter().any(|inventory| loader.is_object_input(path, inventory))
+                || self.inventories.iter().any(|inventory| is_object_input(loader, path, inventory))
         };
         match cache.consumers.get(path) {
             Some(target) if target == path && has_objects => Some(FileRole::Manifest),
@@ -118,7 +123,7 @@ impl PathTracer<'_, '_> {
 
     fn has_objects(&self, path: &str) -> bool {
         self.inventories.iter().any(|inventory| defines_objects(inventory, path))
-            || self.loader.has_inline_objects(path)
+            || has_inline_objects(self.loader, path)
     }
 
     /// Looks for evidence that a file which nothing has read feeds no Gardener object.
@@ -145,7 +150,7 @@ impl PathTracer<'_, '_> {
             has_same_data(path, &texts.old, &texts.new) && !texts.new.contains(YTT_CODE);
         if is_text_file(self.base, path)
             && is_text_file(head, path)
-            && (is_reformatted || !self.loader.has_changed_code(path))
+            && (is_reformatted || !has_changed_code(self.loader, path))
         {
             return Ok(Evidence::Formatting);
         }
@@ -216,11 +221,11 @@ impl PathTracer<'_, '_> {
     fn find_opaque_sources(&mut self) -> OpaqueSources {
         let mut paths = match self.scope.selected {
             Some(_) => BTreeSet::new(),
-            None => self.loader.list_unread_templates(self.scope.directory),
+            None => list_unread_templates(self.loader, self.scope.directory),
         };
         let loader = &*self.loader;
         for landscape in self.landscapes {
-            paths.append(&mut loader.list_unfilled_templates(&landscape.new));
+            paths.append(&mut list_unfilled_templates(loader, &landscape.new));
         }
         let references = TemplateReferences::scan(loader, &paths);
         // A script can pass any file to a chart, and a helmfile can read any.

@@ -8,41 +8,40 @@ use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
 use crate::check::suppress::{SuppressionIndex, SuppressionScope};
 use crate::ops::changed_files::PolicyChange;
-use crate::sources::landscapes::loading::loader::{LandscapeManifests, ManifestLoader};
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::manifests::LandscapeManifests;
 use crate::sources::repository::split_path;
 
-impl ManifestLoader<'_> {
-    /// Reports the changed configuration files other than those that were compared, since each one
-    /// applies to the commands that run in its directory.
-    pub(crate) fn find_nested_configs(
-        &self,
-        compared: Revisions<Option<&str>>,
-    ) -> Vec<PolicyChange> {
-        let Some(base) = self.base else {
-            return Vec::new();
-        };
-        let mut changes = Vec::new();
-        if let Revisions { old: Some(old), new: Some(new) } = compared
-            && old != new
-        {
-            let description = format!("applies in place of {}", self.display_name(old));
-            changes.push(PolicyChange { file: self.display_name(new), description });
-        }
-        for path in self.head.changed_files(base) {
-            if split_path(path).1 == NAME && compared.iter().all(|file| *file != Some(path)) {
-                let verb = match (base.contains(path), self.head.contains(path)) {
-                    (false, _) => "added",
-                    (_, false) => "removed",
-                    _ => "changed",
-                };
-                let description = format!(
-                    "{verb} a configuration file, which applies when cpcap runs in its directory"
-                );
-                changes.push(PolicyChange { file: self.display_name(path), description });
-            }
-        }
-        changes
+/// Reports the changed configuration files other than those that were compared, since each one
+/// applies to the commands that run in its directory.
+pub(crate) fn find_nested_configs(
+    loader: &ManifestLoader<'_>,
+    compared: Revisions<Option<&str>>,
+) -> Vec<PolicyChange> {
+    let Some(base) = loader.base else {
+        return Vec::new();
+    };
+    let mut changes = Vec::new();
+    if let Revisions { old: Some(old), new: Some(new) } = compared
+        && old != new
+    {
+        let description = format!("applies in place of {}", loader.display_name(old));
+        changes.push(PolicyChange { file: loader.display_name(new), description });
     }
+    for path in loader.head.changed_files(base) {
+        if split_path(path).1 == NAME && compared.iter().all(|file| *file != Some(path)) {
+            let verb = match (base.contains(path), loader.head.contains(path)) {
+                (false, _) => "added",
+                (_, false) => "removed",
+                _ => "changed",
+            };
+            let description = format!(
+                "{verb} a configuration file, which applies when cpcap runs in its directory"
+            );
+            changes.push(PolicyChange { file: loader.display_name(path), description });
+        }
+    }
+    changes
 }
 
 /// Reports the suppression comments and annotations that the base does not have.

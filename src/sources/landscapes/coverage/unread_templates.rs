@@ -6,7 +6,8 @@ use crate::analysis::messages::join_truncated;
 use crate::host::Io;
 use crate::host::paths::normalize_path;
 use crate::sources::inputs::{read_path, search_directories};
-use crate::sources::landscapes::loading::placeholders::{has_only_objects, has_output};
+use crate::sources::landscapes::files::content::has_only_objects;
+use crate::sources::landscapes::loading::placeholders::has_output;
 use crate::sources::landscapes::scanning::inventory::is_text_template;
 use crate::sources::reader::InputReader;
 

@@ -248,3 +248,19 @@ pub(crate) fn is_partial_object(object: &Value) -> bool {
     };
     object.pointer(required).is_none()
 }
+
+/// Whether every document is a Kubernetes object, and one of them is validated.
+pub(crate) fn has_only_objects(text: &str) -> bool {
+    let documents = read_documents(text);
+    let contents = documents.iter().flat_map(|document| classify_document(&document.tree, text));
+    let contents: Vec<_> = contents.collect();
+    let is_gardener = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Object(_));
+    let is_other = |content: &DocumentContent<'_>| matches!(content, DocumentContent::Foreign(foreign) if foreign.kind.is_some() && !foreign.may_be_ours());
+    documents.iter().all(YamlDocument::readable)
+        && contents.iter().any(is_gardener)
+        && contents.iter().all(|content| is_gardener(content) || is_other(content))
+}
+
+pub(crate) fn read_documents(text: &str) -> Vec<YamlDocument<'_>> {
+    yaml::read_with_placeholders(text, Substitution::AmbiguousMarkers, &|_| true)
+}

@@ -1,6 +1,12 @@
 //! Reads one file: which objects it has, and which of its lines a change edits.
 
+
+
+
+
+pub(super) mod config_entries;
 pub(super) mod content;
+pub(super) mod here_documents;
 pub(super) mod hunks;
 pub(super) mod inline_files;
 pub(super) mod outline;

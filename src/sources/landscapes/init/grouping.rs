@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use crate::base::config::file::ManifestSource;
 use crate::base::model::object::ObjectKind;
 use crate::sources::landscapes::files::content::ObjectIdentity;
-use crate::sources::landscapes::loading::globs::with_values_file;
+use crate::sources::landscapes::loading::globs::{expand_source, with_values_file};
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::loading::naming::landscape_name;
 use crate::sources::repository::{is_pattern, split_path};
@@ -177,38 +177,36 @@ fn share_partial_landscapes(
     }
 }
 
-impl ManifestLoader<'_> {
-    /// Replaces sources that differ in one part of their path with a pattern that matches exactly
-    /// those. It may also match the `untried` paths.
-    pub(crate) fn abbreviate_sources(
-        &self,
-        mut sources: Vec<ManifestSource>,
-        untried: &HashSet<String>,
-    ) -> Vec<ManifestSource> {
-        let mut index = 0;
-        let mut rejected = Vec::new();
-        while index < sources.len() {
-            for pattern in list_patterns(&sources[index]) {
-                if rejected.contains(&pattern) {
-                    continue;
-                }
-                let mut matches = self.expand_source(self.head, "", &pattern).unwrap_or_default();
-                matches.retain(|found| own_path(found).is_none_or(|path| !untried.contains(path)));
-                let remaining = &sources[index..];
-                if matches.len() > 1
-                    && matches.contains(&sources[index])
-                    && matches.iter().all(|found| remaining.contains(found))
-                {
-                    sources[index] = pattern;
-                    sources.retain(|source| !matches.contains(source));
-                    break;
-                }
-                rejected.push(pattern);
+/// Replaces sources that differ in one part of their path with a pattern that matches exactly
+/// those. It may also match the `untried` paths.
+pub(crate) fn abbreviate_sources(
+    loader: &ManifestLoader<'_>,
+    mut sources: Vec<ManifestSource>,
+    untried: &HashSet<String>,
+) -> Vec<ManifestSource> {
+    let mut index = 0;
+    let mut rejected = Vec::new();
+    while index < sources.len() {
+        for pattern in list_patterns(&sources[index]) {
+            if rejected.contains(&pattern) {
+                continue;
             }
-            index += 1;
+            let mut matches = expand_source(loader, loader.head, "", &pattern).unwrap_or_default();
+            matches.retain(|found| own_path(found).is_none_or(|path| !untried.contains(path)));
+            let remaining = &sources[index..];
+            if matches.len() > 1
+                && matches.contains(&sources[index])
+                && matches.iter().all(|found| remaining.contains(found))
+            {
+                sources[index] = pattern;
+                sources.retain(|source| !matches.contains(source));
+                break;
+            }
+            rejected.push(pattern);
         }
-        sources
+        index += 1;
     }
+    sources
 }
 
 /// Lists the patterns with one wildcard that match a source: those for its last part first, and for

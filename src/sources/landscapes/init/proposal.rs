@@ -1,34 +1,40 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
+
 use std::collections::{BTreeMap, BTreeSet, HashSet};
-use std::path::Path;
+use std::path::{Path};
 
-use ignore::gitignore::Gitignore;
-use serde_json::Value;
+use ignore::gitignore::{Gitignore};
 
-use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::join_truncated;
+use crate::analysis::landscape::{InputFile};
+use crate::analysis::messages::{join_truncated};
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
-use crate::base::model::object::ObjectKind;
-use crate::base::source::Sources;
-use crate::host::Io;
+use crate::base::model::object::{ObjectKind};
+use crate::base::source::{Sources};
+use crate::host::{Io};
+use crate::sources::landscapes::coverage::templates::{list_unfilled_templates, list_unread_templates};
+use crate::sources::landscapes::files::config_entries::{format_source, quote_path};
 use crate::sources::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::sources::landscapes::init::grouping::{ProposedLandscape, group_landscapes, list_names};
-use crate::sources::landscapes::init::proposed_exports::{
-    AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
-};
-use crate::sources::landscapes::init::proposed_policy::{
-    has_production_export, has_production_shoot, is_production_shoot, propose_create_only,
-};
+use crate::sources::landscapes::init::grouping::{ProposedLandscape, abbreviate_sources, group_landscapes, list_names};
+use crate::sources::landscapes::init::proposed_exports::{AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports};
+use crate::sources::landscapes::init::proposed_policy::{has_production_export, has_production_shoot, is_production_shoot, propose_create_only};
 use crate::sources::landscapes::init::proposed_releases::{ReleaseUse, guess_release};
-use crate::sources::landscapes::loading::discovery::{DeployerRoot, find_roots};
-use crate::sources::landscapes::loading::loaded::LoadedSources;
-use crate::sources::landscapes::loading::loader::{LoaderCache, ManifestLoader};
-use crate::sources::landscapes::loading::naming::landscape_name;
-use crate::sources::landscapes::rendering::helm::GardenerChart;
-use crate::sources::landscapes::rendering::render::RenderOptions;
+use crate::sources::landscapes::loading::destinations::{propose_applications};
+use crate::sources::landscapes::loading::loaded::{LoadedSources};
+use crate::sources::landscapes::loading::loader::{ManifestLoader};
+use crate::sources::landscapes::loading::loader::cache::{LoaderCache};
+use crate::sources::landscapes::loading::naming::{landscape_name};
+use crate::sources::landscapes::loading::placeholders::{is_plain_template};
+use crate::sources::landscapes::loading::roots::{DeployerRoot, find_roots};
+use crate::sources::landscapes::loading::sources::{load_landscape};
+use crate::sources::landscapes::rendering::helm::{GardenerChart};
+use crate::sources::landscapes::rendering::render::{RenderOptions};
 use crate::sources::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::sources::landscapes::unit_changes::undeployed_sources::{list_undeployed_sources};
 use crate::sources::repository::{FileTree, is_within, split_path};
+
+
+
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
@@ -95,14 +101,14 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     });
     let head = proposer.loader.head_revision();
     let inventory = proposer.loader.inventory(head, "");
-    for (name, source) in proposer.loader.propose_applications() {
+    for (name, source) in propose_applications(&mut proposer.loader) {
         proposer.try_source(&name, source);
     }
     proposer.try_deployers(&inventory);
     let undeployed = if proposer.landscapes.is_empty() {
         BTreeSet::new()
     } else {
-        proposer.loader.list_undeployed_sources(std::mem::take(&mut proposer.deployed))
+        list_undeployed_sources(&mut proposer.loader, std::mem::take(&mut proposer.deployed))
     };
     let deployer_paths = proposer.loader.cache.deployer_paths.clone();
     for chart in inventory.charts.iter().filter(|chart| !deployer_paths.contains(&chart.file)) {
@@ -131,7 +137,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         .collect();
     rendered.extend(undeployed.iter().map(String::as_str));
     let templates =
-        inventory.foreign_templates.iter().filter(|path| proposer.loader.is_plain_template(path));
+        inventory.foreign_templates.iter().filter(|path| is_plain_template(&proposer.loader, path));
     let files = inventory.object_files.iter().chain(templates).map(String::as_str);
     let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
     let Proposer {
@@ -140,14 +146,14 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
     let plain_objects = loader.identities(&manifests);
-    let mut templates = loader.list_unread_templates("");
-    templates.append(&mut loader.list_unfilled_templates(&manifests));
+    let mut templates = list_unread_templates(&mut loader, "");
+    templates.append(&mut list_unfilled_templates(&loader, &manifests));
     let create_only = propose_create_only(&tree, &plain, &exports);
     group_landscapes(&mut landscapes);
     add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
     for landscape in &mut landscapes {
         let sources = std::mem::take(&mut landscape.sources);
-        landscape.sources = loader.abbreviate_sources(sources, &untried);
+        landscape.sources = abbreviate_sources(&loader, sources, &untried);
     }
     let mut names: Vec<&str> = landscapes.iter().map(|found| found.name.as_str()).collect();
     if names.is_empty() && is_one_landscape(&manifests, loader.sources) {
@@ -223,7 +229,9 @@ impl<'a> Proposer<'a> {
     fn render(&mut self, source: &ManifestSource) -> TrialOutcome {
         let landscape =
             LandscapeConfig { sources: vec![source.clone()], ..LandscapeConfig::default() };
-        let loaded = self.loader.load_landscape(self.loader.head_revision(), "", &landscape, false);
+        let head = self.loader.head_revision();
+let loaded =
+            load_landscape(&mut self.loader, head, "", &landscape, false);
         self.deployed.extend_deployed(&loaded);
         let mut manifests = loaded.manifests;
         self.loader.add_embedded(&mut manifests);
@@ -490,41 +498,3 @@ fn format_inputs(landscapes: &[ProposedLandscape], stored: &AssignedExports<'_>)
     section
 }
 
-pub(crate) fn format_source(source: &ManifestSource) -> String {
-    match source {
-        ManifestSource::Path(path) => format!("path: {}", quote_path(path)),
-        ManifestSource::Kustomize(path) => format!("kustomize: {}", quote_path(path)),
-        ManifestSource::Flux(path) => format!("flux: {}", quote_path(path)),
-        ManifestSource::ArgoCd { path, destination } => match destination {
-            Some(name) => format!(
-                "argo-cd: {{path: {}, destination: {}}}",
-                quote_path(path),
-                quote_path(name)
-            ),
-            None => format!("argo-cd: {}", quote_path(path)),
-        },
-        ManifestSource::Helm(release) if release.values.is_empty() => {
-            format!("helm: {{chart: {}}}", quote_path(&release.chart))
-        }
-        ManifestSource::Helm(release) => {
-            let values: Vec<String> = release.values.iter().map(|path| quote_path(path)).collect();
-            let name = release.release.as_ref();
-            format!(
-                "helm: {{chart: {}, values: [{}]{}}}",
-                quote_path(&release.chart),
-                values.join(", "),
-                name.map(|name| format!(", release: {name}")).unwrap_or_default()
-            )
-        }
-    }
-}
-
-fn quote_path(path: &str) -> String {
-    match path {
-        "" => ".".to_owned(),
-        _ if path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte)) => {
-            path.to_owned()
-        }
-        _ => Value::from(path).to_string(),
-    }
-}

@@ -72,84 +72,77 @@ impl<'p> SourcePattern<'p> {
     }
 }
 
-impl ManifestLoader<'_> {
-    /// Returns one source for each match in `tree`. A pattern that matches in no revision is kept,
-    /// and is then reported like a path that does not exist.
-    pub(crate) fn expand_source(
-        &self,
-        tree: &FileTree,
-        directory: &str,
-        source: &ManifestSource,
-    ) -> Result<Vec<ManifestSource>, RenderError> {
-        let expand = |path: &str, target| self.expand_path(tree, directory, path, target);
-        let convert = |path, target, to_source: fn(String) -> ManifestSource| {
-            expand(path, target).map(|paths| paths.into_iter().map(to_source).collect())
-        };
-        let expanded = match source {
-            ManifestSource::Path(path) => {
-                convert(path, PatternTarget::Manifests, ManifestSource::Path)
-            }
-            ManifestSource::Flux(path) => {
-                convert(path, PatternTarget::Manifests, ManifestSource::Flux)
-            }
-            ManifestSource::ArgoCd { path, destination } => {
-                let to_source =
-                    |path| ManifestSource::ArgoCd { path, destination: destination.clone() };
-                let paths = expand(path, PatternTarget::Manifests);
-                paths.map(|paths| paths.into_iter().map(to_source).collect())
-            }
-            ManifestSource::Kustomize(path) => {
-                convert(path, PatternTarget::Kustomization, ManifestSource::Kustomize)
-            }
-            ManifestSource::Helm(release) => {
-                let values = release.values.iter().enumerate();
-                let mut patterns = values.filter_map(|(index, path)| {
-                    Some((index, expand(path, PatternTarget::ValuesFile)?))
-                });
-                let first = patterns.next();
-                if let Some((index, _)) = patterns.next() {
-                    return Err(RenderError::SecondPattern(release.values[index].clone()));
-                }
-                first.map(|(index, paths)| {
-                    paths.into_iter().map(|path| with_values_file(release, index, path)).collect()
-                })
-            }
-        };
-        Ok(expanded.unwrap_or_else(|| vec![source.clone()]))
-    }
-
-    /// Returns `None` if `path` is to be taken literally.
-    fn expand_path(
-        &self,
-        tree: &FileTree,
-        directory: &str,
-        path: &str,
-        target: PatternTarget,
-    ) -> Option<BTreeSet<String>> {
-        let pattern = SourcePattern::new(path)?;
-        let literal = join_path(directory, path)?;
-        let root = join_path(directory, pattern.prefix)?;
-        let list = |tree: &FileTree| -> BTreeSet<String> {
-            let matches =
-                tree.files_in(&root).into_iter().filter(|file| *file != root).filter_map(|file| {
-                    let found =
-                        pattern.select(file[root.len()..].trim_start_matches('/'), target)?;
-                    let is_component = matches!(target, PatternTarget::Kustomization)
-                        && top_level_value(&tree.read_lossy(file), "kind") == Some("Component");
-                    (!is_component && !self.is_excluded(file))
-                        .then(|| format!("{}{found}", pattern.prefix))
-                });
-            matches.collect()
-        };
-        if tree.has_files_in(&literal) {
-            return None;
+/// Returns one source for each match in `tree`. A pattern that matches in no revision is kept,
+/// and is then reported like a path that does not exist.
+pub(crate) fn expand_source(
+    loader: &ManifestLoader<'_>,
+    tree: &FileTree,
+    directory: &str,
+    source: &ManifestSource,
+) -> Result<Vec<ManifestSource>, RenderError> {
+    let expand = |path: &str, target| expand_path(loader, tree, directory, path, target);
+    let convert = |path, target, to_source: fn(String) -> ManifestSource| {
+        expand(path, target).map(|paths| paths.into_iter().map(to_source).collect())
+    };
+    let expanded = match source {
+        ManifestSource::Path(path) => convert(path, PatternTarget::Manifests, ManifestSource::Path),
+        ManifestSource::Flux(path) => convert(path, PatternTarget::Manifests, ManifestSource::Flux),
+        ManifestSource::ArgoCd { path, destination } => {
+            let to_source =
+                |path| ManifestSource::ArgoCd { path, destination: destination.clone() };
+            let paths = expand(path, PatternTarget::Manifests);
+            paths.map(|paths| paths.into_iter().map(to_source).collect())
         }
-        let matches = list(tree);
-        // A change may add the first match, or remove the last one.
-        let has_any = |other: &FileTree| other.has_files_in(&literal) || !list(other).is_empty();
-        let mut trees = std::iter::once(self.head).chain(self.base);
-        (!matches.is_empty() || trees.any(has_any)).then_some(matches)
+        ManifestSource::Kustomize(path) => {
+            convert(path, PatternTarget::Kustomization, ManifestSource::Kustomize)
+        }
+        ManifestSource::Helm(release) => {
+            let values = release.values.iter().enumerate();
+            let mut patterns = values.filter_map(|(index, path)| {
+                Some((index, expand(path, PatternTarget::ValuesFile)?))
+            });
+            let first = patterns.next();
+            if let Some((index, _)) = patterns.next() {
+                return Err(RenderError::SecondPattern(release.values[index].clone()));
+            }
+            first.map(|(index, paths)| {
+                paths.into_iter().map(|path| with_values_file(release, index, path)).collect()
+            })
+        }
+    };
+    Ok(expanded.unwrap_or_else(|| vec![source.clone()]))
+}
+
+/// Returns `None` if `path` is to be taken literally.
+fn expand_path(
+    loader: &ManifestLoader<'_>,
+    tree: &FileTree,
+    directory: &str,
+    path: &str,
+    target: PatternTarget,
+) -> Option<BTreeSet<String>> {
+    let pattern = SourcePattern::new(path)?;
+    let literal = join_path(directory, path)?;
+    let root = join_path(directory, pattern.prefix)?;
+    let list = |tree: &FileTree| -> BTreeSet<String> {
+        let matches =
+            tree.files_in(&root).into_iter().filter(|file| *file != root).filter_map(|file| {
+                let found = pattern.select(file[root.len()..].trim_start_matches('/'), target)?;
+                let is_component = matches!(target, PatternTarget::Kustomization)
+                    && top_level_value(&tree.read_lossy(file), "kind") == Some("Component");
+                (!is_component && !loader.is_excluded(file))
+                    .then(|| format!("{}{found}", pattern.prefix))
+            });
+        matches.collect()
+    };
+    if tree.has_files_in(&literal) {
+        return None;
     }
+    let matches = list(tree);
+    // A change may add the first match, or remove the last one.
+    let has_any = |other: &FileTree| other.has_files_in(&literal) || !list(other).is_empty();
+    let mut trees = std::iter::once(loader.head).chain(loader.base);
+    (!matches.is_empty() || trees.any(has_any)).then_some(matches)
 }
 
 pub(crate) fn with_values_file(

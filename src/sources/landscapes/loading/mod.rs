@@ -1,17 +1,21 @@
 //! Loads the manifests and deployment units of each landscape, for one revision.
 
 pub(super) mod destinations;
-pub(super) mod discovery;
 pub(super) mod failures;
 pub(super) mod globs;
+pub(super) mod inline_objects;
 pub(super) mod installations;
 pub(super) mod loaded;
 pub(super) mod loader;
+pub(super) mod manifests;
 pub(super) mod naming;
 pub(super) mod overlaps;
 pub(super) mod placeholders;
 pub(super) mod preview_monitor;
 pub(super) mod probe_monitor;
+pub(super) mod roots;
+pub(super) mod search;
 pub(super) mod sources;
 pub(super) mod unit_loading;
 pub(super) mod walk;
+pub(super) mod withdrawn;

@@ -6,7 +6,6 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::{FileUsers, LandscapePreview, RenderedLandscape};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Source, Sources};
 use crate::host::Io;
@@ -14,9 +13,10 @@ use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::files::content::{
     ObjectIdentity, object_identities, parse_documents,
 };
-use crate::sources::landscapes::loading::discovery::list_target_inputs;
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::loading::preview_monitor::RecordedJob;
+use crate::sources::landscapes::loading::roots::list_target_inputs;
+use crate::sources::landscapes::preview::{FileUsers, LandscapePreview, RenderedLandscape};
 use crate::sources::landscapes::rendering::helm::{ChartFiles, GardenerChart};
 use crate::sources::landscapes::rendering::kustomize::Kustomization;
 use crate::sources::landscapes::rendering::render::RenderJob;

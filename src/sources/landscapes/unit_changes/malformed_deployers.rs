@@ -9,35 +9,33 @@ use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
 use crate::sources::repository::{FileTree, is_manifest_name, is_within};
 
-impl ManifestLoader<'_> {
-    pub(crate) fn note_malformed_deployers(
-        &mut self,
-        base: &FileTree,
-        inventory: &SourceInventory,
-        directory: &str,
-    ) {
-        let head = self.head;
-        for file in head.changed_files(base) {
-            if !is_manifest_name(file)
-                || !is_within(file, directory)
-                || self.is_excluded(file)
-                || inventory.fragments.contains(file)
-                || self.cache.unchecked.contains_key(file)
+pub(crate) fn note_malformed_deployers(
+    loader: &mut ManifestLoader<'_>,
+    base: &FileTree,
+    inventory: &SourceInventory,
+    directory: &str,
+) {
+    let head = loader.head;
+    for file in head.changed_files(base) {
+        if !is_manifest_name(file)
+            || !is_within(file, directory)
+            || loader.is_excluded(file)
+            || inventory.fragments.contains(file)
+            || loader.cache.unchecked.contains_key(file)
+        {
+            continue;
+        }
+        let text = head.read_lossy(file);
+        if !DeployerKind::is_mentioned_in(&text) {
+            continue;
+        }
+        let previous = parse_documents(&base.read_lossy(file));
+        for object in parse_documents(&text) {
+            if let Some((problem, help)) = find_problem(file, &object)
+                && !previous.contains(&object)
+                && !is_patched(file, &object, head, inventory)
             {
-                continue;
-            }
-            let text = head.read_lossy(file);
-            if !DeployerKind::is_mentioned_in(&text) {
-                continue;
-            }
-            let previous = parse_documents(&base.read_lossy(file));
-            for object in parse_documents(&text) {
-                if let Some((problem, help)) = find_problem(file, &object)
-                    && !previous.contains(&object)
-                    && !is_patched(file, &object, head, inventory)
-                {
-                    self.note_unreached(file, 1, UNRENDERED_EDIT, &problem, &help);
-                }
+                loader.note_unreached(file, 1, UNRENDERED_EDIT, &problem, &help);
             }
         }
     }

@@ -15,6 +15,7 @@ use crate::sources::landscapes::files::outline::list_profile_references;
 use crate::sources::landscapes::loading::loaded::LoadedSources;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::landscapes::unit_changes::destination_aliases::list_changed_profiles;
 use crate::sources::repository::{is_manifest_name, is_within};
 
 /// A manifest or a kustomization that no deployer reads.
@@ -26,177 +27,178 @@ struct LooseSource {
     foreign_reader: Option<String>,
 }
 
-impl ManifestLoader<'_> {
-    /// Returns the files to leave out of each revision, and records them so that an edit is noted.
-    pub(crate) fn find_undeployed_sources(
-        &mut self,
-        roots: &BTreeMap<String, Revisions<LoadedSources>>,
-    ) -> Revisions<Vec<String>> {
-        let mut deployed = Revisions::<LoadedSources>::default();
-        for sides in roots.values() {
-            deployed.old.extend(&sides.old);
-            deployed.new.extend(&sides.new);
+/// Returns the files to leave out of each revision, and records them so that an edit is noted.
+pub(crate) fn find_undeployed_sources(
+    loader: &mut ManifestLoader<'_>,
+    roots: &BTreeMap<String, Revisions<LoadedSources>>,
+) -> Revisions<Vec<String>> {
+    let mut deployed = Revisions::<LoadedSources>::default();
+    for sides in roots.values() {
+        deployed.old.extend(&sides.old);
+        deployed.new.extend(&sides.new);
+    }
+    record_undeployed(loader, &deployed, &|_, _| true)
+}
+
+/// Records the undeployed files in `directory` that no configured source reads.
+pub(crate) fn find_unlisted_sources(
+    loader: &mut ManifestLoader<'_>,
+    deployed: &Revisions<LoadedSources>,
+    directory: &str,
+) {
+    record_undeployed(loader, deployed, &|loader, file| {
+        is_within(file, directory)
+            && loader.is_unrendered(file)
+            && !loader.cache.loaded_paths.contains(file)
+    });
+}
+
+/// Lists the undeployed manifests and kustomization files of the only revision.
+pub(crate) fn list_undeployed_sources(
+    loader: &mut ManifestLoader<'_>,
+    loaded: LoadedSources,
+) -> BTreeSet<String> {
+    let head = loader.head_revision();
+    let is_complete = is_followed_from_bootstrap(&loader.inventory(head, ""), &loaded);
+    let deployed = Revisions::new(loaded, LoadedSources::default());
+    let mut sources = list_loose_sources(loader, head, &deployed, is_complete);
+    retain_undeployed(loader, &mut sources, &deployed);
+    sources.into_iter().map(|source| source.file).collect()
+}
+
+fn record_undeployed(
+    loader: &mut ManifestLoader<'_>,
+    deployed: &Revisions<LoadedSources>,
+    is_candidate: &dyn Fn(&ManifestLoader<'_>, &str) -> bool,
+) -> Revisions<Vec<String>> {
+    let mut skipped = Revisions::<Vec<String>>::default();
+    if loader.base.is_none() {
+        return skipped;
+    }
+    let is_complete = loader.revisions().into_iter().all(|revision| {
+        is_followed_from_bootstrap(&loader.inventory(revision, ""), &deployed[revision.side()])
+    });
+    for revision in loader.revisions() {
+        let mut sources = list_loose_sources(loader, revision, deployed, is_complete);
+        sources.retain(|source| is_candidate(loader, &source.file));
+        if sources.is_empty() {
+            continue;
         }
-        self.record_undeployed(&deployed, &|_, _| true)
-    }
-
-    /// Records the undeployed files in `directory` that no configured source reads.
-    pub(crate) fn find_unlisted_sources(
-        &mut self,
-        deployed: &Revisions<LoadedSources>,
-        directory: &str,
-    ) {
-        self.record_undeployed(deployed, &|loader, file| {
-            is_within(file, directory)
-                && loader.is_unrendered(file)
-                && !loader.cache.loaded_paths.contains(file)
-        });
-    }
-
-    /// Lists the undeployed manifests and kustomization files of the only revision.
-    pub(crate) fn list_undeployed_sources(&mut self, loaded: LoadedSources) -> BTreeSet<String> {
-        let head = self.head_revision();
-        let is_complete = is_followed_from_bootstrap(&self.inventory(head, ""), &loaded);
-        let deployed = Revisions::new(loaded, LoadedSources::default());
-        let mut sources = self.list_loose_sources(head, &deployed, is_complete);
-        self.retain_undeployed(&mut sources, &deployed);
-        sources.into_iter().map(|source| source.file).collect()
-    }
-
-    fn record_undeployed(
-        &mut self,
-        deployed: &Revisions<LoadedSources>,
-        is_candidate: &dyn Fn(&Self, &str) -> bool,
-    ) -> Revisions<Vec<String>> {
-        let mut skipped = Revisions::<Vec<String>>::default();
-        if self.base.is_none() {
-            return skipped;
+        retain_undeployed(loader, &mut sources, deployed);
+        if revision.is_head {
+            note_possible_users(loader, &sources, deployed);
         }
-        let is_complete = self.revisions().into_iter().all(|revision| {
-            is_followed_from_bootstrap(&self.inventory(revision, ""), &deployed[revision.side()])
-        });
-        for revision in self.revisions() {
-            let mut sources = self.list_loose_sources(revision, deployed, is_complete);
-            sources.retain(|source| is_candidate(self, &source.file));
-            if sources.is_empty() {
-                continue;
-            }
-            self.retain_undeployed(&mut sources, deployed);
-            if revision.is_head {
-                self.note_possible_users(&sources, deployed);
-            }
-            for source in sources {
-                let reason = match source.foreign_reader {
-                    Some(reader) => format!("{reader} reads that path from another repository"),
-                    None => "no Flux Kustomization leads to it".to_owned(),
-                };
-                for file in source.inputs {
-                    self.cache.undeployed.insert(file.clone(), reason.clone());
-                    skipped[revision.side()].push(file);
-                }
+        for source in sources {
+            let reason = match source.foreign_reader {
+                Some(reader) => format!("{reader} reads that path from another repository"),
+                None => "no Flux Kustomization leads to it".to_owned(),
+            };
+            for file in source.inputs {
+                loader.cache.undeployed.insert(file.clone(), reason.clone());
+                skipped[revision.side()].push(file);
             }
         }
-        self.cache.rendered_paths.extend(skipped.iter().flatten().cloned());
-        skipped
     }
+    loader.cache.rendered_paths.extend(skipped.iter().flatten().cloned());
+    skipped
+}
 
-    fn list_loose_sources(
-        &mut self,
-        revision: Revision<'_>,
-        deployed: &Revisions<LoadedSources>,
-        is_complete: bool,
-    ) -> Vec<LooseSource> {
-        let inventory = self.inventory(revision, "");
-        let files = inventory
-            .object_files
+fn list_loose_sources(
+    loader: &mut ManifestLoader<'_>,
+    revision: Revision<'_>,
+    deployed: &Revisions<LoadedSources>,
+    is_complete: bool,
+) -> Vec<LooseSource> {
+    let inventory = loader.inventory(revision, "");
+    let files = inventory
+        .object_files
+        .iter()
+        .filter(|file| !inventory.fragments.contains(*file))
+        .map(|file| (file, vec![file.clone()]));
+    let builds = inventory
+        .root_kustomizations()
+        .filter(|root| inventory.is_relevant(&root.file))
+        .map(|root| (&root.file, root.inputs.iter().cloned().collect()));
+    let mut sources = Vec::new();
+    for (file, inputs) in files.chain(builds) {
+        let foreign_reader = inventory
+            .foreign_targets
             .iter()
-            .filter(|file| !inventory.fragments.contains(*file))
-            .map(|file| (file, vec![file.clone()]));
-        let builds = inventory
-            .root_kustomizations()
-            .filter(|root| inventory.is_relevant(&root.file))
-            .map(|root| (&root.file, root.inputs.iter().cloned().collect()));
-        let mut sources = Vec::new();
-        for (file, inputs) in files.chain(builds) {
-            let foreign_reader = inventory
-                .foreign_targets
+            .find_map(|(path, reader)| is_within(file, path).then(|| reader.clone()));
+        if (is_complete || foreign_reader.is_some())
+            && !deployed.iter().any(|side| side.deployer_paths.contains(file))
+        {
+            let objects = inputs
                 .iter()
-                .find_map(|(path, reader)| is_within(file, path).then(|| reader.clone()));
-            if (is_complete || foreign_reader.is_some())
-                && !deployed.iter().any(|side| side.deployer_paths.contains(file))
-            {
-                let objects = inputs
-                    .iter()
-                    .flat_map(|input| object_identities(&revision.tree.read_lossy(input)))
-                    .collect();
-                sources.push(LooseSource { file: file.clone(), inputs, objects, foreign_reader });
-            }
+                .flat_map(|input| object_identities(&revision.tree.read_lossy(input)))
+                .collect();
+            sources.push(LooseSource { file: file.clone(), inputs, objects, foreign_reader });
         }
-        sources
     }
+    sources
+}
 
-    /// Removes the sources whose objects probably reach the garden by other means.
-    fn retain_undeployed(
-        &self,
-        sources: &mut Vec<LooseSource>,
-        deployed: &Revisions<LoadedSources>,
-    ) {
-        let old = self.identities(&deployed.old.manifests);
-        let new = self.identities(&deployed.new.manifests);
-        let kinds: BTreeSet<ObjectKind> = old.iter().map(|(kind, ..)| *kind).collect();
-        let used_profiles: BTreeSet<String> = deployed
-            .iter()
-            .flat_map(|side| &side.manifests)
-            .flat_map(|input| list_profile_references(self.sources.get(input.file).text()))
-            .collect();
-        let is_undeployed = |object: &ObjectIdentity| {
-            let (kind, _, name) = object;
-            // Where Shoots are applied by other means, so may their profiles be.
-            let is_managed = kinds.contains(kind) && kinds.contains(&ObjectKind::Shoot);
-            let is_used = *kind != ObjectKind::Shoot && used_profiles.contains(name);
-            old.contains(object) || is_managed && !is_used && !new.contains(object)
-        };
-        sources.retain(|source| {
-            source.foreign_reader.is_some()
-                || !source.objects.is_empty() && source.objects.iter().all(is_undeployed)
-        });
-    }
+/// Removes the sources whose objects probably reach the garden by other means.
+fn retain_undeployed(
+    loader: &ManifestLoader<'_>,
+    sources: &mut Vec<LooseSource>,
+    deployed: &Revisions<LoadedSources>,
+) {
+    let old = loader.identities(&deployed.old.manifests);
+    let new = loader.identities(&deployed.new.manifests);
+    let kinds: BTreeSet<ObjectKind> = old.iter().map(|(kind, ..)| *kind).collect();
+    let used_profiles: BTreeSet<String> = deployed
+        .iter()
+        .flat_map(|side| &side.manifests)
+        .flat_map(|input| list_profile_references(loader.sources.get(input.file).text()))
+        .collect();
+    let is_undeployed = |object: &ObjectIdentity| {
+        let (kind, _, name) = object;
+        // Where Shoots are applied by other means, so may their profiles be.
+        let is_managed = kinds.contains(kind) && kinds.contains(&ObjectKind::Shoot);
+        let is_used = *kind != ObjectKind::Shoot && used_profiles.contains(name);
+        old.contains(object) || is_managed && !is_used && !new.contains(object)
+    };
+    sources.retain(|source| {
+        source.foreign_reader.is_some()
+            || !source.objects.is_empty() && source.objects.iter().all(is_undeployed)
+    });
+}
 
-    /// Someone may still have applied such an object, so a change to its profile gets no tick.
-    fn note_possible_users(
-        &mut self,
-        sources: &[LooseSource],
-        deployed: &Revisions<LoadedSources>,
-    ) {
-        let mut changed =
-            self.list_changed_profiles(&deployed.old.manifests, &deployed.new.manifests);
-        if let Some(base) = self.base {
-            for file in
-                self.head.changed_files(base).into_iter().filter(|file| is_manifest_name(file))
-            {
-                let objects = object_identities(&base.read_lossy(file));
-                changed.extend(
-                    objects
-                        .into_iter()
-                        .filter(|(kind, ..)| *kind != ObjectKind::Shoot)
-                        .map(|(.., name)| name),
-                );
-            }
-        }
-        let is_user = |file: &String| {
-            !deployed.new.deployer_paths.contains(file)
-                && list_profile_references(&self.head.read_lossy(file))
-                    .iter()
-                    .any(|name| changed.contains(name))
-        };
-        if let Some(source) = sources.iter().find(|source| source.inputs.iter().any(is_user)) {
-            let message = format!(
-                "manifests that Flux does not deploy, such as {}, use a changed profile and were not checked",
-                self.display_name(&source.file)
+/// Someone may still have applied such an object, so a change to its profile gets no tick.
+fn note_possible_users(
+    loader: &mut ManifestLoader<'_>,
+    sources: &[LooseSource],
+    deployed: &Revisions<LoadedSources>,
+) {
+    let mut changed =
+        list_changed_profiles(loader, &deployed.old.manifests, &deployed.new.manifests);
+    if let Some(base) = loader.base {
+        for file in
+            loader.head.changed_files(base).into_iter().filter(|file| is_manifest_name(file))
+        {
+            let objects = object_identities(&base.read_lossy(file));
+            changed.extend(
+                objects
+                    .into_iter()
+                    .filter(|(kind, ..)| *kind != ObjectKind::Shoot)
+                    .map(|(.., name)| name),
             );
-            let help = "if you apply them by other means, list them under `landscapes`; otherwise add them to `exclude`";
-            self.add_note(&source.file, PARTIAL_FLEET, message, help);
         }
+    }
+    let is_user = |file: &String| {
+        !deployed.new.deployer_paths.contains(file)
+            && list_profile_references(&loader.head.read_lossy(file))
+                .iter()
+                .any(|name| changed.contains(name))
+    };
+    if let Some(source) = sources.iter().find(|source| source.inputs.iter().any(is_user)) {
+        let message = format!(
+            "manifests that Flux does not deploy, such as {}, use a changed profile and were not checked",
+            loader.display_name(&source.file)
+        );
+        let help = "if you apply them by other means, list them under `landscapes`; otherwise add them to `exclude`";
+        loader.add_note(&source.file, PARTIAL_FLEET, message, help);
     }
 }
 

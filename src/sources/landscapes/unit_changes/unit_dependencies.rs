@@ -10,6 +10,7 @@ use crate::sources::landscapes::deployers::{Definition, has_deployer_marker};
 use crate::sources::landscapes::files::content::parse_documents;
 use crate::sources::landscapes::loading::loaded::{LoadedUnit, index_units};
 use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::unit_changes::queries::has_other_objects;
 use crate::sources::repository::{FileTree, is_manifest_name};
 
 /// The units of one revision.
@@ -50,75 +51,81 @@ impl<'u> UnitGraph<'u> {
     }
 }
 
-impl ManifestLoader<'_> {
-    pub(crate) fn report_broken_dependencies(&mut self, old: UnitGraph<'_>, new: UnitGraph<'_>) {
-        let Some(base) = self.base.filter(|_| self.cache.probe.is_none()) else {
-            return;
-        };
-        let head = self.head;
-        let needed = new.list_needed();
-        // The units that lead to no Gardener object may be in directories that were not loaded.
-        let edited = LazyCell::new(|| list_written(base, head.changed_files(base)));
-        let written = LazyCell::new(|| list_written(head, head.files_in("")));
-        for unit in &needed {
-            for id in unit.apply.after.iter().filter(|id| !new.defines(id)) {
-                let key = (id.kind, id.name.clone());
-                let was_defined = old.defines(id);
-                let is_added = !old.loaded.iter().any(|unit| unit.apply.after.contains(id));
-                if id.name.contains("${") || !(was_defined || is_added || edited.contains(&key)) {
-                    continue;
-                }
-                let waiting = format!("makes {} wait for {id}", unit.apply.id);
-                if !written.contains(&key) && (was_defined || edited.contains(&key)) {
-                    let problem = format!("{waiting}, which the change removes or renames");
-                    let help = "update `dependsOn`";
-                    self.add_gap_with_code(&unit.file, NOT_APPLIED, &problem, help, true);
-                } else if was_defined
-                    || is_added
-                        && (!written.contains(&key) || new.list_namesakes(id).next().is_some())
-                {
-                    let message = format!(
-                        "{} {waiting}, which the repository does not deploy. Unless it exists in the cluster, nothing is applied",
-                        self.display_name(&unit.file)
-                    );
-                    let help = "check the name and namespace in `dependsOn`";
-                    self.add_note(&unit.file, NOT_APPLIED, message, help);
-                }
+pub(crate) fn report_broken_dependencies(
+    loader: &mut ManifestLoader<'_>,
+    old: UnitGraph<'_>,
+    new: UnitGraph<'_>,
+) {
+    let Some(base) = loader.base.filter(|_| loader.cache.probe.is_none()) else {
+        return;
+    };
+    let head = loader.head;
+    let needed = new.list_needed();
+    // The units that lead to no Gardener object may be in directories that were not loaded.
+    let edited = LazyCell::new(|| list_written(base, head.changed_files(base)));
+    let written = LazyCell::new(|| list_written(head, head.files_in("")));
+    for unit in &needed {
+        for id in unit.apply.after.iter().filter(|id| !new.defines(id)) {
+            let key = (id.kind, id.name.clone());
+            let was_defined = old.defines(id);
+            let is_added = !old.loaded.iter().any(|unit| unit.apply.after.contains(id));
+            if id.name.contains("${") || !(was_defined || is_added || edited.contains(&key)) {
+                continue;
+            }
+            let waiting = format!("makes {} wait for {id}", unit.apply.id);
+            if !written.contains(&key) && (was_defined || edited.contains(&key)) {
+                let problem = format!("{waiting}, which the change removes or renames");
+                let help = "update `dependsOn`";
+                loader.add_gap_with_code(&unit.file, NOT_APPLIED, &problem, help, true);
+            } else if was_defined
+                || is_added && (!written.contains(&key) || new.list_namesakes(id).next().is_some())
+            {
+                let message = format!(
+                    "{} {waiting}, which the repository does not deploy. Unless it exists in the cluster, nothing is applied",
+                    loader.display_name(&unit.file)
+                );
+                let help = "check the name and namespace in `dependsOn`";
+                loader.add_note(&unit.file, NOT_APPLIED, message, help);
             }
         }
-        self.report_new_cycle(old, new, &needed);
     }
+    report_new_cycle(loader, old, new, &needed);
+}
 
-    fn report_new_cycle(&mut self, old: UnitGraph<'_>, new: UnitGraph<'_>, needed: &[&LoadedUnit]) {
-        let previous = index_units(old.loaded);
-        let closes_cycle = |unit: &&&LoadedUnit| {
-            let id = &unit.apply.id;
-            let before = previous.get(&unit.apply.id);
-            new.waits_for(&unit.apply, id)
-                && before.is_none_or(|before| {
-                    before.apply.after != unit.apply.after && !old.waits_for(&before.apply, id)
-                })
-        };
-        let Some(first) = needed.iter().find(closes_cycle) else {
-            return;
-        };
-        // The simulated apply rejects an edited object that waits for the cycle.
-        let is_rejected = needed.iter().any(|unit| {
-            new.waits_for(&unit.apply, &first.apply.id)
-                && previous.get(&unit.apply.id).is_some_and(|before| {
-                    before.apply.members == unit.apply.members
-                        && before.children == unit.children
-                        && self.has_other_objects(unit, before)
-                })
-        });
-        if !is_rejected {
-            let problem = format!(
-                "makes {} wait for itself, because its dependencies form a cycle",
-                first.apply.id
-            );
-            let help = "remove one of them from `dependsOn`";
-            self.add_gap_with_code(&first.file, NOT_APPLIED, &problem, help, true);
-        }
+fn report_new_cycle(
+    loader: &mut ManifestLoader<'_>,
+    old: UnitGraph<'_>,
+    new: UnitGraph<'_>,
+    needed: &[&LoadedUnit],
+) {
+    let previous = index_units(old.loaded);
+    let closes_cycle = |unit: &&&LoadedUnit| {
+        let id = &unit.apply.id;
+        let before = previous.get(&unit.apply.id);
+        new.waits_for(&unit.apply, id)
+            && before.is_none_or(|before| {
+                before.apply.after != unit.apply.after && !old.waits_for(&before.apply, id)
+            })
+    };
+    let Some(first) = needed.iter().find(closes_cycle) else {
+        return;
+    };
+    // The simulated apply rejects an edited object that waits for the cycle.
+    let is_rejected = needed.iter().any(|unit| {
+        new.waits_for(&unit.apply, &first.apply.id)
+            && previous.get(&unit.apply.id).is_some_and(|before| {
+                before.apply.members == unit.apply.members
+                    && before.children == unit.children
+                    && has_other_objects(loader, unit, before)
+            })
+    });
+    if !is_rejected {
+        let problem = format!(
+            "makes {} wait for itself, because its dependencies form a cycle",
+            first.apply.id
+        );
+        let help = "remove one of them from `dependsOn`";
+        loader.add_gap_with_code(&first.file, NOT_APPLIED, &problem, help, true);
     }
 }
 

@@ -24,74 +24,69 @@ enum PatchTarget {
     Gardener,
 }
 
-impl ManifestLoader<'_> {
-    /// Adds a note for each added or edited JSON patch that nothing reads.
-    pub(crate) fn note_unlisted_patches(&mut self) {
-        let Some(base) = self.base else { return };
-        let head = self.head;
-        let inventory = self.inventory(self.head_revision(), "");
-        let builds = |item: &Kustomization| inventory.builds_gardener_objects(head, item);
-        for path in head.changed_files(base) {
-            if !is_manifest_name(path)
-                || !head.contains(path)
-                || !self.is_unrendered(path)
-                || inventory.fragments.contains(path)
-                || self.cache.unchecked.contains_key(path)
-            {
-                continue;
-            }
-            let owner = find_enclosing(&inventory, path);
-            let is_relevant = match (find_patch_target(&head.read_lossy(path)), owner) {
-                // A component has no objects of its own.
-                (Some(PatchTarget::Gardener), Some((owner, _))) => {
-                    builds(owner) || self.cache.object_inputs.contains_key(&owner.file)
-                }
-                (Some(PatchTarget::Gardener), None) => {
-                    inventory.kustomizations.values().any(builds)
-                }
-                (Some(PatchTarget::AnyKind), Some((owner, _))) => builds(owner),
-                _ => false,
-            };
-            if !is_relevant || !self.has_changed_data(path) {
-                continue;
-            }
-            let problem =
-                "is a patch that no kustomization lists, so it changes no rendered object";
-            let help = match owner {
-                Some((owner, name)) => format!(
-                    "add `- path: {name}` with a `target` to `patches` in {}",
-                    self.display_name(&owner.file)
-                ),
-                None => "add it to `patches` in a kustomization".to_owned(),
-            };
-            self.note_unreached(path, 1, UNRENDERED_EDIT, problem, &help);
+/// Adds a note for each added or edited JSON patch that nothing reads.
+pub(crate) fn note_unlisted_patches(loader: &mut ManifestLoader<'_>) {
+    let Some(base) = loader.base else { return };
+    let head = loader.head;
+    let inventory = loader.inventory(loader.head_revision(), "");
+    let builds = |item: &Kustomization| inventory.builds_gardener_objects(head, item);
+    for path in head.changed_files(base) {
+        if !is_manifest_name(path)
+            || !head.contains(path)
+            || !loader.is_unrendered(path)
+            || inventory.fragments.contains(path)
+            || loader.cache.unchecked.contains_key(path)
+        {
+            continue;
         }
+        let owner = find_enclosing(&inventory, path);
+        let is_relevant = match (find_patch_target(&head.read_lossy(path)), owner) {
+            // A component has no objects of its own.
+            (Some(PatchTarget::Gardener), Some((owner, _))) => {
+                builds(owner) || loader.cache.object_inputs.contains_key(&owner.file)
+            }
+            (Some(PatchTarget::Gardener), None) => inventory.kustomizations.values().any(builds),
+            (Some(PatchTarget::AnyKind), Some((owner, _))) => builds(owner),
+            _ => false,
+        };
+        if !is_relevant || !loader.has_changed_data(path) {
+            continue;
+        }
+        let problem = "is a patch that no kustomization lists, so it changes no rendered object";
+        let help = match owner {
+            Some((owner, name)) => format!(
+                "add `- path: {name}` with a `target` to `patches` in {}",
+                loader.display_name(&owner.file)
+            ),
+            None => "add it to `patches` in a kustomization".to_owned(),
+        };
+        loader.note_unreached(path, 1, UNRENDERED_EDIT, problem, &help);
     }
+}
 
-    /// Returns the help for an unlisted manifest that can only be a strategic merge patch.
-    pub(crate) fn suggest_patching(
-        &self,
-        inventory: &SourceInventory,
-        path: &str,
-    ) -> Option<String> {
-        let (owner, name) = find_enclosing(inventory, path)?;
-        if !self.cache.rendered_paths.contains(&owner.file) || owner.inputs.contains(path) {
-            return None;
-        }
-        let text = self.head.read_lossy(path);
-        let own = object_identities(&text);
-        let mut built =
-            owner.resources.iter().flat_map(|file| object_identities(&self.head.read_lossy(file)));
-        let is_patch = parse_documents(&text).iter().any(is_partial_object)
-            || built.any(|built| {
-                own.iter().any(|(kind, namespace, name)| {
-                    (*kind, name) == (built.0, &built.2)
-                        && (*namespace == built.1 || namespace.is_empty() || built.1.is_empty())
-                })
-            });
-        let file = self.display_name(&owner.file);
-        is_patch.then(|| format!("add `- path: {name}` to `patches` in {file}"))
+/// Returns the help for an unlisted manifest that can only be a strategic merge patch.
+pub(crate) fn suggest_patching(
+    loader: &ManifestLoader<'_>,
+    inventory: &SourceInventory,
+    path: &str,
+) -> Option<String> {
+    let (owner, name) = find_enclosing(inventory, path)?;
+    if !loader.cache.rendered_paths.contains(&owner.file) || owner.inputs.contains(path) {
+        return None;
     }
+    let text = loader.head.read_lossy(path);
+    let own = object_identities(&text);
+    let mut built =
+        owner.resources.iter().flat_map(|file| object_identities(&loader.head.read_lossy(file)));
+    let is_patch = parse_documents(&text).iter().any(is_partial_object)
+        || built.any(|built| {
+            own.iter().any(|(kind, namespace, name)| {
+                (*kind, name) == (built.0, &built.2)
+                    && (*namespace == built.1 || namespace.is_empty() || built.1.is_empty())
+            })
+        });
+    let file = loader.display_name(&owner.file);
+    is_patch.then(|| format!("add `- path: {name}` to `patches` in {file}"))
 }
 
 /// Returns the nearest kustomization above a file, and the file's path from there.

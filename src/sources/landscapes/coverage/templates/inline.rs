@@ -1,155 +1,81 @@
-//! Finds Gardener objects in scripts, workflows and other text that cpcap cannot evaluate.
+//! Reports edits to scripts and workflows whose inline objects cpcap cannot evaluate.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use memchr::memmem;
-
-use super::here_documents::extract_here_documents;
-use super::variables::{add_indirect_variables, list_variables};
-use crate::analysis::embedded::is_seed_resource;
-use crate::analysis::landscape::InputFile;
 use crate::base::coverage::UNTRACED_EDIT;
-use crate::base::model::object::{GROUP, ObjectKind};
-use crate::base::source::Substitution;
-use crate::base::yaml::{self, YamlDocument};
-use crate::sources::landscapes::files::content::{
-    is_documentation, kinds_in, names_gardener_kind, top_level_value,
+use crate::base::model::object::ObjectKind;
+use crate::sources::landscapes::coverage::templates::variables::{
+    add_indirect_variables, list_variables,
 };
+use crate::sources::landscapes::coverage::templates::{add_template_gap, is_unread};
+use crate::sources::landscapes::files::content::kinds_in;
 use crate::sources::landscapes::files::hunks::{
-    CodeLines, Hunk, TextChange, describe_lines, indentation, words,
+    CodeLines, Hunk, TextChange, describe_lines, words,
 };
-use crate::sources::landscapes::files::inline_files::{InlineFiles, InlineForm};
-use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::sources::landscapes::scanning::inventory::SourceInventory;
-use crate::sources::repository::{FileTree, is_manifest_name, is_within};
+use crate::sources::landscapes::files::inline_files::InlineForm;
+use crate::sources::landscapes::loading::inline_objects::{find_object_lines, list_inline_files};
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::repository::FileTree;
 
-const OBJECT_KEYS: [&str; 5] = ["apiVersion:", "kind:", "metadata:", "spec:", "status:"];
-/// An edit to an object in such a file does not fail the check, because it is probably not applied.
-const QUOTING_EXTENSIONS: [&str; 11] =
-    ["diff", "example", "golden", "htm", "html", "log", "org", "patch", "sample", "snap", "txt"];
-
-impl ManifestLoader<'_> {
-    /// Returns whether the search for inline objects has found one in `path`.
-    pub(crate) fn has_inline_objects(&self, path: &str) -> bool {
-        self.cache.inline_files.as_ref().is_some_and(|files| files.contains_key(path))
-    }
-
-    /// Lists the files in `directory` that have inline objects, and that no renderer has read.
-    pub(super) fn list_inline_files(&mut self, directory: &str) -> Vec<(String, InlineForm)> {
-        let files = self.cache.inline_files.take().unwrap_or_else(|| self.find_inline_files());
-        let listed = files
-            .iter()
-            .filter(|(path, _)| is_within(path, directory) && self.is_unrendered(path))
-            .map(|(path, form)| (path.clone(), *form))
-            .collect();
-        self.cache.inline_files = Some(files);
-        listed
-    }
-
-    fn find_inline_files(&mut self) -> InlineFiles {
-        let mut files = InlineFiles::default();
-        for revision in self.revisions() {
-            let inventory = self.inventory(revision, "");
-            for path in revision.tree.files_in("") {
-                if (revision.is_head || self.is_changed(path))
-                    && !self.is_excluded(path)
-                    && let Some(form) = find_inline_form(revision.tree, &inventory, path)
-                {
-                    let known = files.entry(path.to_owned()).or_insert(form);
-                    *known = form.max(*known);
-                }
-            }
-        }
-        files
-    }
-
-    /// Reads the here-documents in `directory` for a comparison.
-    pub(crate) fn load_here_documents(
-        &mut self,
-        revision: Revision<'_>,
-        directory: &str,
-    ) -> Vec<InputFile> {
-        let mut manifests = Vec::new();
-        if self.base.is_none() || self.cache.probe.is_some() {
-            return manifests;
-        }
-        for (path, form) in self.list_inline_files(directory) {
-            if form != InlineForm::HereDocuments {
-                continue;
-            }
-            let script = revision.tree.read_lossy(&path);
-            let objects = find_object_lines(&CodeLines::new(&script));
-            if let Some(text) = extract_here_documents(&script, &objects)
-                && let Some(input) = self.read_or_skip(revision, &path)
-            {
-                let manifest = self.replace_text(input, text);
-                self.set_substitution(manifest, Substitution::AmbiguousMarkers);
-                manifests.push(manifest);
-            }
-        }
-        manifests
-    }
-
-    /// Reports the scripts whose objects were not read, and the edits beside those that were.
-    pub(super) fn find_inline_gaps(&mut self, base: &FileTree, directory: &str) {
-        let head = self.head;
-        let mut files = self.list_inline_files(directory);
-        files.retain(|(_, form)| *form != InlineForm::Quotation);
-        // The contents of a file that was only moved are the same as before.
-        let is_moved = |path: &str| {
-            let (tree, other) = if head.contains(path) { (head, base) } else { (base, head) };
-            !other.contains(path)
-                && files
-                    .iter()
-                    .any(|(moved, _)| !tree.contains(moved) && other.read(moved) == tree.read(path))
-        };
-        for (path, form) in &files {
-            let new = head.read_lossy(path);
-            let old = if is_moved(path) { new.clone() } else { base.read_lossy(path) };
-            let change = TextChange::new(&old, &new);
-            if *form == InlineForm::Program || self.is_unread(path) {
-                self.add_inline_gaps(path, &change);
-            } else if head.contains(path) {
-                self.note_outer_edits(path, &list_outer_hunks(&change));
-            }
+/// Reports the scripts whose objects were not read, and the edits beside those that were.
+pub(super) fn find_inline_gaps(loader: &mut ManifestLoader<'_>, base: &FileTree, directory: &str) {
+    let head = loader.head;
+    let mut files = list_inline_files(loader, directory);
+    files.retain(|(_, form)| *form != InlineForm::Quotation);
+    // The contents of a file that was only moved are the same as before.
+    let is_moved = |path: &str| {
+        let (tree, other) = if head.contains(path) { (head, base) } else { (base, head) };
+        !other.contains(path)
+            && files
+                .iter()
+                .any(|(moved, _)| !tree.contains(moved) && other.read(moved) == tree.read(path))
+    };
+    for (path, form) in &files {
+        let new = head.read_lossy(path);
+        let old = if is_moved(path) { new.clone() } else { base.read_lossy(path) };
+        let change = TextChange::new(&old, &new);
+        if *form == InlineForm::Program || is_unread(loader, path) {
+            add_inline_gaps(loader, path, &change);
+        } else if head.contains(path) {
+            note_outer_edits(loader, path, &list_outer_hunks(&change));
         }
     }
+}
 
-    fn add_inline_gaps(&mut self, path: &str, change: &TextChange) {
-        let old = find_object_lines(&change.old);
-        let new = find_object_lines(&change.new);
-        let mut variables = list_object_variables(&change.old);
-        variables.append(&mut list_object_variables(&change.new));
-        let touches = |objects: &[Range<usize>], lines: &Range<usize>| {
-            objects.iter().any(|object| lines.start < object.end && object.start < lines.end)
-        };
-        let changes_objects = change.hunks.iter().any(|hunk| {
-            touches(&old, &hunk.old)
-                || touches(&new, &hunk.new)
-                || change.code(hunk).flat_map(words).any(|word| variables.contains(word))
-        });
-        let is_user = |kind: &str| {
-            ObjectKind::from_name(kind).is_some_and(|kind| kind != ObjectKind::CloudProfile)
-        };
-        if changes_objects || change.new.significant().flat_map(kinds_in).any(is_user) {
-            let problem = "has an inline Gardener object that cpcap cannot evaluate";
-            self.add_template_gap(path, problem, changes_objects);
-        }
-        if !changes_objects {
-            self.note_outer_edits(path, &Vec::from_iter(&change.hunks));
-        }
+fn add_inline_gaps(loader: &mut ManifestLoader<'_>, path: &str, change: &TextChange) {
+    let old = find_object_lines(&change.old);
+    let new = find_object_lines(&change.new);
+    let mut variables = list_object_variables(&change.old);
+    variables.append(&mut list_object_variables(&change.new));
+    let touches = |objects: &[Range<usize>], lines: &Range<usize>| {
+        objects.iter().any(|object| lines.start < object.end && object.start < lines.end)
+    };
+    let changes_objects = change.hunks.iter().any(|hunk| {
+        touches(&old, &hunk.old)
+            || touches(&new, &hunk.new)
+            || change.code(hunk).flat_map(words).any(|word| variables.contains(word))
+    });
+    let is_user = |kind: &str| {
+        ObjectKind::from_name(kind).is_some_and(|kind| kind != ObjectKind::CloudProfile)
+    };
+    if changes_objects || change.new.significant().flat_map(kinds_in).any(is_user) {
+        let problem = "has an inline Gardener object that cpcap cannot evaluate";
+        add_template_gap(loader, path, problem, changes_objects);
     }
+    if !changes_objects {
+        note_outer_edits(loader, path, &Vec::from_iter(&change.hunks));
+    }
+}
 
-    fn note_outer_edits(&mut self, path: &str, hunks: &[&Hunk]) {
-        let lines: Vec<_> = hunks.iter().map(|hunk| hunk.new.clone()).collect();
-        if let Some(first) = lines.first() {
-            let problem = format!(
-                "has an inline Gardener object, which the edit to {} may affect",
-                describe_lines(&lines)
-            );
-            self.note_unreached(path, first.start + 1, UNTRACED_EDIT, &problem, "");
-        }
+fn note_outer_edits(loader: &mut ManifestLoader<'_>, path: &str, hunks: &[&Hunk]) {
+    let lines: Vec<_> = hunks.iter().map(|hunk| hunk.new.clone()).collect();
+    if let Some(first) = lines.first() {
+        let problem = format!(
+            "has an inline Gardener object, which the edit to {} may affect",
+            describe_lines(&lines)
+        );
+        loader.note_unreached(path, first.start + 1, UNTRACED_EDIT, &problem, "");
     }
 }
 
@@ -162,114 +88,6 @@ fn list_outer_hunks(change: &TextChange) -> Vec<&Hunk> {
     };
     let is_inner = |hunk: &Hunk| is_inside(&old, &hunk.old) && is_inside(&new, &hunk.new);
     change.hunks.iter().filter(|hunk| !is_inner(hunk)).collect()
-}
-
-fn find_inline_form(
-    tree: &FileTree,
-    inventory: &SourceInventory,
-    path: &str,
-) -> Option<InlineForm> {
-    if is_documentation(path)
-        || inventory.object_files.contains(path)
-        || inventory.fragments.contains(path)
-    {
-        return None;
-    }
-    let bytes = tree.read(path).ok()?;
-    if memmem::find(&bytes, GROUP.as_bytes()).is_none()
-        || bytes.contains(&0)
-        || inventory.foreign_templates.iter().any(|file| file == path)
-        || inventory.deployers.iter().any(|deployer| deployer.file == path)
-    {
-        return None;
-    }
-    let text = String::from_utf8_lossy(&bytes);
-    let objects = find_object_lines(&CodeLines::new(&text));
-    let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
-    if objects.is_empty() || is_template_of_other_kinds(&text) {
-        None
-    } else if is_manifest_name(path) {
-        // In YAML, anything but a block of text is a reference, such as an owner or a policy's target.
-        objects.iter().any(|lines| lines.len() > 1).then_some(InlineForm::Program)
-    } else if QUOTING_EXTENSIONS.contains(&extension.as_str()) || is_inactive_copy(&text) {
-        Some(InlineForm::Quotation)
-    } else if extract_here_documents(&text, &objects).is_some() {
-        Some(InlineForm::HereDocuments)
-    } else {
-        Some(InlineForm::Program)
-    }
-}
-
-/// Returns whether each document that mentions a Gardener kind spells out another one for itself,
-/// and only refers to Gardener objects or keeps copies of them for a seed.
-pub(super) fn is_template_of_other_kinds(text: &str) -> bool {
-    text.split("\n---").filter(|document| names_gardener_kind(document)).all(|document| {
-        let kinds: Vec<&str> =
-            document.lines().filter_map(|line| top_level_value(line, "kind")).collect();
-        let [kind] = kinds[..] else { return false };
-        is_seed_resource(top_level_value(document, "apiVersion").unwrap_or_default(), kind)
-            || kind.chars().all(char::is_alphanumeric)
-                && !kind.ends_with("List")
-                && !names_gardener_kind(&format!("kind: {kind}"))
-                && find_object_lines(&CodeLines::new(document)).is_empty()
-    })
-}
-
-/// Returns whether a file is a finished manifest under a name that no tool reads, such as
-/// `shoot.yaml.disabled`.
-fn is_inactive_copy(text: &str) -> bool {
-    const PLACEHOLDERS: [&str; 6] = ["$", "{{", "{%", ": @", "__", ": <"];
-    let is_object = |document: &YamlDocument<'_>| {
-        let root = document.tree.root();
-        document.readable()
-            && root.is_none_or(|root| document.tree.get(root, "apiVersion").is_some())
-    };
-    !PLACEHOLDERS.iter().any(|mark| text.contains(mark)) && yaml::read(text).iter().all(is_object)
-}
-
-/// Returns the lines of each object. If one is not written as a YAML block, such as a dictionary in
-/// a program, its extent is unknown and all lines count.
-fn find_object_lines(lines: &CodeLines) -> Vec<Range<usize>> {
-    let code = &lines.code;
-    let version = format!("{GROUP}/v");
-    let is_object = |lines: &[String]| {
-        let text = lines.join("\n");
-        names_gardener_kind(&text) && words(&text).any(|word| word == "spec")
-    };
-    let mut objects = Vec::<Range<usize>>::new();
-    let mut has_other_form = false;
-    for (index, line) in code.iter().enumerate() {
-        if !line.contains(&version) || objects.last().is_some_and(|last| last.contains(&index)) {
-            continue;
-        }
-        let entry = line.trim_start().trim_start_matches("- ");
-        if !entry.starts_with("apiVersion:") {
-            has_other_form |= line.contains("apiVersion");
-            continue;
-        }
-        let depth = line.len() - entry.len();
-        let belongs = |line: &&String| {
-            let entry = line.trim_start();
-            entry.is_empty()
-                || indentation(line) > depth
-                || ["{{", "{%", "%{", "$"].iter().any(|mark| entry.starts_with(mark))
-                || indentation(line) == depth
-                    && OBJECT_KEYS.iter().any(|key| entry.starts_with(key))
-        };
-        let mut start = index - code[..index].iter().rev().take_while(belongs).count();
-        // The indented commands before a here-document are not part of it.
-        if let Some(command) = code[start..index].iter().rposition(|line| line.contains("<<")) {
-            start += command + 1;
-        }
-        let after = code[index + 1..].iter().take_while(belongs).count();
-        let object = start..index + after + 1;
-        objects.extend(Some(object).filter(|object| is_object(&code[object.clone()])));
-    }
-    if has_other_form && is_object(code) {
-        objects.clear();
-        objects.push(0..code.len());
-    }
-    objects
 }
 
 /// Returns the variables that the objects in a script use, directly or through its other variables.

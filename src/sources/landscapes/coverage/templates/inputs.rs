@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::TEMPLATE_HELP;
-use super::inline::{is_template_of_other_kinds, list_object_variables};
-use super::variables::{Definition, add_indirect_variables, find_definitions, list_variables};
 use crate::base::coverage::UNTRACED_EDIT;
 use crate::sources::landscapes::coverage::edited_inputs::has_same_data;
+use crate::sources::landscapes::coverage::templates::inline::list_object_variables;
+use crate::sources::landscapes::coverage::templates::variables::{
+    Definition, add_indirect_variables, find_definitions, list_variables,
+};
+use crate::sources::landscapes::coverage::templates::{TEMPLATE_HELP, add_template_gap, is_unread};
 use crate::sources::landscapes::files::content::{
     find_syntax_error, is_documentation, top_level_value,
 };
@@ -14,6 +16,9 @@ use crate::sources::landscapes::files::hunks::{
     CodeLines, TextChange, list_names, names_file, words,
 };
 use crate::sources::landscapes::files::inline_files::InlineForm;
+use crate::sources::landscapes::loading::inline_objects::{
+    has_inline_objects, is_template_of_other_kinds, list_inline_files,
+};
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::repository::{FileTree, is_manifest_name, split_path};
 
@@ -71,86 +76,86 @@ struct VariableFile<'t> {
     lines: CodeLines,
 }
 
-impl ManifestLoader<'_> {
-    pub(super) fn find_template_input_gaps(&mut self, base: &FileTree, directory: &str) {
-        let head = self.head;
-        let inventory = self.inventory(self.head_revision(), directory);
-        let scripts: Vec<String> = self
-            .list_inline_files(directory)
-            .into_iter()
-            .filter_map(|(path, form)| (form != InlineForm::Quotation).then_some(path))
-            .collect();
-        let cache = &self.cache;
-        let mut changed = head.changed_files(base);
-        changed.retain(|path| {
-            !(self.is_excluded(path)
-                || inventory.object_files.contains(*path)
-                || cache.rendered_paths.contains(*path)
-                || cache.deployer_paths.contains(*path)
-                || cache.unchecked.contains_key(*path))
-        });
-        if changed.is_empty() {
-            return;
+pub(super) fn find_template_input_gaps(
+    loader: &mut ManifestLoader<'_>,
+    base: &FileTree,
+    directory: &str,
+) {
+    let head = loader.head;
+    let inventory = loader.inventory(loader.head_revision(), directory);
+    let scripts: Vec<String> = list_inline_files(loader, directory)
+        .into_iter()
+        .filter_map(|(path, form)| (form != InlineForm::Quotation).then_some(path))
+        .collect();
+    let cache = &loader.cache;
+    let mut changed = head.changed_files(base);
+    changed.retain(|path| {
+        !(loader.is_excluded(path)
+            || inventory.object_files.contains(*path)
+            || cache.rendered_paths.contains(*path)
+            || cache.deployer_paths.contains(*path)
+            || cache.unchecked.contains_key(*path))
+    });
+    if changed.is_empty() {
+        return;
+    }
+    let mut paths: Vec<&String> = inventory.foreign_templates.iter().chain(&scripts).collect();
+    paths.extend(&inventory.object_files);
+    paths.retain(|path| {
+        !cache.deployer_paths.contains(*path) && !cache.values_paths.contains(*path)
+    });
+    let mut templates: Vec<ForeignTemplate<'_>> = paths
+        .into_iter()
+        .filter_map(|path| ForeignTemplate::read(head, path, scripts.contains(path)))
+        .collect();
+    if templates.is_empty() {
+        return;
+    }
+    let files = list_variable_files(head);
+    templates.iter_mut().for_each(|template| template.follow_variables(&files));
+    for path in changed {
+        let old = base.read_lossy(path);
+        let new = head.read_lossy(path);
+        let change = TextChange::new(&old, &new);
+        if change.hunks.is_empty() || has_same_data(path, &old, &new) {
+            continue;
         }
-        let mut paths: Vec<&String> = inventory.foreign_templates.iter().chain(&scripts).collect();
-        paths.extend(&inventory.object_files);
-        paths.retain(|path| {
-            !cache.deployer_paths.contains(*path) && !cache.values_paths.contains(*path)
-        });
-        let mut templates: Vec<ForeignTemplate<'_>> = paths
-            .into_iter()
-            .filter_map(|path| ForeignTemplate::read(head, path, scripts.contains(path)))
-            .collect();
-        if templates.is_empty() {
-            return;
-        }
-        let files = list_variable_files(head);
-        templates.iter_mut().for_each(|template| template.follow_variables(&files));
-        for path in changed {
-            let old = base.read_lossy(path);
-            let new = head.read_lossy(path);
-            let change = TextChange::new(&old, &new);
-            if change.hunks.is_empty() || has_same_data(path, &old, &new) {
-                continue;
-            }
-            let find = |strictness| {
-                templates
-                    .iter()
-                    .filter(|template| template.path != path)
-                    .filter_map(|template| {
-                        Some((template.path, template.describe_input(path, &change, strictness)?))
-                    })
-                    .min_by_key(|(template, _)| self.is_validated_manifest(template))
-            };
-            let likely = find(NameMatch::Likely);
-            let is_likely = likely.is_some();
-            let Some((template, relation)) = likely.or_else(|| find(NameMatch::Possible)) else {
-                continue;
-            };
-            let name = self.display_name(template);
-            if !is_likely || self.is_validated_manifest(template) {
-                let problem = format!("{relation} {name}, and the new value was not checked");
-                self.note_unreached(path, 1, UNTRACED_EDIT, &problem, TEMPLATE_HELP);
-            } else {
-                let problem = format!(
-                    "{relation} {name}, which has Gardener objects that cpcap cannot render"
-                );
-                self.add_template_gap(path, &problem, true);
-            }
+        let find = |strictness| {
+            templates
+                .iter()
+                .filter(|template| template.path != path)
+                .filter_map(|template| {
+                    Some((template.path, template.describe_input(path, &change, strictness)?))
+                })
+                .min_by_key(|(template, _)| is_validated_manifest(loader, template))
+        };
+        let likely = find(NameMatch::Likely);
+        let is_likely = likely.is_some();
+        let Some((template, relation)) = likely.or_else(|| find(NameMatch::Possible)) else {
+            continue;
+        };
+        let name = loader.display_name(template);
+        if !is_likely || is_validated_manifest(loader, template) {
+            let problem = format!("{relation} {name}, and the new value was not checked");
+            loader.note_unreached(path, 1, UNTRACED_EDIT, &problem, TEMPLATE_HELP);
+        } else {
+            let problem =
+                format!("{relation} {name}, which has Gardener objects that cpcap cannot render");
+            add_template_gap(loader, path, &problem, true);
         }
     }
+}
 
-    /// Returns whether a file was validated except for single values. In the file of a template
-    /// engine, an expression can stand for a whole part of the object.
-    fn is_validated_manifest(&self, path: &str) -> bool {
-        let text = self.head.read_lossy(path);
-        if self.is_unread(path) {
-            false
-        } else if is_manifest_name(path) {
-            !self.has_inline_objects(path) && find_syntax_error(&text).is_none()
-        } else {
-            !text.contains("{{")
-        }
+/// Returns whether a file was validated except for single values. In the file of a template
+/// engine, an expression can stand for a whole part of the object.
+fn is_validated_manifest(loader: &ManifestLoader<'_>, path: &str) -> bool {
+    let text = loader.head.read_lossy(path);
+    if is_unread(loader, path) {
+        false
+    } else if is_manifest_name(path) {
+        !has_inline_objects(loader, path) && find_syntax_error(&text).is_none()
+    } else {
+        !text.contains("{{")
     }
 }
 

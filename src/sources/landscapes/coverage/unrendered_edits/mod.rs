@@ -12,7 +12,9 @@ use std::ops::Range;
 use crate::base::config::file::LandscapeConfig;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::sort::StableSort as _;
-use crate::sources::landscapes::coverage::edited_inputs::{EditedInput, has_same_data};
+use crate::sources::landscapes::coverage::edited_inputs::{
+    EditedInput, has_same_data, is_object_input, list_edited_inputs,
+};
 use crate::sources::landscapes::coverage::probe::{ProbedFile, Prober};
 use crate::sources::landscapes::files::content::first_word;
 use crate::sources::landscapes::files::hunks::{
@@ -60,48 +62,45 @@ struct EditAnalysis<'p, 'a> {
     foreign_variables: OnceCell<HashSet<String>>,
 }
 
-impl ManifestLoader<'_> {
-    /// Adds a note for each file with such edits. `configured` has all landscapes, even if only one
-    /// was loaded.
-    pub(crate) fn note_unrendered_edits(
-        &mut self,
-        configured: &[LandscapeConfig],
-        config_directory: &str,
-    ) {
-        let Some(base) = self.base else { return };
-        let inventory = self.inventory(self.head_revision(), "");
-        let inputs = self.list_edited_inputs(base, &inventory);
-        if inputs.is_empty() {
-            return;
+/// Adds a note for each file with such edits. `configured` has all landscapes, even if only one
+/// was loaded.
+pub(crate) fn note_unrendered_edits(
+    loader: &mut ManifestLoader<'_>,
+    configured: &[LandscapeConfig],
+    config_directory: &str,
+) {
+    let Some(base) = loader.base else { return };
+    let inventory = loader.inventory(loader.head_revision(), "");
+    let inputs = list_edited_inputs(loader, base, &inventory);
+    if inputs.is_empty() {
+        return;
+    }
+    let filter = ObjectFilter::new(&inventory);
+    let mut analysis = EditAnalysis {
+        loader: loader,
+        inventory: &inventory,
+        inputs: &inputs,
+        prober: Prober::new(loader, configured, config_directory, filter),
+        foreign_variables: OnceCell::new(),
+    };
+    let edits = analysis.run();
+    for (index, input) in inputs.iter().enumerate() {
+        let name = loader.display_name(&input.path);
+        if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
+            let message = format!("{subject} changes no rendered object, and was not checked");
+            let help = if input.is_template {
+                "if these lines are in a branch, add a source with values that take it"
+            } else {
+                "look for a misspelled or overridden key, a patch that matches nothing, or \
+                     an unused variable"
+            };
+            loader.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
         }
-        let filter = ObjectFilter::new(&inventory);
-        let mut analysis = EditAnalysis {
-            loader: self,
-            inventory: &inventory,
-            inputs: &inputs,
-            prober: Prober::new(self, configured, config_directory, filter),
-            foreign_variables: OnceCell::new(),
-        };
-        let edits = analysis.run();
-        for (index, input) in inputs.iter().enumerate() {
-            let name = self.display_name(&input.path);
-            if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
-                let message = format!("{subject} changes no rendered object, and was not checked");
-                let help = if input.is_template {
-                    "if these lines are in a branch, add a source with values that take it"
-                } else {
-                    "look for a misspelled or overridden key, a patch that matches nothing, or \
-                         an unused variable"
-                };
-                self.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
-            }
-            if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
-                let message = format!("it was not determined whether {subject} changes an object");
-                let help = format!(
-                    "cpcap renders at most {MAX_RENDERS} times to find out; split the change"
-                );
-                self.add_note_at(&input.path, line, UNRENDERED_EDIT, message, &help);
-            }
+        if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
+            let message = format!("it was not determined whether {subject} changes an object");
+            let help =
+                format!("cpcap renders at most {MAX_RENDERS} times to find out; split the change");
+            loader.add_note_at(&input.path, line, UNRENDERED_EDIT, message, &help);
         }
     }
 }
@@ -248,7 +247,7 @@ impl EditAnalysis<'_, '_> {
                     continue;
                 } else if !self.prober.reads(path) && !self.inventory.is_relevant(path) {
                     foreign.extend(names);
-                } else if self.loader.is_object_input(path, self.inventory) {
+                } else if is_object_input(self.loader, path, self.inventory) {
                     own.extend(names);
                 }
             }

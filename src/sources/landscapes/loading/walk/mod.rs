@@ -25,7 +25,9 @@ use crate::sources::landscapes::files::outline::DocumentOutline;
 use crate::sources::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::sources::landscapes::loading::naming::landscape_name;
-use crate::sources::landscapes::loading::unit_loading::{UnitOutput, list_secret_gaps};
+use crate::sources::landscapes::loading::unit_loading::{
+    UnitOutput, list_secret_gaps, load_parts, render_unit,
+};
 use crate::sources::landscapes::rendering::render::RenderJob;
 use crate::sources::landscapes::rendering::variables::Variables;
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
@@ -176,7 +178,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let revision = self.revision;
         let loaded = self.result.0.entry(None).or_default();
         let UnitOutput { mut manifests, inputs, .. } =
-            self.loader.load_parts(revision, parts.collect(), &[], loaded);
+            load_parts(self.loader, revision, parts.collect(), &[], loaded);
         let inputs: Vec<&str> = inputs.iter().map(String::as_str).collect();
         if self.configured.is_some() {
             for manifest in &mut manifests {
@@ -293,7 +295,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let revision = self.revision;
         let definition = &pending.definition;
         let loaded = self.result.0.entry(self.landscape.clone()).or_default();
-        let output = self.loader.render_unit(revision, &mut unit, definition, loaded);
+        let output = render_unit(self.loader, revision, &mut unit, definition, loaded);
         let inputs: Vec<&str> = if output.is_chart {
             vec![&definition.file]
         } else {

@@ -3,12 +3,13 @@
 use std::ops::Range;
 
 use crate::base::yaml;
-use crate::sources::landscapes::files::content::{first_word, is_partial_object, parse_documents};
-use crate::sources::landscapes::loading::placeholders::has_only_objects;
+use crate::sources::landscapes::files::content::{
+    first_word, has_only_objects, is_partial_object, parse_documents,
+};
 
 /// Returns the here-documents that hold the lines of `objects`, at their positions in the script.
 /// All other lines are blank. Returns `None` unless every object can be read that way.
-pub(super) fn extract_here_documents(script: &str, objects: &[Range<usize>]) -> Option<String> {
+pub(crate) fn extract_here_documents(script: &str, objects: &[Range<usize>]) -> Option<String> {
     let lines: Vec<&str> = script.lines().collect();
     let mut kept = vec![""; lines.len()];
     let mut remaining = objects.iter().peekable();

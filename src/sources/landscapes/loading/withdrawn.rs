@@ -7,8 +7,8 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::files::content::parse_documents;
-use crate::sources::landscapes::loading::discovery::list_target_inputs;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::sources::landscapes::loading::roots::list_target_inputs;
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
 use crate::sources::repository::FileTree;
 
@@ -18,35 +18,36 @@ struct Nesting<'i> {
     child: &'i Definition,
 }
 
-impl ManifestLoader<'_> {
-    /// Returns the files of such objects. The base has none.
-    pub(crate) fn find_withdrawn(&mut self, revision: Revision<'_>) -> BTreeSet<String> {
-        let Some(base) = self.base_revision().filter(|_| revision.is_head) else {
-            return BTreeSet::new();
+/// Returns the files of such objects. The base has none.
+pub(crate) fn find_withdrawn(
+    loader: &mut ManifestLoader<'_>,
+    revision: Revision<'_>,
+) -> BTreeSet<String> {
+    let Some(base) = loader.base_revision().filter(|_| revision.is_head) else {
+        return BTreeSet::new();
+    };
+    let old = loader.inventory(base, "");
+    let new = loader.inventory(revision, "");
+    let before = list_nestings(base.tree, &old);
+    let after = list_nestings(revision.tree, &new);
+    let was_loose = list_loose(&old, &before);
+    let is_loose = list_loose(&new, &after);
+    let was_loose: HashSet<&String> = was_loose.iter().map(|found| &found.file).collect();
+    let is_lost = |nesting: &Nesting<'_>| {
+        let is_same = |other: &Nesting<'_>| {
+            other.parent.file == nesting.parent.file && is_namesake(other.child, nesting.child)
         };
-        let old = self.inventory(base, "");
-        let new = self.inventory(revision, "");
-        let before = list_nestings(base.tree, &old);
-        let after = list_nestings(revision.tree, &new);
-        let was_loose = list_loose(&old, &before);
-        let is_loose = list_loose(&new, &after);
-        let was_loose: HashSet<&String> = was_loose.iter().map(|found| &found.file).collect();
-        let is_lost = |nesting: &Nesting<'_>| {
-            let is_same = |other: &Nesting<'_>| {
-                other.parent.file == nesting.parent.file && is_namesake(other.child, nesting.child)
-            };
-            !after.iter().any(is_same) && still_syncs(nesting.parent, revision.tree, &new)
-        };
-        let withdrawn = is_loose.into_iter().filter(|definition| {
-            !was_loose.contains(&definition.file)
-                && before
-                    .iter()
-                    .any(|nesting| is_namesake(nesting.child, definition) && is_lost(nesting))
-        });
-        let files: BTreeSet<String> = withdrawn.map(|found| found.file.clone()).collect();
-        self.cache.deployer_paths.extend(files.iter().cloned());
-        files
-    }
+        !after.iter().any(is_same) && still_syncs(nesting.parent, revision.tree, &new)
+    };
+    let withdrawn = is_loose.into_iter().filter(|definition| {
+        !was_loose.contains(&definition.file)
+            && before
+                .iter()
+                .any(|nesting| is_namesake(nesting.child, definition) && is_lost(nesting))
+    });
+    let files: BTreeSet<String> = withdrawn.map(|found| found.file.clone()).collect();
+    loader.cache.deployer_paths.extend(files.iter().cloned());
+    files
 }
 
 fn is_namesake(definition: &Definition, other: &Definition) -> bool {
