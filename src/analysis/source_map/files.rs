@@ -101,7 +101,7 @@ impl<'s> FileCache<'s> {
 
     pub(super) fn index(&self, file: FileId) -> Rc<SourceIndex> {
         let text = self.sources.get(file).text();
-        self.indexes.get(file, || SourceIndex::new(text, &self.lines(file)))
+        self.indexes.get(file, || SourceIndex::new(text, Some(&self.lines(file))))
     }
 
     /// Returns the inputs that can contribute to the object of `value`.

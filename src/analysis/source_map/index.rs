@@ -1,4 +1,6 @@
 //! The keys and values of a values file, template or patch, and how well each fits a rendered one.
+//!
+//! Reports and edits share this rating, so a finding points at the line that a fix would change.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -13,6 +15,7 @@ use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree};
 const MAX_CANDIDATES: usize = 128;
 /// How many levels of YAML inside strings are parsed, such as a patch in a Flux Kustomization.
 const MAX_NESTING: usize = 2;
+const OTHER_KIND_SCORE: i32 = -8;
 /// The kinds whose values can end up in an object of any kind.
 const CARRIER_KINDS: [&str; 7] = [
     "Application",
@@ -67,20 +70,27 @@ pub(super) struct ContextFit {
 }
 
 #[derive(Default)]
-pub(super) struct SourceIndex {
+pub(crate) struct SourceIndex {
     scalars: Vec<SourceScalar>,
     scopes: Vec<Scope>,
     by_text: HashMap<Word, Vec<usize>>,
     scopes_by_label: HashMap<Word, Vec<usize>>,
+    /// The innermost scope around each value, including collections.
+    scopes_by_span: HashMap<Span, usize>,
     edited: Vec<usize>,
     /// The names of the objects that the file defines or patches.
-    pub object_names: Vec<Word>,
+    pub(super) object_names: Vec<Word>,
     /// Whether a document is not about one named object.
-    pub has_shared_values: bool,
+    pub(super) has_shared_values: bool,
 }
 
 impl SourceIndex {
-    pub(super) fn new(text: &str, lines: &ChangedLines<'_>) -> Self {
+    /// Indexes a file without regard to its other revision.
+    pub(crate) fn without_changes(text: &str) -> Self {
+        Self::new(text, None)
+    }
+
+    pub(super) fn new(text: &str, lines: Option<&ChangedLines<'_>>) -> Self {
         let mut builder = IndexBuilder {
             index: Self::default(),
             text,
@@ -148,8 +158,23 @@ impl SourceIndex {
         scalar: &SourceScalar,
         value: &RenderedValue<'_>,
     ) -> Option<ContextFit> {
+        self.rate_scope(scalar.scope, value)
+    }
+
+    /// Rates the surroundings of the scalar or collection at `span`. Higher is better. Kustomize can
+    /// copy a value from an object of another kind, so that is unlikely, but not ruled out.
+    pub(crate) fn rate_value_at(&self, span: Span, value: &RenderedValue<'_>) -> i32 {
+        let scope = self.scopes_by_span.get(&span).copied();
+        self.rate_scope(scope, value).map_or(OTHER_KIND_SCORE, |fit| fit.score)
+    }
+
+    fn rate_scope(
+        &self,
+        innermost: Option<usize>,
+        value: &RenderedValue<'_>,
+    ) -> Option<ContextFit> {
         let mut fit = ContextFit::default();
-        let scopes = std::iter::successors(scalar.scope, |scope| self.scopes[*scope].parent);
+        let scopes = std::iter::successors(innermost, |scope| self.scopes[*scope].parent);
         for Scope { kind, label, .. } in scopes.map(|scope| &self.scopes[scope]) {
             fit.score += match kind {
                 ScopeKind::Kind if *label != value.kind => return None,
@@ -183,7 +208,7 @@ struct IndexBuilder<'b> {
     text: &'b str,
     /// The text with blanks in place of template expressions.
     masked: &'b str,
-    lines: &'b ChangedLines<'b>,
+    lines: Option<&'b ChangedLines<'b>>,
     /// The position in the file of the text that is being parsed.
     offset: u32,
     nesting: usize,
@@ -254,6 +279,9 @@ impl IndexBuilder<'_> {
     }
 
     fn add_node(&mut self, tree: &Tree<'_>, node: NodeId) {
+        if let Some(scope) = self.scope {
+            self.index.scopes_by_span.insert(self.locate(tree, node), scope);
+        }
         match tree.node(node).kind {
             NodeKind::Mapping(pairs) => {
                 for &(key, value) in pairs {
@@ -313,7 +341,7 @@ impl IndexBuilder<'_> {
         }
         let number = self.index.scalars.len();
         let text = Word::new(tree.key(node));
-        let is_edited = self.lines.touches(span);
+        let is_edited = self.lines.is_some_and(|lines| lines.touches(span));
         self.index.by_text.entry(text).or_default().push(number);
         self.index.edited.extend(is_edited.then_some(number));
         self.index.scalars.push(SourceScalar {

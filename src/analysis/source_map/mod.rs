@@ -22,8 +22,10 @@ use crate::base::finding::{Finding, Label};
 use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
 
 use files::FileCache;
+pub(crate) use index::SourceIndex;
 use origins::{Origin, OriginSearch, start_of};
-use rendered_value::{RenderedValue, find_scalar_value, list_enclosures};
+pub(crate) use rendered_value::RenderedValue;
+use rendered_value::{find_scalar_value, list_enclosures};
 use value_edits::{EditedValue, Extent};
 
 pub(crate) struct SourceMap<'s> {

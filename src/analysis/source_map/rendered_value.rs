@@ -23,24 +23,29 @@ impl Word {
 }
 
 #[derive(Clone)]
-pub(super) struct RenderedValue<'t> {
-    pub text: &'t str,
-    pub is_key: bool,
+pub(crate) struct RenderedValue<'t> {
+    pub(super) text: &'t str,
+    pub(super) is_key: bool,
     /// The key of a value, or a key itself.
-    pub key: &'t str,
-    pub kind: Word,
-    pub object_name: Word,
+    pub(super) key: &'t str,
+    pub(super) kind: Word,
+    pub(super) object_name: Word,
     /// Set if the object is a Shoot.
-    pub shoot: Option<OutputName<'t>>,
+    pub(super) shoot: Option<OutputName<'t>>,
     /// The keys on the way to the value.
-    pub keys: Vec<Word>,
+    pub(super) keys: Vec<Word>,
     /// The namespace, the provider, and the names or versions of the enclosing maps.
-    pub names: Vec<Word>,
+    pub(super) names: Vec<Word>,
     /// The object's name without possible prefixes and suffixes.
-    pub name_parts: Vec<Word>,
+    pub(super) name_parts: Vec<Word>,
 }
 
 impl<'t> RenderedValue<'t> {
+    /// Returns a scalar, or the first scalar of a collection.
+    pub(crate) fn for_node(tree: &'t Tree<'_>, node: NodeId) -> Option<Self> {
+        Self::list_path(tree, tree.span(node).start).pop()
+    }
+
     /// Returns the scalar at `offset`, preceded by the keys and names that enclose it.
     pub(super) fn list_path(tree: &'t Tree<'_>, offset: u32) -> Vec<Self> {
         let Some(mut node) = tree.root() else {

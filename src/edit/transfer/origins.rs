@@ -1,20 +1,24 @@
 //! Ranks the collections in source files by how much they resemble one in the rendered output.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashMap};
+use std::rc::Rc;
 
-use super::changes::{Change, Identity, Operation, Step, identify_items, identity_node};
-use crate::analysis::embedded::string_field;
+use crate::analysis::source_map::{RenderedValue, SourceIndex};
 use crate::base::sort::StableSort as _;
-use crate::base::source::FileId;
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree, TreeStep, YamlDocument};
+use crate::base::source::{FileId, Span};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Style, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
+use crate::edit::transfer::changes::{
+    Change, Identity, Operation, Step, identify_items, identity_node,
+};
 
 /// How many origins of a collection are kept for ranking its members.
 const MAX_ORIGINS: usize = 32;
 /// The share of its parent's score that a collection inherits.
 const PARENT_WEIGHT: f64 = 0.5;
-/// The score for each enclosing key or name that also occurs in the rendered path.
-const LABEL_WEIGHT: f64 = 0.05;
+/// The weight of the enclosing keys and names, which mostly decide between similar contents.
+const CONTEXT_WEIGHT: f64 = 0.025;
 
 /// A document of a source file, or of a block scalar in it, such as an inline Kustomize patch.
 pub(super) struct SourceDocument<'t> {
@@ -23,14 +27,26 @@ pub(super) struct SourceDocument<'t> {
     pub offset: u32,
     text: &'t str,
     document: YamlDocument<'t>,
+    file_text: &'t str,
+    /// The index of `file_text`, which all its documents share.
+    index: Rc<OnceCell<SourceIndex>>,
 }
 
 impl<'t> SourceDocument<'t> {
     /// `masked` is the result of [`yaml::mask_expressions`] for `text`.
     pub(crate) fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
+        let file_text = text;
+        let index = &Rc::new(OnceCell::new());
         let parse = |text: &'t str, masked: &'t str, offset: u32| {
             let documents = yaml::read(masked).into_iter().filter(YamlDocument::readable);
-            documents.map(move |document| Self { file, offset, text, document })
+            documents.map(move |document| Self {
+                file,
+                offset,
+                text,
+                document,
+                file_text,
+                index: Rc::clone(index),
+            })
         };
         let mut documents: Vec<Self> = parse(text, masked, 0).collect();
         let mut blocks = Vec::new();
@@ -51,6 +67,18 @@ impl<'t> SourceDocument<'t> {
             ));
         }
         documents
+    }
+
+    /// Converts a span of this document, which may be inside a block scalar, to one of its file.
+    pub(crate) fn to_file_span(&self, span: Span) -> Span {
+        Span { start: span.start + self.offset, end: span.end + self.offset }
+    }
+
+    /// Rates how well the keys and names around `node` fit those around a rendered value.
+    pub(crate) fn rate_context(&self, node: NodeId, rendered: Option<&RenderedValue<'_>>) -> i32 {
+        let index = self.index.get_or_init(|| SourceIndex::without_changes(self.file_text));
+        let span = self.to_file_span(self.tree().span(node));
+        rendered.map_or(0, |rendered| index.rate_value_at(span, rendered))
     }
 
     pub(crate) fn layout(&self) -> SourceLayout<'_> {
@@ -196,14 +224,15 @@ impl<'t> OriginIndex<'t> {
                 inherited.insert((parent.document, child), parent.score * PARENT_WEIGHT);
             }
         }
-        let labels = collect_labels(tree, ancestors);
+        let rendered = RenderedValue::for_node(tree, node);
         let score = |((document, candidate), inherited): ((usize, NodeId), f64)| {
             let source = self.documents[document].tree();
             let own_score = compute_similarity((tree, node), (source, candidate));
+            let context = self.documents[document].rate_context(candidate, rendered.as_ref());
             Origin {
                 document,
                 node: candidate,
-                score: own_score + inherited + label_score(source, candidate, &labels),
+                score: own_score + inherited + f64::from(context) * CONTEXT_WEIGHT,
             }
         };
         let mut origins: Vec<Origin> = inherited.into_iter().map(score).collect();
@@ -240,26 +269,4 @@ fn follow_step(tree: &Tree<'_>, parent: NodeId, step: Step<'_>) -> Option<NodeId
             listed.copied().or_else(|| Some(tree.get(parent, name)?.value))
         }
     }
-}
-
-/// Returns the object's name, and the keys and names on the way to a rendered collection.
-pub(super) fn collect_labels<'t>(
-    tree: &'t Tree<'_>,
-    ancestors: &[(Step<'t>, NodeId)],
-) -> Vec<&'t str> {
-    let label = |(step, node): &(Step<'t>, NodeId)| match *step {
-        Step::Root => string_field(tree, tree.get(*node, "metadata")?.value, "name"),
-        Step::Key(name) | Step::Item((name, _)) => Some(name),
-        Step::Index(_) => None,
-    };
-    ancestors.iter().filter_map(label).collect()
-}
-
-pub(super) fn label_score(tree: &Tree<'_>, node: NodeId, labels: &[&str]) -> f64 {
-    let names = tree.way_to(tree.span(node).start).into_iter().filter_map(|step| match step {
-        TreeStep::Key(key) => Some(key),
-        TreeStep::Item(_, item) => identity_node(tree, item),
-    });
-    let shared = names.filter(|name| labels.contains(&tree.key(*name)));
-    shared.map(|_| LABEL_WEIGHT).sum()
 }

@@ -1,18 +1,20 @@
 //! Finds the source of a single rendered string by its value, whatever its key is there.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::changes::{Change, Operation, find_changes};
-use super::origins::{SourceDocument, collect_labels, label_score};
-use super::{FileTexts, Transfer};
 use crate::analysis::embedded::string_field;
+use crate::analysis::source_map::RenderedValue;
 use crate::base::finding::Edit;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources, Span};
+use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep};
 use crate::edit::fragment::{Fragment, FragmentEntry};
 use crate::edit::patch::apply_edits;
 use crate::edit::scalar::quote_like;
+use crate::edit::transfer::changes::{Change, Operation, find_changes};
+use crate::edit::transfer::origins::SourceDocument;
+use crate::edit::transfer::{FileTexts, Transfer};
 
 /// An edit of one source file.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,6 +40,8 @@ pub(crate) struct ValueOrigin {
 
 /// A rendered string that should have another value.
 struct ReplacedValue<'t> {
+    /// Its node in the rendered object.
+    node: NodeId,
     old: &'t str,
     new: &'t str,
     /// Its JSON pointer in the rendered object.
@@ -58,6 +62,7 @@ impl<'t> ReplacedValue<'t> {
                 TreeStep::Item(index, _) => format!("/{index}"),
             });
         Some(Self {
+            node: entry.value,
             old: read_string(current, entry.value)?,
             new: read_string(intended, intended.get(map, key)?.value)?,
             pointer: segments.collect(),
@@ -121,7 +126,7 @@ impl Transfer<'_> {
         };
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
-        let labels = collect_labels(change.current, &change.ancestors);
+        let context = RenderedValue::for_node(change.current, value.node);
         let mut origins = Vec::new();
         for document in &documents {
             let tree = document.tree();
@@ -144,18 +149,17 @@ impl Transfer<'_> {
                     replacement,
                     overrides: overrides.collect(),
                 };
-                origins.push((label_score(tree, node, &labels), origin));
+                origins.push((document.rate_context(node, context.as_ref()), origin));
             }
         }
-        origins.stable_sort_by(|left, right| right.0.total_cmp(&left.0));
+        origins.stable_sort_by_key(|(score, _)| Reverse(*score));
         origins.into_iter().map(|(_, origin)| origin).collect()
     }
 }
 
 /// Converts an edit of a document, which may be inside a block scalar, to one of its file.
 fn locate(document: &SourceDocument<'_>, edit: Edit) -> SourceEdit {
-    let span =
-        Span { start: edit.span.start + document.offset, end: edit.span.end + document.offset };
+    let span = document.to_file_span(edit.span);
     SourceEdit { file: document.file, edit: Edit { span, ..edit } }
 }
 
