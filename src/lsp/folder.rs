@@ -81,9 +81,9 @@ impl LoadedFolder {
             validates_files: true,
             ..InputRequest::new(options, paths).with_rules(&environment.args.settings)
         };
-        let mut faulty = false;
+        let mut is_config_invalid = false;
         let loader = Loader::new(&request(&environment.args.input), &mut io).or_else(|error| {
-            faulty = true;
+            is_config_invalid = true;
             error.report(&mut io);
             io.complain("ignoring the configuration file until it is fixed");
             Loader::new(&request(&without_config), &mut io)
@@ -98,7 +98,7 @@ impl LoadedFolder {
             unused: Vec::new(),
             external_paths: BTreeSet::new(),
             config: None,
-            is_config_invalid: faulty,
+            is_config_invalid,
             settings: Settings::at(io.now),
         };
         if let Ok(loader) = loader {

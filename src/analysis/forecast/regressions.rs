@@ -176,14 +176,16 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
     }
 
     fn compare_blocked_images(&mut self) {
-        let find_fault = |forecast: &Forecast<'a>| {
+        let find_lookup_error = |forecast: &Forecast<'a>| {
             let plan = &forecast.windows.first()?.simulated.plan;
             plan.images.as_ref().err().copied()
         };
-        let (None, Some(problem)) = (find_fault(self.old), find_fault(self.new)) else {
+        let (None, Some(problem)) = (find_lookup_error(self.old), find_lookup_error(self.new))
+        else {
             return;
         };
-        let (ImagesFault::UnknownMachineType(faulty) | ImagesFault::UnknownImage(faulty)) = problem;
+        let (ImagesFault::UnknownMachineType(first_pool) | ImagesFault::UnknownImage(first_pool)) =
+            problem;
         let pools = &self.new.cluster.pools;
         let find_cause = |index: usize| match problem {
             ImagesFault::UnknownMachineType(_) => {
@@ -194,10 +196,10 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
                 Some(RejectionCause::UnknownImage((image.name, image.version)))
             }
         };
-        let Some(cause) = find_cause(faulty) else {
+        let Some(cause) = find_cause(first_pool) else {
             return;
         };
-        for index in faulty..pools.len() {
+        for index in first_pool..pools.len() {
             if find_cause(index).as_ref() == Some(&cause) {
                 self.add(Some(index), None, Harm::ImagesBlocked(cause.clone()));
             }
@@ -210,17 +212,17 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
         Revisions { old, new }: &Revisions<Vec<UpdateStep<'_, 'a>>>,
     ) {
         for step in new {
-            let Outcome::Fails { cause, fault } = step.outcome else {
+            let Outcome::Fails { cause, fault: failure } = step.outcome else {
                 continue;
             };
             if !has_failed_by(old, step.time()) {
                 let update = describe_step(component, *step);
                 let date = step.window.simulated.date;
                 if date.is_none() {
-                    self.add(component.pool(), date, Harm::UpdateFails(update, *fault));
+                    self.add(component.pool(), date, Harm::UpdateFails(update, *failure));
                 }
                 if date.is_some() || *cause == UpdateCause::Expired {
-                    self.add(component.pool(), date, Harm::NoUpgradePath(update, *fault));
+                    self.add(component.pool(), date, Harm::NoUpgradePath(update, *failure));
                 }
             }
             return;

@@ -91,7 +91,7 @@ pub(super) fn compare_upgrade_paths<'a>(
         Vec<ImpactCause>,
     > = BTreeMap::new();
     for key in keys {
-        let (list, image, version, fault, in_place) = *key;
+        let (list, image, version, failure, in_place) = *key;
         let listed_before = find_version(old, list, image, version);
         let listed = find_version(new, list, image, version);
         // Removed versions are reported separately.
@@ -148,7 +148,8 @@ pub(super) fn compare_upgrade_paths<'a>(
                     })
                     .clone()
             };
-            let detail = ImpactDetail::Stuck(MissingUpgradePath { fault, in_place, kubernetes });
+            let detail =
+                ImpactDetail::Stuck(MissingUpgradePath { fault: failure, in_place, kubernetes });
             let mut change = Change::new(detail, causes);
             change.machine_types = affected;
             if list == ImpactEntryKind::ImageVersion {

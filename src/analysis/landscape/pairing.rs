@@ -67,7 +67,8 @@ impl DecodedObject<'_> {
     /// Whether two objects have equal specs.
     #[must_use]
     pub fn has_the_spec_of(&self, other: &DecodedObject<'_>) -> bool {
-        let (spec, other_spec) = (self.cursor().field("spec"), other.cursor().field("spec"));
+        let spec = self.cursor().field("spec");
+        let other_spec = other.cursor().field("spec");
         self.is_equivalent(other) || spec.same_as(other_spec)
     }
 

@@ -98,13 +98,13 @@ mod tests {
     use super::*;
     use crate::base::model::path::parse_printed_path;
 
-    fn refused(fields: &[&str]) -> RejectedFields {
+    fn rejected(fields: &[&str]) -> RejectedFields {
         RejectedFields(fields.iter().map(|field| parse_printed_path(field)).collect())
     }
 
     #[test]
     fn paths_touch_and_cover() {
-        let paths = refused(&["spec.a[1].b", "spec.c"]);
+        let paths = rejected(&["spec.a[1].b", "spec.c"]);
         let spec = Path::new("spec");
         let list = spec.field("a");
         assert!(
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn paths_are_reindexed_after_dropped_versions() {
-        let paths = refused(&[
+        let paths = rejected(&[
             "spec.kubernetes.versions[0].version",
             "spec.kubernetes.versions[2].version",
             "spec.machineImages[1].versions",
@@ -136,7 +136,7 @@ mod tests {
             versions: vec![(1, 1), (1, 3), (1, 5)],
             images: Vec::new(),
         };
-        let moved = refused(&[
+        let moved = rejected(&[
             "spec.kubernetes.versions[0].version",
             "spec.machineImages[1].versions",
             "spec.machineImages[1].versions[2].cri[0].name",

@@ -49,7 +49,8 @@ use crate::gardener::shoot::{
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
 /// let files = read(&sources, &[Input { file, fault: None }]);
-/// let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+/// let landscape = Landscape::new(&files);
+/// let nothing = Landscape::default();
 /// let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
 /// let usable = Usable::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
 /// let matcher = Matcher::new(&usable.profile);

@@ -70,7 +70,8 @@ pub enum RenderError {
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("profiles.yaml", text));
 /// let files = read(&sources, &[Input { file, fault: None }]);
-/// let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+/// let landscape = Landscape::new(&files);
+/// let nothing = Landscape::default();
 /// let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
 /// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
 ///

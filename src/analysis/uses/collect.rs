@@ -45,7 +45,8 @@ use crate::gardener::merge::says_more_than_a_date;
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
 /// let files = read(&sources, &[Input { file, fault: None }]);
-/// let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+/// let landscape = Landscape::new(&files);
+/// let nothing = Landscape::default();
 /// let uses = collect(&landscape, &nothing, &sources);
 /// assert_eq!((uses.profiles.len(), uses.profiles[0].shoots.len()), (1, 1));
 /// ```

@@ -65,11 +65,11 @@ mod tests {
     #[test]
     fn a_wrong_byte_is_located() {
         assert_eq!(
-            decode_text(b"a: \xff".to_vec()).map_err(|(fault, _)| fault),
+            decode_text(b"a: \xff".to_vec()).map_err(|(error, _)| error),
             Err(TextError::Utf8 { offset: 3 })
         );
         assert_eq!(
-            decode_text(b"a: \xe2\x80".to_vec()).map_err(|(fault, _)| fault),
+            decode_text(b"a: \xe2\x80".to_vec()).map_err(|(error, _)| error),
             Err(TextError::Utf8 { offset: 3 })
         );
     }
@@ -82,11 +82,11 @@ mod tests {
         assert_eq!(decode_text(little("\u{feff}a: 1")), Ok("a: 1".to_owned()));
         assert_eq!(decode_text(big("\u{feff}a: 1")), Ok("a: 1".to_owned()));
         assert_eq!(
-            decode_text(little("a: 1\n")).map_err(|(fault, _)| fault),
+            decode_text(little("a: 1\n")).map_err(|(error, _)| error),
             Err(TextError::Utf16 { big_endian: false })
         );
         assert_eq!(
-            decode_text(big("a: 1\n")).map_err(|(fault, _)| fault),
+            decode_text(big("a: 1\n")).map_err(|(error, _)| error),
             Err(TextError::Utf16 { big_endian: true })
         );
         assert!(decode_text(b"a\0".to_vec()).is_ok());

@@ -300,8 +300,7 @@ fn find_stale_fields(
     };
     let mut stale: HashMap<_, Vec<StaleField>> = HashMap::new();
     let mut seen = HashSet::new();
-    let overlay = merged.object.overlay.iter();
-    for path in overlay.flat_map(|overlay| overlay.paths()) {
+    for path in merged.object.overlay.iter().flat_map(|overlay| overlay.paths()) {
         let is_annotation = path.after(["metadata", "annotations"]).is_some();
         let path = path.steps();
         let path = if is_annotation {

@@ -124,11 +124,11 @@ impl<'t> Maintenance<'_, '_, 't> {
         let mut dead_ends = Vec::new();
         let timeline = self.kubernetes_timeline(now, until);
         for (expiring, outcome) in self.kubernetes_outcomes(&timeline) {
-            if let ExpirationOutcome::Fails(fault) = outcome {
+            if let ExpirationOutcome::Fails(failure) = outcome {
                 dead_ends.push(DeadEndVersion {
                     on: StuckOn::Kubernetes(expiring.entry),
                     date: expiring.date,
-                    fault,
+                    fault: failure,
                 });
             }
         }
@@ -167,20 +167,20 @@ impl<'t> Maintenance<'_, '_, 't> {
                     &kubelets,
                     in_place,
                 );
-                let fault = |outcome| match outcome {
-                    ExpirationOutcome::Fails(fault) => Some(fault),
+                let failure = |outcome| match outcome {
+                    ExpirationOutcome::Fails(failure) => Some(failure),
                     ExpirationOutcome::Stays
                     | ExpirationOutcome::Moves(_)
                     | ExpirationOutcome::Forced => None,
                 };
                 for (number, groups) in groups.iter_mut().enumerate() {
-                    let problems = group_by_outcome(&kubelets, &outcomes, number, fault);
+                    let problems = group_by_outcome(&kubelets, &outcomes, number, failure);
                     record_failures(groups, &machine_group, in_place, problems);
                 }
             }
         }
         for (expiring, groups) in timeline.expiring.iter().zip(groups) {
-            for ((in_place, fault, kubernetes), mut machines) in groups {
+            for ((in_place, failure, kubernetes), mut machines) in groups {
                 machines.sort_unstable();
                 dead_ends.push(DeadEndVersion {
                     on: StuckOn::Image {
@@ -190,7 +190,7 @@ impl<'t> Maintenance<'_, '_, 't> {
                         in_place,
                     },
                     date: expiring.date,
-                    fault,
+                    fault: failure,
                 });
             }
         }

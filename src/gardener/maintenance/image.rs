@@ -328,7 +328,7 @@ fn select_update<'t>(
         })
     };
     let forced = || {
-        let (next, fault) = strategy.forced_scope()?;
+        let (next, failure) = strategy.forced_scope()?;
         let select = |is_wanted: &dyn Fn(&Version<'t>) -> bool| {
             choose::forced_target(&list_candidates(is_wanted), in_use, next).copied()
         };
@@ -344,7 +344,7 @@ fn select_update<'t>(
             .and_then(|major| select(&|number| number.major == major))
             .or_else(|| select(&|_| true))
             .map(|to| (to, UpdateMethod::Forced(next)))
-            .ok_or(fault)
+            .ok_or(failure)
     };
     let target = match automatic() {
         Some(target) => Ok(target),
@@ -353,6 +353,6 @@ fn select_update<'t>(
     };
     match target {
         Ok((to, method)) => to.to_outcome(cause, method),
-        Err(fault) => Outcome::Fails { cause, fault },
+        Err(failure) => Outcome::Fails { cause, fault: failure },
     }
 }

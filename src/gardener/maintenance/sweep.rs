@@ -398,7 +398,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 Outcome::Moves(to) => {
                     to.index.map_or(ExpirationOutcome::Forced, ExpirationOutcome::Moves)
                 }
-                Outcome::Fails { fault, .. } => ExpirationOutcome::Fails(fault),
+                Outcome::Fails { fault: failure, .. } => ExpirationOutcome::Fails(failure),
             })
         };
         let machine_type = &self.matcher.machines()[machine];
@@ -477,12 +477,12 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
                 {
                     ExpirationOutcome::Forced
                 }
-                (None, Ok((next, fault))) if !in_place => candidates
+                (None, Ok((next, failure))) if !in_place => candidates
                     .forced_target(&in_use, next)
-                    .map_or(ExpirationOutcome::Fails(fault), |to| {
+                    .map_or(ExpirationOutcome::Fails(failure), |to| {
                         ExpirationOutcome::Moves(range.start + to)
                     }),
-                (None, Ok((_, fault)) | Err(fault)) => ExpirationOutcome::Fails(fault),
+                (None, Ok((_, failure)) | Err(failure)) => ExpirationOutcome::Fails(failure),
             })
         };
         requested.iter().map(outcome).collect()

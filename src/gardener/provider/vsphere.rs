@@ -189,7 +189,8 @@ fn validate_region<'t>(
             errors.add(&path.index(index).field("code"), code.span, kind);
         }
     }
-    let (zones, path) = (region.field("zones").list(|zone| zone), path.field("zones"));
+    let zones = region.field("zones").list(|zone| zone);
+    let path = path.field("zones");
     errors.require_list(&path, &zones, "zones");
     for (index, entry) in zones.iter().enumerate() {
         validate_zone(*entry, region, &path.index(index), errors);

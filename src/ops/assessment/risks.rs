@@ -77,8 +77,8 @@ impl<'a> RiskAssessor<'a> {
         exit: ExitPolicy<'a>,
     ) -> Self {
         let rejections = || comparison.diff.refused.iter();
-        let objects = comparison.diff.objects.iter();
-        let files: HashSet<FileId> = objects.map(|object| object.item.file).collect();
+        let files: HashSet<FileId> =
+            comparison.diff.objects.iter().map(|object| object.item.file).collect();
         Self {
             objects: comparison.objects().collect(),
             policy,

@@ -121,9 +121,11 @@ impl<'v> WindowReporter<'_, 'v> {
             ShootComponent::Kubernetes => (None, None),
             ShootComponent::Image(name, strategy) => (Some(name), strategy.map(Strategy::as_str)),
         };
-        let (outcome, stays, fault) = match row.outcome {
-            Err(fault) => (UpdateOutcome::Fails, None, Some(fault.code())),
-            Ok(Outcome::Fails { fault, .. }) => (UpdateOutcome::Fails, None, Some(fault.code())),
+        let (outcome, stays, failure) = match row.outcome {
+            Err(failure) => (UpdateOutcome::Fails, None, Some(failure.code())),
+            Ok(Outcome::Fails { fault: failure, .. }) => {
+                (UpdateOutcome::Fails, None, Some(failure.code()))
+            }
             Ok(Outcome::Stays(NoUpdateReason::Nothing)) => (UpdateOutcome::Stays, None, None),
             Ok(Outcome::Stays(reason)) => (UpdateOutcome::Stays, Some(*reason), None),
             Ok(Outcome::Moves(to)) if to.cause.forces() => (UpdateOutcome::Forced, None, None),
@@ -152,9 +154,9 @@ impl<'v> WindowReporter<'_, 'v> {
                 _ => None,
             },
             chosen: to.map(|to| to.how),
-            fault,
+            fault: failure,
             reason: self.explain_outcome(row, missing_artifact.as_ref()),
-            candidates: if self.explain || fault.is_some() {
+            candidates: if self.explain || failure.is_some() {
                 self.list_candidates(row)
             } else {
                 Vec::new()
@@ -282,7 +284,7 @@ impl<'v> WindowReporter<'_, 'v> {
         missing_artifact: Option<&lookup::MissingArtifact>,
     ) -> String {
         let outcome = match row.outcome {
-            Err(fault) => return describe_blocked_images(row.window, fault),
+            Err(failure) => return describe_blocked_images(row.window, failure),
             Ok(outcome) => outcome,
         };
         let reason = match outcome {
@@ -295,11 +297,11 @@ impl<'v> WindowReporter<'_, 'v> {
                 format!("{}; {}", self.explain_cause(row, &to.cause), self.explain_target(row, to))
             }
             Outcome::Moves(to) => self.explain_target(row, to),
-            Outcome::Fails { cause, fault } => format!(
+            Outcome::Fails { cause, fault: failure } => format!(
                 "{}, and {}",
                 self.explain_cause(row, cause),
                 explain_missing_upgrade_path(
-                    *fault,
+                    *failure,
                     self.find_excluded_targets(row).as_ref(),
                     QuoteStyle::Plain
                 )

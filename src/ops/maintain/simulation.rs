@@ -70,7 +70,8 @@ pub fn forecast_shoot<'v>(
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
 /// let files = read(&sources, &[Input { file, fault: None }]);
-/// let (landscape, nothing) = (Landscape::new(&files), Landscape::default());
+/// let landscape = Landscape::new(&files);
+/// let nothing = Landscape::default();
 /// let start = Time::parse("2027-01-31T00:00:00Z").unwrap();
 /// let asked = Asked { start, until: None, settle: false, explain: false };
 ///

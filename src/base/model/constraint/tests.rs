@@ -52,7 +52,7 @@ fn checks_as_the_page_says() {
             assert!(check(constraint, version), "{constraint:?} admits {version}");
         }
         for version in rejected.split(' ') {
-            assert!(!check(constraint, version), "{constraint:?} refuses {version}");
+            assert!(!check(constraint, version), "{constraint:?} rejects {version}");
         }
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn classify_node<'t>(
         return;
     }
     let skipped = |prefix| read_foreign(cursor, api_version, *kind, prefix);
-    let faulty_list = |prefix, problem, span| {
+    let invalid_list = |prefix, problem, span| {
         DocumentContent::Foreign(ForeignObject {
             list: Some((problem, span)),
             looks_like_ours: true,
@@ -78,7 +78,7 @@ pub(super) fn classify_node<'t>(
         };
         if let Some(problem) = problem {
             let span = other.or(entry).map_or(cursor.at(), |entry| tree.span(entry.key));
-            contents.push(faulty_list(prefix, problem, span));
+            contents.push(invalid_list(prefix, problem, span));
             return;
         }
         if !prefix.is_root() {
@@ -99,7 +99,7 @@ pub(super) fn classify_node<'t>(
         return;
     }
     if is_malformed_list(cursor, text, node, *kind) {
-        contents.push(faulty_list(prefix, ListFault::NoList, cursor.at()));
+        contents.push(invalid_list(prefix, ListFault::NoList, cursor.at()));
         return;
     }
     contents.push(match (*api_version, *kind) {

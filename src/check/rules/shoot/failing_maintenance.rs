@@ -15,11 +15,11 @@ rule!(
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     for update in pending_updates(view) {
-        let Outcome::Fails { cause, fault } = update.outcome else {
+        let Outcome::Fails { cause, fault: failure } = update.outcome else {
             continue;
         };
-        let obstacle = update.explain_failure(*fault);
-        let help = upgrade_path_help(*fault);
+        let obstacle = update.explain_failure(*failure);
+        let help = upgrade_path_help(*failure);
         let message = format!(
             "maintenance will fail for {}, which runs {}. This version must be replaced because \
              {}. However, {obstacle}",

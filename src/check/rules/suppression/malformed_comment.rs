@@ -11,12 +11,12 @@ rule!(
 );
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(fault) = &view.silence.fault else {
+    let Some(error) = &view.silence.fault else {
         return;
     };
     let form = "write `# cpcap: ignore[group/name] reason` on the reported line or the line above. \
                 For the whole file, write `# cpcap: ignore-file[group/name] reason`";
-    let (problem, help) = match fault {
+    let (problem, help) = match error {
         DirectiveError::Word(word, intended) => (
             format!("`{word}` is not a known directive"),
             format!("did you mean `{intended}`? {form}"),

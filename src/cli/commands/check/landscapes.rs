@@ -48,8 +48,9 @@ impl LandscapeCheck<'_> {
     ) -> CliResult<CheckResult> {
         let args = self.args;
         let reader = &loader.reader;
-        let manifests = revisions.landscapes.iter();
-        let definitions: Vec<_> = manifests
+        let definitions: Vec<_> = revisions
+            .landscapes
+            .iter()
             .map(|manifests| {
                 if manifests.is_removed { Definitions::default() } else { manifests.definitions() }
             })

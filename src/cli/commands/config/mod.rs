@@ -21,7 +21,10 @@ use crate::sources::settings::{self, LoadedConfig};
 use args::{ConfigArgs, ConfigFormat};
 
 pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
-    let (args, file, format, quiet) = (&args.settings, &args.file, args.format, args.quiet);
+    let file = &args.file;
+    let format = args.format;
+    let quiet = args.quiet;
+    let args = &args.settings;
     let config = settings::load_config(file, io)?;
     let config = config.as_ref();
     let (gates, warnings) = configure_server(&args.gates, config, &[], &mut Sources::default())?;

@@ -165,7 +165,8 @@ fn validate_backup(shoot: &ShootSections<'_>, backup: ShootField<'_>) {
     if reference_kind(reference) == WORKLOAD_IDENTITY {
         reference.forbidden(Disallowed, "must not be a WorkloadIdentity");
     }
-    let (namespace, expected) = (reference.get("namespace"), shoot.metadata.get("namespace"));
+    let namespace = reference.get("namespace");
+    let expected = shoot.metadata.get("namespace");
     if !expected.is_empty() && namespace.text() != expected.text() {
         namespace.forbidden(Conflict, "must be the namespace of the Shoot");
     }

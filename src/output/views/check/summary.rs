@@ -134,8 +134,8 @@ impl CheckReport {
                 .collect();
         };
         let total = pluralize(fleets.iter().map(|fleet| fleet.counts.shoots).sum(), "Shoot");
-        let counts = fleets.iter();
-        let counts = counts.map(|fleet| format!("{} in {}", fleet.counts.shoots, fleet.landscape));
+        let counts =
+            fleets.iter().map(|fleet| format!("{} in {}", fleet.counts.shoots, fleet.landscape));
         let counts: Vec<String> = counts.collect();
         let versions = fleets.iter().filter_map(|fleet| {
             let version = fleet.counts.describe_version()?;

@@ -361,8 +361,8 @@ impl<'a> DiffReport<'a> {
         for impact in objects.iter().flat_map(|object| &object.impacts) {
             *counts.entry(impact.kind().code()).or_default() += 1;
         }
-        let details = assessment.comparison.details.iter();
-        let objects = objects.iter().zip(details.zip(assessment.impact_risks()));
+        let objects =
+            objects.iter().zip(assessment.comparison.details.iter().zip(assessment.impact_risks()));
         let findings = list_findings(assessment, sources);
         let affected = AffectedCounts::new(assessment);
         Self {

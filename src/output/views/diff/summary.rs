@@ -204,8 +204,7 @@ pub(super) struct AffectedCounts {
 
 impl AffectedCounts {
     pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
-        let details = assessment.comparison.details.iter();
-        let changes = details.flat_map(|details| &details.changes);
+        let changes = assessment.comparison.details.iter().flat_map(|details| &details.changes);
         let at_risk = assessment.items.iter().flat_map(|item| match &item.content {
             ItemContent::Risk(risk) => risk.pools.as_slice(),
             ItemContent::Hazard(hazard) => &hazard.pools,

@@ -55,7 +55,7 @@ struct JsonShoot<'a> {
     not_known: Option<&'static str>,
     /// All admission errors.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    refusals: Vec<JsonRefusal<'a>>,
+    refusals: Vec<JsonRejection<'a>>,
     /// The Kubernetes version of the control plane.
     kubernetes: ResolvedValue<'a>,
     /// The worker pools.
@@ -136,7 +136,8 @@ struct JsonFilled {
 
 /// An admission error.
 #[derive(Debug, Serialize, JsonSchema)]
-struct JsonRefusal<'a> {
+#[schemars(rename = "JsonRefusal")]
+struct JsonRejection<'a> {
     /// The affected worker pool.
     #[serde(skip_serializing_if = "Option::is_none")]
     pool: Option<&'a str>,
@@ -227,8 +228,8 @@ fn convert_default(default: &DefaultedField<'_>) -> JsonFilled {
 fn convert_rejection<'v>(
     shoot: &'v ResolvedShoot<'_>,
     error: &'v ShootRejection,
-) -> JsonRefusal<'v> {
-    JsonRefusal {
+) -> JsonRejection<'v> {
+    JsonRejection {
         pool: error.pool.and_then(|index| shoot.pools.get(index)).map(|pool| pool.name),
         rule: error.rule,
         field: &error.field,

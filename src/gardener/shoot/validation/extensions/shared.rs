@@ -283,7 +283,8 @@ pub(super) fn validate_pool_updates(context: &ValidationContext<'_, '_>, _: &Pro
         let Some((previous, _)) = old_pools.get(pool.get("name").text()) else {
             continue;
         };
-        let (zones, old_zones) = (pool.get("zones"), previous.get("zones"));
+        let zones = pool.get("zones");
+        let old_zones = previous.get("zones");
         if !zones.texts().take(old_zones.items().len()).eq(old_zones.texts()) {
             zones
                 .invalid(Immutable, "can only be appended to; zones cannot be removed or reordered")

@@ -148,7 +148,8 @@ fn validate_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>)
     };
     new.require_unchanged(old, &["floatingPoolSubnetName"]);
     new.require_unchanged_text(old, &["floatingPoolName"]);
-    let (networks, old_networks) = (configs.networks, old.get("networks"));
+    let networks = configs.networks;
+    let old_networks = old.get("networks");
     let fields = configs
         .extension
         .schema(ConfigSection::Infrastructure)

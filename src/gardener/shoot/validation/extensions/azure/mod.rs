@@ -397,7 +397,8 @@ fn validate_subnet_update(_: &ValidationContext<'_, '_>, configs: &ProviderConfi
     if new.has("subnet") {
         return existing_network::require_unchanged(new, old, &["subnet.name"]);
     }
-    let (zones, old_zones) = (new.get("zones"), old.get("zones"));
+    let zones = new.get("zones");
+    let old_zones = old.get("zones");
     let count = zones.items().len();
     let old_count = old_zones.items().len();
     if new.has("workers") && old.has("workers") || count + old_count == 0 {
