@@ -7,19 +7,25 @@ pub(crate) fn strings_equal(left: &str, right: &str) -> bool {
 }
 
 /// Compares short slices as two overlapping words, which avoids a call to `memcmp`.
-#[inline]
+#[inline(always)]
 pub(super) fn bytes_equal(left: &[u8], right: &[u8]) -> bool {
+    left.len() == right.len() && contents_equal(left, right)
+}
+
+/// Separate from the comparison of lengths, which is worth inlining at any optimisation level.
+#[inline]
+fn contents_equal(left: &[u8], right: &[u8]) -> bool {
+    #[inline(always)]
     fn ends_equal<const N: usize>(left: &[u8], right: &[u8]) -> bool {
         left.last_chunk::<N>() == right.last_chunk()
             && left.first_chunk::<N>() == right.first_chunk()
     }
-    left.len() == right.len()
-        && match left.len() {
-            2..4 => ends_equal::<2>(left, right),
-            4..8 => ends_equal::<4>(left, right),
-            8..=16 => ends_equal::<8>(left, right),
-            _ => left == right,
-        }
+    match left.len() {
+        2..4 => ends_equal::<2>(left, right),
+        4..8 => ends_equal::<4>(left, right),
+        8..=16 => ends_equal::<8>(left, right),
+        _ => left == right,
+    }
 }
 
 /// Finds the first occurrence of any of the ASCII `needles`, eight bytes at a time.

@@ -1,12 +1,13 @@
 //! Negotiates client and server capabilities.
 
 use lsp_types::{
-    ClientCapabilities, CodeActionKind, CodeActionOptions, CodeActionProviderCapability,
-    CodeLensOptions, CompletionOptions, DiagnosticOptions, DiagnosticServerCapabilities,
-    DocumentLinkOptions, ExecuteCommandOptions, OneOf, RenameOptions, ServerCapabilities,
-    TextDocumentSyncCapability, TextDocumentSyncKind, WorkDoneProgressOptions,
-    WorkspaceFoldersServerCapabilities, WorkspaceServerCapabilities,
+    CodeActionKind, CodeActionOptions, CodeActionProviderCapability, CodeLensOptions,
+    CompletionOptions, DiagnosticOptions, DiagnosticServerCapabilities, DocumentLinkOptions,
+    ExecuteCommandOptions, OneOf, RenameOptions, ServerCapabilities, TextDocumentSyncCapability,
+    TextDocumentSyncKind, WorkDoneProgressOptions, WorkspaceFoldersServerCapabilities,
+    WorkspaceServerCapabilities,
 };
+use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
 use crate::lsp::features::{self, PositionEncoding};
@@ -43,16 +44,16 @@ pub(super) struct ClientSupport {
 }
 
 impl ClientSupport {
-    /// `raw` is the same data as JSON. The flags are read from it, because `lsp-types` names one of
-    /// them differently from the protocol.
-    pub(crate) fn new(client: &ClientCapabilities, raw: &Json) -> Self {
-        let available = client.general.as_ref();
-        let available = available.and_then(|general| general.position_encodings.as_deref());
-        let text = client.text_document.as_ref();
+    /// Reads the JSON directly: `lsp-types` names one flag differently from the protocol, and its
+    /// decoder for all capabilities is slow to compile.
+    pub(crate) fn new(raw: &Json) -> Self {
+        let encodings = read_list(raw, "/general/positionEncodings");
+        let prefers_plain_text =
+            |pointer| plain_text::is_preferred(read_list(raw, pointer).as_deref());
         let is_set = |pointer| raw.pointer(pointer) == Some(&Json::Bool(true));
         Self {
-            encoding: PositionEncoding::of(available.unwrap_or_default()),
-            pulls: text.is_some_and(|text| text.diagnostic.is_some()),
+            encoding: PositionEncoding::of(&encodings.unwrap_or_default()),
+            pulls: raw["textDocument"]["diagnostic"].is_object(),
             refreshes: is_set("/workspace/diagnostics/refreshSupport"),
             refreshes_hints: is_set("/workspace/inlayHint/refreshSupport"),
             refreshes_lenses: is_set("/workspace/codeLens/refreshSupport"),
@@ -60,12 +61,9 @@ impl ClientSupport {
             watches: is_set("/workspace/didChangeWatchedFiles/dynamicRegistration"),
             watches_anywhere: is_set("/workspace/didChangeWatchedFiles/relativePatternSupport"),
             snippets: is_set("/textDocument/completion/completionItem/snippetSupport"),
-            plain_hovers: plain_text::is_preferred(
-                text.and_then(|text| text.hover.as_ref()?.content_format.as_deref()),
-            ),
-            plain_documentation: plain_text::is_preferred(
-                text.and_then(|text| text.completion.as_ref()?.completion_item.as_ref())
-                    .and_then(|item| item.documentation_format.as_deref()),
+            plain_hovers: prefers_plain_text("/textDocument/hover/contentFormat"),
+            plain_documentation: prefers_plain_text(
+                "/textDocument/completion/completionItem/documentationFormat",
             ),
             shows_documents: is_set("/window/showDocument/support"),
             configures: is_set("/workspace/configuration"),
@@ -129,4 +127,8 @@ impl ClientSupport {
             ..ServerCapabilities::default()
         }
     }
+}
+
+fn read_list<T: DeserializeOwned>(raw: &Json, pointer: &str) -> Option<Vec<T>> {
+    serde_json::from_value(raw.pointer(pointer)?.clone()).ok()
 }

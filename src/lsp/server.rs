@@ -223,8 +223,7 @@ impl<'a> LanguageServer<'a> {
         }
         match (self.phase, request.method.as_str()) {
             (ServerPhase::Uninitialized, requests::Initialize::METHOD) => {
-                let raw = request.params["capabilities"].clone();
-                let result = self.initialize(parse_params(request.params)?, &raw);
+                let result = self.initialize(parse_params(request.params)?);
                 self.phase = ServerPhase::Running;
                 to_response(result)
             }

@@ -7,8 +7,8 @@ use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request as requests;
 use lsp_types::{
     DidChangeWatchedFilesRegistrationOptions, FileChangeType, FileEvent, FileSystemWatcher,
-    GlobPattern, InitializeParams, MessageType, OneOf, Registration, RegistrationParams,
-    RelativePattern, Unregistration, UnregistrationParams, Uri,
+    GlobPattern, MessageType, OneOf, Registration, RegistrationParams, RelativePattern,
+    Unregistration, UnregistrationParams, Uri, WorkspaceFolder,
 };
 use serde_json::{Value as Json, json};
 
@@ -23,14 +23,24 @@ const FILES: &str = "**/*.{yaml,yml,json}";
 /// The registration ID of watchers outside the workspace.
 const EXTERNAL_WATCHER_ID: &str = "files around";
 
+/// The parameters of `initialize` that the server reads.
+#[derive(serde::Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct InitializeParams {
+    capabilities: serde_json::Map<String, Json>,
+    initialization_options: Option<Json>,
+    workspace_folders: Option<Vec<WorkspaceFolder>>,
+    /// Older clients know no folders.
+    root_uri: Option<Uri>,
+}
+
 impl LanguageServer<'_> {
-    pub(super) fn initialize(&mut self, params: InitializeParams, raw: &Json) -> Json {
-        self.client = ClientSupport::new(&params.capabilities, raw);
+    pub(super) fn initialize(&mut self, params: InitializeParams) -> Json {
+        self.client = ClientSupport::new(&Json::Object(params.capabilities));
         if let Some(settings) = &params.initialization_options {
             self.configure(settings);
             self.initial_options = self.options;
         }
-        #[allow(deprecated, reason = "older clients know no folders")]
         let roots: Vec<Uri> = match (params.workspace_folders, params.root_uri) {
             (Some(folders), _) => folders.into_iter().map(|folder| folder.uri).collect(),
             (None, root) => root.into_iter().collect(),

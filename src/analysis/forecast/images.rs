@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use super::Forecaster;
+use crate::analysis::forecast::Forecaster;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{Capabilities, MachineType};
 use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::MaintainedPool;
-use crate::gardener::provider::lookup::architectures;
 use crate::gardener::provider::lookup::references::list_global_references;
-use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
+use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
 use crate::gardener::shoot::ImageVersion;
 
 /// Azure enables it for a pair of machine type and provider image, also without capabilities.
@@ -18,6 +18,9 @@ pub(super) const ACCELERATED_NETWORKING: &str = "accelerated networking";
 
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
+
+/// The architectures for which a `providerConfig` uses each provider image.
+pub(crate) type ArchitectureCache<'a> = Memo<ArtifactFields<'a>, Vec<&'a str>>;
 
 /// Capabilities and their values.
 pub(crate) type FlavorValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
@@ -131,7 +134,8 @@ impl<'a> Forecaster<'_, 'a> {
         let is_wanted =
             |reference: &str| fields.iter().any(|(_, value)| strings_equal(value, reference));
         let vocabulary = self.catalog.matcher.vocabulary();
-        self.architectures.get_or_compute(fields.clone(), || {
+        let cache = self.shared_architectures.unwrap_or(&self.architectures);
+        cache.get_or_compute(fields.clone(), || {
             artifacts
                 .config
                 .images

@@ -39,7 +39,9 @@ pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange};
 pub(crate) use harm::{Harm, Regression, VersionMove};
-pub(crate) use images::{ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities};
+pub(crate) use images::{
+    ArchitectureCache, ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities,
+};
 pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
 pub(crate) use steps::Component;
@@ -115,7 +117,9 @@ pub(crate) struct Forecaster<'p, 'a> {
     shared_lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
     artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
-    architectures: Memo<ArtifactFields<'a>, Vec<&'a str>>,
+    /// The cache of the profiles with the same `providerConfig`, which replaces `architectures`.
+    shared_architectures: Option<&'p ArchitectureCache<'a>>,
+    architectures: ArchitectureCache<'a>,
     selections: Memo<SelectionKey<'a>, Arc<SelectedImage<'a>>>,
     transitions: OnceLock<Vec<windows::VersionTransition>>,
     /// The planned windows, by the cluster without pool names.
@@ -140,6 +144,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             shared_lookup: None,
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
+            shared_architectures: None,
             architectures: Memo::new(),
             selections: Memo::new(),
             transitions: OnceLock::new(),
@@ -153,6 +158,11 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     ) -> Self {
         self.shared_lookup = lookup;
+        self
+    }
+
+    pub(crate) fn with_architectures(mut self, cache: Option<&'p ArchitectureCache<'a>>) -> Self {
+        self.shared_architectures = cache;
         self
     }
 

@@ -3,7 +3,7 @@
 
 use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::impact::revision::{
-    attribute_listing, machine_key, select_flavor, version_key,
+    attribute_listing, list_architectures, machine_key, version_key,
 };
 use crate::analysis::impact::{ImpactCause, ProfileRevision};
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
@@ -81,7 +81,8 @@ impl ProfileComparison<'_, '_> {
         machine_type: Option<&str>,
         checks_requirements: bool,
     ) -> Vec<ImpactCause> {
-        let versions = self.old.versions.keys().chain(self.new.versions.keys());
+        let added = self.new.versions.keys().filter(|key| !self.old.versions.contains_key(*key));
+        let versions = self.old.versions.keys().chain(added);
         let image_versions = versions.filter(|(name, _)| name.eq_ignore_ascii_case(image)).copied();
         self.version_causes(image_versions, machine_type, checks_requirements)
     }
@@ -141,8 +142,8 @@ impl ProfileComparison<'_, '_> {
         let (Some(a), Some(b)) = (machine(self.old), machine(self.new)) else {
             return;
         };
-        if select_flavor(self.old, a, before).0 != select_flavor(self.new, b, after).0
-            || version_key(was).0 != version_key(is).0
+        if self.old.is_compatible(a, before) != self.new.is_compatible(b, after)
+            || list_architectures(was) != list_architectures(is)
         {
             let machines =
                 Revisions::new(self.old.machine_type(a), self.new.machine_type(b)).map(machine_key);

@@ -34,11 +34,10 @@ pub(super) struct ImageVersionGroup<'a> {
     pub changed: bool,
 }
 
-/// Adds the impacts to `changes`, and returns the groups of machine types that both revisions have.
+/// Returns the groups of machine types that both revisions have, and the impacts.
 pub(super) fn compare_compatibility<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &mut Vec<Change<'a>>,
-) -> Vec<MachineTypeGroup<'a>> {
+) -> (Vec<MachineTypeGroup<'a>>, Vec<Change<'a>>) {
     let machines = group_machine_types(comparison.old, comparison.new);
     let versions = group_image_versions(comparison);
     // Changes that differ only in their machine types are merged.
@@ -56,13 +55,14 @@ pub(super) fn compare_compatibility<'a>(
             keyed.push(((subject, effect, values), change));
         }
     }
+    let mut changes = Vec::new();
     for (_, group) in group_by_key(keyed) {
         changes.extend(group.into_iter().reduce(|mut merged, change| {
             merged.machine_types.extend(&change.machine_types);
             merged
         }));
     }
-    machines
+    (machines, changes)
 }
 
 fn group_machine_types<'a>(
@@ -213,7 +213,9 @@ fn compare_defaults<'a>(
     let mut changes = Vec::new();
     let names = new.spec().machine_images.iter().map(|image| *image.name);
     let old_images = &old.spec().machine_images;
-    let both = names.filter(|name| old_images.iter().any(|image| *image.name == *name));
+    let both = names
+        .filter(|name| machine.changed || comparison.edits.may_change_updates(name))
+        .filter(|name| old_images.iter().any(|image| *image.name == *name));
     for image in std::iter::once(None).chain(both.map(Some)) {
         let before = find_default(old, machine.old, image);
         let after = find_default(new, machine.new, image);

@@ -7,7 +7,9 @@ use super::causes::ProfileComparison;
 use super::risk::{PoolRegression, merge_risks};
 use super::risk_messages::describe_regression;
 use super::schedule::locate_updates;
-use super::{AffectedPool, ProfileRevision, ReferencingShoot, ShootRisk, ShootUpdate};
+use super::{
+    AffectedPool, ProfileRevision, ProviderResults, ReferencingShoot, ShootRisk, ShootUpdate,
+};
 use crate::analysis::forecast::{
     ForecastDifference, ForecastSubject, Forecaster, Regression, UpdateChange, compare_forecasts,
     equivalence_key, find_update_changes, is_unaffected,
@@ -60,11 +62,18 @@ struct EditedShootOutcome<'a> {
 }
 
 impl<'c, 'a> ProfileForecasts<'c, 'a> {
-    pub(crate) fn new(comparison: ProfileComparison<'c, 'a>, shoots: usize) -> Self {
+    pub(crate) fn new(
+        comparison: ProfileComparison<'c, 'a>,
+        shoots: usize,
+        provider: Option<&'c ProviderResults<'a>>,
+    ) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
-            forecasters: Revisions::new(old.forecaster(now), new.forecaster(now)),
+            forecasters: Revisions::new(
+                old.forecaster(now).with_architectures(provider.map(|caches| &caches.old)),
+                new.forecaster(now).with_architectures(provider.map(|caches| &caches.new)),
+            ),
             shared: Memo::new(),
             shares_pools: shoots >= MIN_SHOOTS_TO_SHARE_POOLS,
         }

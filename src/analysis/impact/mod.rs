@@ -20,6 +20,7 @@ mod revision;
 mod risk;
 mod risk_messages;
 mod schedule;
+mod shared;
 mod shoots;
 mod unknown_users;
 mod updates;
@@ -44,6 +45,7 @@ pub(crate) use releases::{
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
+pub(crate) use shared::{ImageResults, ProviderResults, SharedResults};
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
@@ -363,6 +365,7 @@ pub(crate) fn profile_changes<'a>(
     new: &ProfileRevision<'a>,
     edits: &ProfileEdits<'a>,
     users: &[ReferencingShoot<'a>],
+    shared: SharedResults<'_, 'a>,
     now: Time,
 ) -> ObjectImpact<'a> {
     let mut changes = Vec::new();
@@ -370,15 +373,23 @@ pub(crate) fn profile_changes<'a>(
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
     entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
     properties::compare_properties(old, new, edits, &mut changes);
-    let mut machines = Vec::new();
+    let unshared = ImageResults::default();
+    let images = shared.images.unwrap_or(&unshared);
+    let mut machines = &[][..];
     if edits.may_change_images() {
-        machines = compatibility::compare_compatibility(comparison, &mut changes);
-        artifacts::compare_artifacts(comparison, &machines, &mut changes);
+        let (groups, found) =
+            images.compatibility.get_or_init(|| compatibility::compare_compatibility(comparison));
+        machines = groups;
+        changes.extend_from_slice(found);
+        artifacts::compare_artifacts(comparison, machines, &mut changes);
     }
-    upgrade_paths::compare_upgrade_paths(comparison, &mut changes);
+    changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
+    changes.extend_from_slice(
+        images.upgrade_paths.get_or_init(|| upgrade_paths::compare_image_paths(comparison)),
+    );
     let ObjectImpact { risks, updates, mut releases, .. } =
-        pools::compare_pools(comparison, users, &mut changes);
-    releases.extend(machine_releases::compare_releases(comparison, &machines));
+        pools::compare_pools(comparison, users, shared.provider, &mut changes);
+    releases.extend(machine_releases::compare_releases(comparison, machines));
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);

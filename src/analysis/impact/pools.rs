@@ -16,8 +16,8 @@ use crate::analysis::impact::unknown_users::add_forced_targets;
 use crate::analysis::impact::updates::{PoolUpdate, add_update_changes};
 use crate::analysis::impact::users::{AffectedPool, ReferencingShoot};
 use crate::analysis::impact::{
-    Change, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision, ShootRisk,
-    ShootUpdate,
+    Change, ImpactEntry, ImpactEntryKind, ImpactKind, ObjectImpact, ProfileRevision,
+    ProviderResults, ShootRisk, ShootUpdate,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -185,13 +185,14 @@ impl<'a> PoolIndex<'a> {
 pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
+    provider: Option<&ProviderResults<'a>>,
     changes: &mut Vec<Change<'a>>,
 ) -> ObjectImpact<'a> {
     if users.is_empty() {
         add_forced_targets(comparison, changes);
         return ObjectImpact::default();
     }
-    let forecasts = ProfileForecasts::new(comparison, users.len());
+    let forecasts = ProfileForecasts::new(comparison, users.len(), provider);
     let mut index = PoolIndex::new(changes);
     let mut regressions = Vec::new();
     let mut updates = Vec::new();

@@ -1,12 +1,12 @@
 //! The released [`Impact`], and the functions that take or return it. Commands use [`Change`], from
 //! which `compat` derives it.
 
-use super::merging::ChangeMerger;
-use super::{
-    AffectedPool, Change, ImpactCause, ImpactDetail, ImpactEntry, ProfileRevision,
-    ReferencingShoot, ShootRevision, profile_changes, shoot_changes,
-};
 use crate::analysis::forecast::ProfileEditsCache;
+use crate::analysis::impact::merging::ChangeMerger;
+use crate::analysis::impact::{
+    AffectedPool, Change, ImpactCause, ImpactDetail, ImpactEntry, ProfileRevision,
+    ReferencingShoot, SharedResults, ShootRevision, profile_changes, shoot_changes,
+};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
@@ -47,7 +47,7 @@ pub fn compare_profiles<'a>(
     now: Time,
 ) -> Vec<Impact<'a>> {
     let edits = ProfileEditsCache::default().compare(old.usable, new.usable);
-    to_impacts(&profile_changes(old, new, &edits, users, now).changes)
+    to_impacts(&profile_changes(old, new, &edits, users, SharedResults::default(), now).changes)
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that

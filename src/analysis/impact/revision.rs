@@ -74,6 +74,11 @@ impl<'a> ProfileRevision<'a> {
         self.matcher.versions()[index].version
     }
 
+    pub(super) fn is_compatible(&self, machine: usize, version: usize) -> bool {
+        let matcher = self.matcher;
+        matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]).compatible
+    }
+
     /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`
     /// lacks.
     pub(super) fn locate_derived_flavor(
@@ -133,10 +138,13 @@ pub(super) fn machine_key<'a>(machine: &MachineType<'a>) -> (Option<&'a str>, Fl
 pub(super) fn version_key<'a>(
     version: &MachineImageVersion<'a>,
 ) -> (BTreeSet<&'a str>, Vec<FlavorValues<'a>>) {
-    let architectures = version.architectures.iter().map(|name| name.value);
     let flavors =
         version.capability_flavors.iter().map(|flavor| sort_capabilities(&flavor.capabilities));
-    (architectures.collect(), flavors.collect())
+    (list_architectures(version), flavors.collect())
+}
+
+pub(super) fn list_architectures<'a>(version: &MachineImageVersion<'a>) -> BTreeSet<&'a str> {
+    version.architectures.iter().map(|name| name.value).collect()
 }
 
 /// Classifies the changes to `machineCapabilities`.

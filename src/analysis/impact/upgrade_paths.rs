@@ -11,7 +11,8 @@ use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
-use crate::gardener::maintenance::{StuckOn, UpdateFailure};
+use crate::base::sort::StableSort as _;
+use crate::gardener::maintenance::{DeadEndVersion, StuckOn, UpdateFailure};
 
 /// The list, image (empty for Kubernetes) and version, the reason, and whether only in-place pools
 /// are affected.
@@ -74,15 +75,32 @@ fn group_kubernetes_versions<'a>(
         .collect()
 }
 
-pub(super) fn compare_upgrade_paths<'a>(
+pub(super) fn compare_kubernetes_paths<'a>(
     comparison: ProfileComparison<'_, 'a>,
-    changes: &mut Vec<Change<'a>>,
-) {
+) -> Vec<Change<'a>> {
+    compare_dead_ends(comparison, &|revision| {
+        revision.maintenance.kubernetes_dead_ends(comparison.now, Time::MAX)
+    })
+}
+
+pub(super) fn compare_image_paths<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<Change<'a>> {
+    let images = select_changed_images(comparison);
+    compare_dead_ends(comparison, &|revision| {
+        revision
+            .maintenance
+            .select_image_dead_ends(comparison.now, Time::MAX, |name| images.contains(name))
+    })
+}
+
+fn compare_dead_ends<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    find: &dyn Fn(&ProfileRevision<'a>) -> Vec<DeadEndVersion<'a>>,
+) -> Vec<Change<'a>> {
     let old = comparison.old;
     let new = comparison.new;
-    let images = select_changed_images(comparison);
-    let before = find_dead_ends(old, &images, comparison.now);
-    let after = find_dead_ends(new, &images, comparison.now);
+    let before = index_dead_ends(old, find(old));
+    let after = index_dead_ends(new, find(new));
+    let mut changes = Vec::new();
     let shared: Vec<&'a str> =
         new.kubernetes.keys().filter(|name| old.kubernetes.contains_key(*name)).copied().collect();
     let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
@@ -163,6 +181,7 @@ pub(super) fn compare_upgrade_paths<'a>(
             changes.push(change);
         }
     }
+    changes
 }
 
 /// The images whose upgrade paths may differ. Computing those is expensive.
@@ -202,14 +221,13 @@ fn lifecycle_timeline<'t>(version: &ExpirableVersion<'t>) -> LifecycleTimeline<'
     (version.classification_at(Time::MIN), version.transitions())
 }
 
-fn find_dead_ends<'a>(
+fn index_dead_ends<'a>(
     revision: &ProfileRevision<'a>,
-    images: &BTreeSet<&str>,
-    now: Time,
+    mut dead_ends: Vec<DeadEndVersion<'a>>,
 ) -> BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> {
     let mut by_version: BTreeMap<DeadEndKey<'a>, DeadEnd<'a>> = BTreeMap::new();
-    let is_selected = |image: &str| images.contains(image);
-    for dead_end in revision.maintenance.select_dead_ends(now, Time::MAX, is_selected) {
+    dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
+    for dead_end in dead_ends {
         let (key, selector) = match dead_end.on {
             StuckOn::Kubernetes(index) => {
                 let Some(entry) = revision.spec().kubernetes_versions.get(index) else {

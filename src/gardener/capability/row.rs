@@ -5,6 +5,8 @@
 use std::collections::BTreeMap;
 use std::ptr;
 
+use smallvec::SmallVec;
+
 use crate::base::model::cloudprofile::Capabilities;
 use crate::gardener::capability::Vocabulary;
 
@@ -36,7 +38,7 @@ struct CapabilityColumn<'t> {
 /// preferred value of the highest-priority capability.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CapabilityRow<'t> {
-    known: Vec<u64>,
+    known: SmallVec<[u64; 2]>,
     /// Undefined values, sorted. They affect compatibility but not preference.
     unknown: Vec<(usize, &'t str)>,
 }
@@ -173,18 +175,18 @@ impl<'t> BitLayout<'t> {
     /// Encodes a flavor, applying defaults.
     #[must_use]
     pub fn row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        self.encode(self.flavor_defaults.clone(), capabilities)
+        self.encode(&self.flavor_defaults, capabilities)
     }
 
     /// Encodes a machine type or worker pool. Omitted capabilities are unrestricted.
     #[must_use]
     pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        self.encode(self.all.clone(), capabilities)
+        self.encode(&self.all, capabilities)
     }
 
-    fn encode(&self, known: Vec<u64>, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
-        let mut row = CapabilityRow { known, unknown: Vec::new() };
-        let mut seen = vec![false; self.columns.len()];
+    fn encode(&self, defaults: &[u64], capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {
+        let mut row = CapabilityRow { known: SmallVec::from_slice(defaults), unknown: Vec::new() };
+        let mut seen = SmallVec::<[bool; 16]>::from_elem(false, self.columns.len());
         for written in capabilities {
             let Some(index) = self
                 .positions

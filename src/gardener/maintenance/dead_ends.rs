@@ -111,16 +111,13 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// sorted by date and then in profile order.
     #[must_use]
     pub fn dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
-        self.select_dead_ends(now, until, |_| true)
+        let mut dead_ends = self.kubernetes_dead_ends(now, until);
+        dead_ends.extend(self.select_image_dead_ends(now, until, |_| true));
+        dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
+        dead_ends
     }
 
-    /// Like [`Self::dead_ends`], for Kubernetes and the selected images.
-    pub(crate) fn select_dead_ends(
-        &self,
-        now: Time,
-        until: Time,
-        is_selected: impl Fn(&str) -> bool,
-    ) -> Vec<DeadEndVersion<'t>> {
+    pub(crate) fn kubernetes_dead_ends(&self, now: Time, until: Time) -> Vec<DeadEndVersion<'t>> {
         let mut dead_ends = Vec::new();
         let timeline = self.kubernetes_timeline(now, until);
         for (expiring, outcome) in self.kubernetes_outcomes(&timeline) {
@@ -132,12 +129,21 @@ impl<'t> Maintenance<'_, '_, 't> {
                 });
             }
         }
+        dead_ends
+    }
+
+    pub(crate) fn select_image_dead_ends(
+        &self,
+        now: Time,
+        until: Time,
+        is_selected: impl Fn(&str) -> bool,
+    ) -> Vec<DeadEndVersion<'t>> {
+        let mut dead_ends = Vec::new();
         for (index, image) in self.matcher.profile().machine_images.iter().enumerate() {
             if is_selected(*image.name) {
                 self.image_dead_ends(index, now, until, &mut dead_ends);
             }
         }
-        dead_ends.stable_sort_by_key(|dead_end| dead_end.date);
         dead_ends
     }
 
@@ -255,15 +261,23 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Groups the usable machine types that are equivalent for every version of the image.
     pub(super) fn group_machine_types(&self, image: usize) -> Vec<Vec<usize>> {
-        let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
+        let mut classes = vec![Vec::new(); self.matcher.machine_classes()];
         for (index, machine) in self.matcher.machines().iter().enumerate() {
             if machine.is_usable() {
-                let compatible = self.matcher.versions()[self.matcher.range_of(image)]
-                    .iter()
-                    .map(|version| self.matcher.answer(machine, version).compatible);
-                let key = (machine.architecture, compatible.collect());
-                kinds.entry(key).or_default().push(index);
+                classes[machine.class].push(index);
             }
+        }
+        let versions = &self.matcher.versions()[self.matcher.range_of(image)];
+        let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
+        for members in classes {
+            let Some(&first) = members.first() else { continue };
+            let machine = &self.matcher.machines()[first];
+            let compatible =
+                versions.iter().map(|version| self.matcher.answer(machine, version).compatible);
+            kinds.entry((machine.architecture, compatible.collect())).or_default().extend(members);
+        }
+        for members in kinds.values_mut() {
+            members.sort_unstable();
         }
         kinds.into_values().collect()
     }

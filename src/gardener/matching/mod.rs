@@ -12,7 +12,7 @@ mod regions;
 
 use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
@@ -47,15 +47,15 @@ pub struct Matcher<'a, 't> {
     profile: &'a CloudProfile<'t>,
     vocabulary: Vocabulary<'t>,
     layout: BitLayout<'t>,
-    machines: Vec<IndexedMachineType<'a, 't>>,
-    versions: Vec<IndexedImageVersion<'a, 't>>,
+    machines: Arc<[IndexedMachineType<'a, 't>]>,
+    versions: Arc<[IndexedImageVersion<'a, 't>]>,
     /// One representative of each machine type class, as an index into `machines`.
     machine_classes: Vec<usize>,
     /// One representative of each version class, as an index into `versions`.
     version_classes: Vec<usize>,
     /// Match results by version class, then machine type class. Computed lazily, because a run may
     /// need only a few versions.
-    results: Vec<OnceLock<Vec<PairCompatibility>>>,
+    results: Arc<[OnceLock<Vec<PairCompatibility>>]>,
     /// Match results by worker requirement index, then version class. Empty unless the preview is
     /// enabled.
     worker_results: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
@@ -64,7 +64,7 @@ pub struct Matcher<'a, 't> {
 }
 
 /// A machine type of a profile, prepared for comparison.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct IndexedMachineType<'a, 't> {
     /// The profile entry.
     pub machine_type: &'a MachineType<'t>,
@@ -237,13 +237,29 @@ impl<'a, 't> Matcher<'a, 't> {
             profile,
             vocabulary,
             layout,
-            machines,
-            versions,
+            machines: machines.into(),
+            versions: versions.into(),
             machine_classes,
             version_classes,
-            results: answers,
+            results: answers.into(),
             worker_results: Vec::new(),
             demand: None,
+        }
+    }
+
+    /// Shares this index with a profile that has the same capabilities, machine types and images.
+    pub(crate) fn share_with(&self, profile: &'a CloudProfile<'t>) -> Self {
+        Self {
+            profile,
+            vocabulary: self.vocabulary.clone(),
+            layout: self.layout.clone(),
+            machines: Arc::clone(&self.machines),
+            versions: Arc::clone(&self.versions),
+            machine_classes: self.machine_classes.clone(),
+            version_classes: self.version_classes.clone(),
+            results: Arc::clone(&self.results),
+            worker_results: self.worker_results.clone(),
+            demand: self.demand,
         }
     }
 
@@ -263,9 +279,10 @@ impl<'a, 't> Matcher<'a, 't> {
     pub fn with_requirements(mut self, demand: Option<WorkerRequirements>) -> Self {
         if let Some(demand) = demand {
             let required = self.layout.machine_row(&demand.capabilities());
-            for machine in &mut self.machines {
+            for machine in Arc::make_mut(&mut self.machines) {
                 machine.row = machine.row.common(&required);
             }
+            self.results = empty_cache(self.version_classes.len()).into();
             self.demand = Some(demand);
         }
         self

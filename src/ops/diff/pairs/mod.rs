@@ -8,5 +8,6 @@ pub(super) mod recreated;
 pub(super) mod selection;
 pub(super) mod shadows;
 pub(super) mod shoots;
+mod siblings;
 pub(super) mod stored_shoots;
 pub(super) mod unreadable;

@@ -5,15 +5,14 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::impact::{
-    self, AffectedPool, Change, ProfileRevision, ReferencingShoot, ShootRisk,
+    self, AffectedPool, Change, ProfileRevision, ReferencingShoot, SharedResults, ShootRisk,
 };
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
-use crate::analysis::uses::in_use;
-use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex};
+use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
@@ -23,16 +22,16 @@ use crate::base::source::Sources;
 use crate::base::threads;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
-use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
-
 use crate::ops::diff::fields::field_edits::add_field_edits;
 use crate::ops::diff::pairs::deletions::UndeletedShoot;
 use crate::ops::diff::pairs::inherited::{self, compare_names};
 use crate::ops::diff::pairs::selection::FileSelection;
 use crate::ops::diff::pairs::shoots::{ReferencedProfiles, ShootComparer};
+use crate::ops::diff::pairs::siblings::{Inheritance, SiblingResults};
 use crate::ops::diff::pairs::stored_shoots::StoredShoots;
 use crate::ops::diff::pairs::unreadable::HiddenObjects;
 use crate::ops::diff::results::question::OpenQuestion;
+use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 
 /// The old and the new revision of an object. Either may be absent.
 #[derive(Clone, Copy, Debug)]
@@ -163,6 +162,7 @@ pub(crate) struct ObjectComparison<'a> {
     has_namesake: bool,
     /// The old and the new effective profile.
     profiles: Option<Revisions<EffectiveProfile<'a>>>,
+    inheritance: Option<Inheritance<'a>>,
     /// What differs between `profiles`.
     edits: ProfileEdits<'a>,
     /// Whether the new profile omits flavors that its capability definitions require.
@@ -294,6 +294,10 @@ impl<'a> ComparedRevisions<'a> {
                     .as_ref()
                     .map(|profiles| edits.compare(&profiles.old, &profiles.new))
                     .unwrap_or_default(),
+                inheritance: profiles
+                    .as_ref()
+                    .filter(|_| pair.state == ChangeState::Same)
+                    .and_then(|profiles| Inheritance::new(profiles.as_ref())),
                 profiles,
                 lacks_flavors,
             })
@@ -347,12 +351,15 @@ impl<'a> ComparedRevisions<'a> {
         matchers: &'m [MatcherPair<'m>],
         shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
+        let siblings = SiblingResults::new(jobs.iter().filter_map(|job| job.inheritance));
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
         let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
         let compare_batch = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
             jobs.iter()
-                .filter_map(|(job, matchers)| compare_object(job, matchers, shoots.as_ref(), now))
+                .filter_map(|(job, matchers)| {
+                    compare_object(job, matchers, shoots.as_ref(), &siblings, now)
+                })
                 .collect::<Vec<_>>()
         };
         let batches = threads::parallel_map(&jobs, threads::MOST, 1, compare_batch, &mut |_, _| {});
@@ -390,6 +397,7 @@ fn compare_object<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
     shoots: Option<&ShootComparer<'_, 'm>>,
+    siblings: &SiblingResults<'m>,
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut details = ObjectDetails::default();
@@ -398,7 +406,8 @@ fn compare_object<'m>(
         let revisions =
             revisions.map(|(profile, matcher)| ProfileRevision::new(profile, matcher, now));
         let Revisions { old, new } = &revisions;
-        details = impact::profile_changes(old, new, &job.edits, &job.users, now).into();
+        let shared = job.inheritance.map(|child| siblings.get(child)).unwrap_or_default();
+        details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
         details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
@@ -442,7 +451,9 @@ fn find_orphan_risks<'m>(
     if job.orphans.is_empty() {
         return None;
     }
-    let risks = impact::profile_changes(old, new, &job.edits, &job.orphans, now).risks;
+    let risks =
+        impact::profile_changes(old, new, &job.edits, &job.orphans, SharedResults::default(), now)
+            .risks;
     let pools = risks.iter().flat_map(|risk| &risk.pools);
     let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
     let shoots: Vec<_> = job
@@ -492,11 +503,20 @@ fn referencing_shoot<'a>(
 
 /// Builds the matchers for each comparison.
 pub(crate) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
-    let build = |job: &'m ObjectComparison<'m>| {
-        let profiles = job.profiles.as_ref()?.as_ref();
-        Some(profiles.map(|effective| Matcher::new(&effective.profile)))
-    };
-    jobs.iter().map(build).collect()
+    let mut matchers: Vec<MatcherPair<'m>> = Vec::new();
+    let mut first_siblings = HashMap::new();
+    for (index, job) in jobs.iter().enumerate() {
+        let key = job.inheritance.and_then(Inheritance::image_key);
+        let first = key.map_or(index, |key| *first_siblings.entry(key).or_insert(index));
+        let pair = job.profiles.as_ref().map(|profiles| {
+            Revisions::from_fn(|side| match matchers.get(first) {
+                Some(Some(sibling)) => sibling[side].share_with(&profiles[side].profile),
+                _ => Matcher::new(&profiles[side].profile),
+            })
+        });
+        matchers.push(pair);
+    }
+    matchers
 }
 
 /// The references in the old revision, and what becomes of the referencing objects.
