@@ -119,7 +119,7 @@ pub(crate) fn describe_candidates(
         find_unknown_key(shoot),
         match candidates {
             [_] => "the stored Shoot",
-            _ => "one of the stored Shoots",
+            _ => "one of the live Shoots",
         },
         join_truncated(names, MAX_LISTED, MAX_LISTED)
     )

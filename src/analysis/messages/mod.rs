@@ -327,7 +327,7 @@ pub(crate) fn ask_to_select_profile(
     } else {
         "select one with --profile-name"
     };
-    format!("{entry} is listed by {}; {advice}", join_with_and(&names))
+    format!("{} profiles have {entry}: {}; {advice}", names.len(), join_with_and(&names))
 }
 
 /// The error for an object that fails strict decoding.

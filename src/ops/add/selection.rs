@@ -81,7 +81,8 @@ pub(super) fn select_template<'a>(
         }
         _ => {
             let items: Vec<_> = candidates.iter().map(|(item, _)| *item).collect();
-            let reason = messages::ask_to_select_profile(&entry, &items, inputs.sources);
+            let entry = if request.like.is_empty() { "a version to copy" } else { &entry };
+            let reason = messages::ask_to_select_profile(entry, &items, inputs.sources);
             Err(EditError::Unresolved { reason })
         }
     }

@@ -180,7 +180,7 @@ const CODES: &[CodeDescription] = &[
     ),
     row(
         "input/unrendered-edit",
-        "An edit reaches no rendered object.",
+        "An edit does not change the rendered output.",
         "Render the chart with values that use the edited lines, so that they are checked.",
     ),
 ];

@@ -135,8 +135,7 @@ pub(crate) fn report_uncompared(
     reason: UncomparedReason<'_>,
     out: &mut Vec<Finding>,
 ) {
-    const SEPARATE: &str =
-        "lint the manifests of one garden at a time, with its own stored objects";
+    const SEPARATE: &str = "lint the manifests of one garden at a time, with its own live objects";
     let mut subject = describe_object(export);
     if let UncomparedReason::NoManifest { others: others @ 1.., .. } = reason {
         subject = format!("{subject} and {others} more");

@@ -78,8 +78,8 @@ fn format_policy(proposal: &Proposal) -> String {
     let mut allowed = Vec::from_iter(proposal.missing);
     if proposal.missing.is_some() {
         lines.extend([
-            "# Only part of a landscape is here, so `cpcap check` lists what it cannot check.",
-            "# For a complete check, name an export of the live objects instead: `stored: live.yaml`.",
+            "# This repository lacks Shoots or profiles. The check passes without them, and says so.",
+            "# For a complete check, remove this exception and run it with --live or --stored FILE.",
         ]);
     }
     if !proposal.templates.is_empty() {

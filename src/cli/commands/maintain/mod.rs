@@ -179,7 +179,7 @@ fn warn_about_unmatched_shoots(snapshot: &Snapshot<'_>, io: &mut Io<'_>) {
     for (key, shoots) in messages::group_by_key(manifests) {
         let names = shoots.iter().map(|shoot| messages::describe_object(shoot));
         io.complain(&format!(
-            "warning: without the {key}, cpcap cannot match {} with the stored Shoots, so the \
+            "warning: without the {key}, cpcap cannot match {} with the live Shoots, so the \
              same Shoot may count twice; {}",
             messages::join_truncated(names, 3, 3),
             advise_key(shoots[0], snapshot.sources)

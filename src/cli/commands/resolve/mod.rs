@@ -75,7 +75,7 @@ fn report_results(
         let exports = &snapshot.sources.deployment().exports;
         if args.write && exports.iter().any(|export| export.shoots > 0) {
             return Err(CliError::input(
-                "the input has no Shoot manifest, and --print does not print stored Shoots",
+                "the input has no Shoot manifest, and --print does not print live Shoots",
             ));
         }
         return Err(CliError::input("the input has no Shoot"));

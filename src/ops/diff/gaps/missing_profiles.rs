@@ -119,7 +119,7 @@ pub(crate) fn sort_missing_profiles<'a>(
                 && unknown.finding.related.is_empty()
                 && missing.contains(&finding_key(unknown))
         }) {
-            let help = "the stored objects do not have it either; check its name, and export \
+            let help = "the live objects do not have it either; check its name, and export \
                         `cloudprofiles` and `namespacedcloudprofiles` too";
             unknown.finding.help = Some(help.to_owned());
         }

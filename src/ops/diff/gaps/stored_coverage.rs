@@ -110,7 +110,7 @@ fn report_absent(
     namesakes: &[&DecodedObject<'_>],
     sources: &Sources,
 ) -> Finding {
-    let message = "this existing Shoot is not among the stored objects, so the change was checked \
+    let message = "this existing Shoot is not among the live objects, so the change was checked \
                    only against its old manifest";
     let exports = &sources.deployment().exports;
     let mut read = exports.iter().filter_map(|export| export.namespaces.as_ref());
@@ -119,7 +119,7 @@ fn report_absent(
     } else if read.any(|names| !names.iter().any(|name| name == shoot.object.namespace())) {
         "read its namespace too, with `--namespace`"
     } else if exports.iter().all(|export| export.shoots == 0) {
-        "export the Shoots too; without the right to list all namespaces, use `kubectl get -n`"
+        "export the Shoots too; if you can read only one project, replace `-A` with `-n NAMESPACE`"
     } else {
         "check its name and namespace, and that the export is current"
     };
@@ -143,7 +143,7 @@ pub(crate) fn report_outdated_exports(
     if let Some(&first) = outdated.outdated.first().filter(|_| !changed.is_empty()) {
         let names = outdated.outdated.iter().map(|position| describe_object(&exports[*position]));
         let message = format!(
-            "the stored objects lack edits that the base has made to {}; cpcap assumed that they \
+            "the live objects lack edits that the base has made to {}; cpcap assumed that they \
              have been deployed since",
             join_truncated(names, MAX_LISTED, MAX_LISTED)
         );

@@ -175,13 +175,13 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> St
 fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
     match kind {
         RiskKind::UpdatesBlocked => format!("{shoots} can no longer be updated"),
-        RiskKind::Unavailable => {
-            let entries = match scope.entries.first() {
-                Some(name) if scope.entries.len() == 1 => describe_entry(&name.entry(), 1),
-                _ => "profile entries".to_owned(),
-            };
-            format!("{entries} would become unavailable to {shoots}")
-        }
+        RiskKind::Unavailable => match scope.entries.first() {
+            Some(name) if scope.entries.len() == 1 => {
+                let entry = describe_entry(&name.entry(), 1);
+                format!("{entry} would not be offered, but is used by {shoots}")
+            }
+            _ => format!("the profile would not offer everything that is used by {shoots}"),
+        },
         RiskKind::NoArtifact => format!("{shoots} would have no provider image"),
         RiskKind::WrongArchitecture => {
             format!("{shoots} would get an image for another architecture")

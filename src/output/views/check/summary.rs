@@ -18,7 +18,7 @@ use crate::output::views::diff::{
 const MAX_ACCEPTED_NAMES: usize = 3;
 
 const SOURCES_NOT_SEEN: &str =
-    "Saw only rendered output, not its sources or changes to the settings and exports";
+    "Only the rendered output was compared, not its sources, the settings or the exports";
 
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.

@@ -112,7 +112,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
         CoverageGap::UnreadDocument => format!("part of {subject} could not be read"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
-        CoverageGap::UnrenderedEdit => format!("an edit to {subject} reaches no rendered object"),
+        CoverageGap::UnrenderedEdit => {
+            format!("an edit to {subject} does not change the rendered output")
+        }
         CoverageGap::UntracedEdit => {
             format!("the edit to {subject} may change what is deployed")
         }
@@ -123,7 +125,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("the result for {subject} depends on values that cannot be determined")
         }
         CoverageGap::Placeholder => format!("the result for {subject} depends on placeholders"),
-        CoverageGap::ShootNotStored => format!("the stored objects do not include {subject}"),
+        CoverageGap::ShootNotStored => format!("the live objects do not include {subject}"),
         CoverageGap::UnknownStoredState => {
             format!("the result for {subject} depends on the live objects")
         }

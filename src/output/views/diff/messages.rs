@@ -82,7 +82,7 @@ pub(super) fn describe_missing_shoots(removed: bool, elsewhere: bool, sources: &
     } else if sources.deployment().exports.is_empty() {
         "The input has no Shoots for this profile; pass them with --stored or --live"
     } else {
-        "The stored objects have no Shoots for this profile either; check that they are \
+        "The live objects have no Shoots for this profile either; check that they are \
                  from the right garden cluster"
     };
     format!("the removed entries may still be in use. {reason}")

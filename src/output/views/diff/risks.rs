@@ -205,7 +205,7 @@ fn add_explanation<'a>(
     if matches!(first.risk.kind, RiskKind::ArtifactChanged | RiskKind::FlavorChanged)
         && first.risk.date.is_none()
     {
-        let effect = "no rollout; only new nodes get it, so pools become mixed";
+        let effect = "running nodes keep the old image, and new nodes get the new one";
         entry.add_detail("effect", Some(effect.to_owned()));
     }
     entry.add_detail("reason", first.risk.reason.clone());

@@ -10,6 +10,7 @@ use crate::base::source::{FileId, Sources};
 use crate::sources::landscapes::assembly::discovery::discover;
 use crate::sources::landscapes::error::RenderError;
 use crate::sources::landscapes::files::hunks::{CodeLines, words};
+use crate::sources::landscapes::files::markers::Markers;
 use crate::sources::landscapes::files::value_lines::Scalars;
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::loading::loader::cache::LoaderCache;
@@ -161,6 +162,18 @@ impl<'p, 'a> Prober<'p, 'a> {
         outcome
     }
 
+    /// Returns the numbers of the `markers` in `files` that reach a Gardener object.
+    pub(crate) fn trace(
+        &mut self,
+        files: &[ProbedFile<'_>],
+        markers: Markers,
+        max_renders: usize,
+    ) -> HashSet<usize> {
+        self.monitor.start_trace(markers, max_renders);
+        self.probe(files);
+        self.monitor.finish_trace()
+    }
+
     /// Returns the values that the objects lost in the last probe.
     pub(crate) fn list_lost_values(&self) -> Scalars {
         let read = |files: &[FileId]| {
@@ -259,6 +272,9 @@ impl<'p, 'a> Prober<'p, 'a> {
     fn compare(&mut self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeOutcome {
         if let Some(outcome) = self.monitor.take_outcome() {
             return outcome;
+        }
+        if self.monitor.is_tracing() {
+            return ProbeOutcome::Undetermined;
         }
         if probed.errors.len() > unmodified.errors.len() {
             return if probed.errors.iter().any(RenderError::is_defect) {

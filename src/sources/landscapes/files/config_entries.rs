@@ -1,19 +1,8 @@
 //! Writes a source as an entry of the `landscapes` setting.
 
+use serde_json::Value;
 
-
-
-
-
-use serde_json::{Value};
-
-use crate::base::config::file::{ManifestSource};
-
-
-
-
-
-
+use crate::base::config::file::ManifestSource;
 
 pub(crate) fn format_source(source: &ManifestSource) -> String {
     match source {

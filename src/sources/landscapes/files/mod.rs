@@ -1,13 +1,10 @@
 //! Reads one file: which objects it has, and which of its lines a change edits.
 
-
-
-
-
 pub(super) mod config_entries;
 pub(super) mod content;
 pub(super) mod here_documents;
 pub(super) mod hunks;
 pub(super) mod inline_files;
+pub(super) mod markers;
 pub(super) mod outline;
 pub(super) mod value_lines;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::base::yaml;
 use crate::sources::landscapes::files::content::parse_documents;
 
 /// A line of the form `key: value`, `- value` or `KEY=value`.
@@ -33,6 +34,18 @@ impl<'l> ValueLine<'l> {
             value,
             prefix: &line[..line.len() - value.len()],
         })
+    }
+
+    /// Returns the value, unless it is incomplete or uses a variable.
+    pub(crate) fn read_value(&self) -> Option<Value> {
+        let is_plain = !self.value.contains("${")
+            && !self.value.ends_with(',')
+            && yaml::read(self.value).iter().all(|document| document.problems.is_empty());
+        parse_documents(self.value).pop().filter(|_| is_plain)
+    }
+
+    pub(crate) fn with_value(&self, value: &Value) -> String {
+        format!("{}{value}\n", self.prefix)
     }
 
     /// Returns the line with another value of the same type.

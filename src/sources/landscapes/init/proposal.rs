@@ -1,40 +1,44 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
 
-
 use std::collections::{BTreeMap, BTreeSet, HashSet};
-use std::path::{Path};
+use std::path::Path;
 
-use ignore::gitignore::{Gitignore};
+use ignore::gitignore::Gitignore;
 
-use crate::analysis::landscape::{InputFile};
-use crate::analysis::messages::{join_truncated};
+use crate::analysis::landscape::InputFile;
+use crate::analysis::messages::join_truncated;
 use crate::base::config::file::{HelmRelease, LandscapeConfig, ManifestSource};
-use crate::base::model::object::{ObjectKind};
-use crate::base::source::{Sources};
-use crate::host::{Io};
-use crate::sources::landscapes::coverage::templates::{list_unfilled_templates, list_unread_templates};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::host::Io;
+use crate::sources::landscapes::coverage::templates::{
+    list_unfilled_templates, list_unread_templates,
+};
 use crate::sources::landscapes::files::config_entries::{format_source, quote_path};
 use crate::sources::landscapes::files::content::{ObjectIdentity, object_identities};
-use crate::sources::landscapes::init::grouping::{ProposedLandscape, abbreviate_sources, group_landscapes, list_names};
-use crate::sources::landscapes::init::proposed_exports::{AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports};
-use crate::sources::landscapes::init::proposed_policy::{has_production_export, has_production_shoot, is_production_shoot, propose_create_only};
+use crate::sources::landscapes::init::grouping::{
+    ProposedLandscape, abbreviate_sources, group_landscapes, list_names,
+};
+use crate::sources::landscapes::init::proposed_exports::{
+    AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
+};
+use crate::sources::landscapes::init::proposed_policy::{
+    has_production_export, has_production_shoot, is_production_shoot, propose_create_only,
+};
 use crate::sources::landscapes::init::proposed_releases::{ReleaseUse, guess_release};
-use crate::sources::landscapes::loading::destinations::{propose_applications};
-use crate::sources::landscapes::loading::loaded::{LoadedSources};
-use crate::sources::landscapes::loading::loader::{ManifestLoader};
-use crate::sources::landscapes::loading::loader::cache::{LoaderCache};
-use crate::sources::landscapes::loading::naming::{landscape_name};
-use crate::sources::landscapes::loading::placeholders::{is_plain_template};
+use crate::sources::landscapes::loading::destinations::propose_applications;
+use crate::sources::landscapes::loading::loaded::LoadedSources;
+use crate::sources::landscapes::loading::loader::ManifestLoader;
+use crate::sources::landscapes::loading::loader::cache::LoaderCache;
+use crate::sources::landscapes::loading::naming::landscape_name;
+use crate::sources::landscapes::loading::placeholders::is_plain_template;
 use crate::sources::landscapes::loading::roots::{DeployerRoot, find_roots};
-use crate::sources::landscapes::loading::sources::{load_landscape};
-use crate::sources::landscapes::rendering::helm::{GardenerChart};
-use crate::sources::landscapes::rendering::render::{RenderOptions};
+use crate::sources::landscapes::loading::sources::load_landscape;
+use crate::sources::landscapes::rendering::helm::GardenerChart;
+use crate::sources::landscapes::rendering::render::RenderOptions;
 use crate::sources::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::sources::landscapes::unit_changes::undeployed_sources::{list_undeployed_sources};
+use crate::sources::landscapes::unit_changes::undeployed_sources::list_undeployed_sources;
 use crate::sources::repository::{FileTree, is_within, split_path};
-
-
-
 
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Limits the values files that are tried with one chart, since each takes a run of Helm.
@@ -230,8 +234,7 @@ impl<'a> Proposer<'a> {
         let landscape =
             LandscapeConfig { sources: vec![source.clone()], ..LandscapeConfig::default() };
         let head = self.loader.head_revision();
-let loaded =
-            load_landscape(&mut self.loader, head, "", &landscape, false);
+        let loaded = load_landscape(&mut self.loader, head, "", &landscape, false);
         self.deployed.extend_deployed(&loaded);
         let mut manifests = loaded.manifests;
         self.loader.add_embedded(&mut manifests);
@@ -497,4 +500,3 @@ fn format_inputs(landscapes: &[ProposedLandscape], stored: &AssignedExports<'_>)
     }
     section
 }
-

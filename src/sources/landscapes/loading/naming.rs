@@ -1,10 +1,5 @@
 //! Names the landscapes that are found without a configuration.
 
-
-
-
-
-
 /// Derives a landscape name from the name of a file, directory or cluster.
 pub(crate) fn landscape_name(text: &str) -> String {
     let name =
@@ -14,4 +9,3 @@ pub(crate) fn landscape_name(text: &str) -> String {
         name => name.to_owned(),
     }
 }
-

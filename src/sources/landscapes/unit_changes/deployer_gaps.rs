@@ -1,22 +1,18 @@
 //! Finds the definitions of deployers whose effect on Gardener objects is unknown.
 
-
-
-
-use crate::base::coverage::{UNRENDERED_EDIT};
-use crate::base::revisions::{Revisions};
-use crate::base::yaml::{YamlDocument, self};
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::base::revisions::Revisions;
+use crate::base::yaml::{self, YamlDocument};
 use crate::sources::landscapes::deployers::{Definition, DeployerKind, has_deployer_marker};
-use crate::sources::landscapes::files::config_entries::{format_source};
-use crate::sources::landscapes::files::content::{kinds_in};
+use crate::sources::landscapes::files::config_entries::format_source;
+use crate::sources::landscapes::files::content::kinds_in;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::sources::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::sources::landscapes::rendering::helm::{CHART_FILE};
+use crate::sources::landscapes::rendering::helm::CHART_FILE;
 use crate::sources::landscapes::scanning::inventory::{SourceInventory, has_file_in, values_files};
-use crate::sources::landscapes::unit_changes::malformed_deployers::{note_malformed_deployers};
-use crate::sources::landscapes::unit_changes::queries::{find_edit};
+use crate::sources::landscapes::unit_changes::malformed_deployers::note_malformed_deployers;
+use crate::sources::landscapes::unit_changes::queries::find_edit;
 use crate::sources::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
-
 
 /// `followed` has the deployers that a landscape which was not loaded may follow.
 pub(crate) fn find_deployer_gaps(

@@ -1,6 +1,6 @@
 //! Finds the landscapes that may be one garden, which Argo CD knows by a name and by an address.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::coverage::PARTIAL_FLEET;
@@ -42,7 +42,7 @@ pub(crate) fn list_changed_profiles(
     old: &[InputFile],
     new: &[InputFile],
 ) -> BTreeSet<String> {
-    let kept: BTreeSet<_> = new.iter().map(|input| input.file).collect();
+    let kept: HashSet<_> = new.iter().map(|input| input.file).collect();
     let mut changed = old.to_vec();
     changed.retain(|input| !kept.contains(&input.file));
     loader

@@ -3,7 +3,7 @@
 //! A file that no deployer reads normally counts as applied by other means. That does not hold if Flux
 //! takes its path from another repository, or is bootstrapped here and deploys its kind of object.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::coverage::PARTIAL_FLEET;
 use crate::base::deployment::ApplyMode;
@@ -146,7 +146,7 @@ fn retain_undeployed(
 ) {
     let old = loader.identities(&deployed.old.manifests);
     let new = loader.identities(&deployed.new.manifests);
-    let kinds: BTreeSet<ObjectKind> = old.iter().map(|(kind, ..)| *kind).collect();
+    let kinds: HashSet<ObjectKind> = old.iter().map(|(kind, ..)| *kind).collect();
     let used_profiles: BTreeSet<String> = deployed
         .iter()
         .flat_map(|side| &side.manifests)

@@ -17,6 +17,7 @@ mod mutation;
 mod other_tools;
 mod quarter;
 mod removals;
+mod render_counts;
 #[cfg(unix)]
 mod renderers;
 mod size_limit;

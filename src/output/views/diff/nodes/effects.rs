@@ -1,6 +1,6 @@
 //! Describes what happens to the nodes of a pool, and when.
 
-use crate::analysis::messages::{join_with_and, pluralize};
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::cron::Recurrence;
 use crate::base::revisions::Revisions;
 use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
@@ -120,7 +120,7 @@ pub(super) fn describe_shortfall(pools: &[PlannedPool<'_>]) -> Option<String> {
         _ => format!(" of {}", pluralize(shortfalls().count(), "pool")),
     };
     Some(format!(
-        "none in {zones}{owner}, so a node is drained first; `maxSurge: {surge}` avoids that"
+        "in {zones}{owner}, a node stops before its replacement exists; set `maxSurge: {surge}` to avoid that"
     ))
 }
 
@@ -212,18 +212,19 @@ pub(super) fn describe_resize(change: &PoolChange) -> (EntryMarker, String) {
         0 => format!("may remove {}", removed.describe()),
         least => format!("removes at least {}", NodeRange::exactly(least).describe()),
     };
-    let zones: Vec<String> = change
-        .zones
+    let shrinking = change.zones.iter().filter(|zone| zone.removed_nodes().maximum > 0);
+    let zones_by_size = group_by_key(shrinking.map(|zone| {
+        let before = zone.before.unwrap_or_default();
+        let after = zone.after.unwrap_or_default();
+        (format!("from {before} to {after}"), zone.name.as_str())
+    }));
+    let clauses: Vec<String> = zones_by_size
         .iter()
-        .filter(|zone| zone.removed_nodes().maximum > 0)
-        .map(|zone| {
-            let [before, after] = [zone.before, zone.after].map(Option::unwrap_or_default);
-            match zone.name.as_str() {
-                "" => format!("({before} → {after})"),
-                name => format!("in {name} ({before} → {after})"),
-            }
+        .map(|(sizes, names)| match names[..] {
+            [""] => format!("it shrinks {sizes}"),
+            [name] => format!("zone {name} shrinks {sizes}"),
+            _ => format!("zones {} each shrink {sizes}", join_with_and(names)),
         })
         .collect();
-    let zones = join_with_and(&zones);
-    (EntryMarker::Removed, format!("{amount} {zones}"))
+    (EntryMarker::Removed, format!("{amount} ({})", clauses.join("; ")))
 }

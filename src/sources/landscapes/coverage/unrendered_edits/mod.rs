@@ -4,6 +4,7 @@
 //! knowledge of their precedence rules or template languages is needed.
 
 mod equivalence;
+mod tracing;
 
 use std::cell::OnceCell;
 use std::collections::HashSet;
@@ -117,11 +118,22 @@ fn describe_edits(edits: &[Edit], input: usize, name: &str) -> Option<(usize, St
     Some((first, format!("the {noun} {lines} of {name}")))
 }
 
-impl EditAnalysis<'_, '_> {
+impl<'p> EditAnalysis<'p, '_> {
     fn run(&mut self) -> ClassifiedEdits {
+        let traced = self.trace_hunks();
         let mut edits = ClassifiedEdits::default();
-        for input in 0..self.inputs.len() {
-            self.classify_hunks(input, &mut edits);
+        for (input, file) in self.inputs.iter().enumerate() {
+            let mut hunks = file.change.hunks.clone();
+            hunks.retain(|hunk| {
+                !traced.iter().any(|edit| edit.input == input && edit.hunks[0].new == hunk.new)
+            });
+            self.classify_hunks(input, &hunks, &mut edits);
+        }
+        // A hunk without an effect may be one half of a refactoring, and a traced one the other.
+        if !edits.ineffective.is_empty() {
+            for edit in &traced {
+                self.classify_hunks(edit.input, &edit.hunks, &mut edits);
+            }
         }
         self.remove_redundant(&mut edits.ineffective);
         edits.ineffective.retain(|edit| !self.is_harmless(edit));
@@ -139,7 +151,7 @@ impl EditAnalysis<'_, '_> {
         edits
     }
 
-    fn replace(&mut self, replacements: &[(usize, Replacement)]) -> ProbeOutcome {
+    fn apply_replacements(&self, replacements: &[(usize, Replacement)]) -> Vec<ProbedFile<'p>> {
         let mut files = Vec::new();
         for (index, EditedInput { path, change, .. }) in self.inputs.iter().enumerate() {
             let own = replacements.iter().filter(|(input, _)| *input == index);
@@ -149,7 +161,11 @@ impl EditAnalysis<'_, '_> {
                 files.push(ProbedFile { path, text });
             }
         }
-        match self.prober.probe(&files) {
+        files
+    }
+
+    fn replace(&mut self, replacements: &[(usize, Replacement)]) -> ProbeOutcome {
+        match self.prober.probe(&self.apply_replacements(replacements)) {
             // Only the text of a template is copied into the output.
             ProbeOutcome::Reformatted => match replacements {
                 [(input, _)] if self.inputs[*input].is_template => ProbeOutcome::Reformatted,
@@ -173,10 +189,10 @@ impl EditAnalysis<'_, '_> {
         self.replace(&replacements)
     }
 
-    fn classify_hunks(&mut self, input: usize, edits: &mut ClassifiedEdits) {
+    fn classify_hunks(&mut self, input: usize, hunks: &[Hunk], edits: &mut ClassifiedEdits) {
         let file = &self.inputs[input];
         let mut required = Vec::new();
-        for hunk in &file.change.hunks {
+        for hunk in hunks {
             let hunks = vec![hunk.clone()];
             let edit = Edit { input, hunks };
             match self.revert(&[&edit]) {

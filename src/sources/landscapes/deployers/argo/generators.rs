@@ -1,6 +1,6 @@
 //! Runs the `list`, `git` and `matrix` generators of an ApplicationSet.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use serde_json::{Value, json};
 
@@ -289,8 +289,8 @@ impl<'r> GeneratorRunner<'r> {
 
 /// Keeps the `paths` that match one of the `entries`, and none that has `exclude`.
 fn select_paths<'t>(mut paths: Vec<&'t str>, entries: &[Value], are_files: bool) -> Vec<&'t str> {
-    let mut selected = BTreeSet::new();
-    let mut excluded = BTreeSet::new();
+    let mut selected = HashSet::new();
+    let mut excluded = HashSet::new();
     for entry in entries {
         let text = string_at(entry, "/path");
         let matches: Vec<&str> = if are_files {

@@ -1,6 +1,6 @@
 //! Translates a Flux Kustomization into the files and builds of kustomize-controller.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use serde_json::{Value, json};
 
@@ -131,7 +131,7 @@ impl<'a> Resources<'a> {
         let mut files = artifact.files_in(directory);
         files.retain(|file| !(context.is_excluded)(artifact.origin(file)));
         let mut kustomizations = BTreeMap::new();
-        let mut charts = BTreeSet::new();
+        let mut charts = HashSet::new();
         for file in &files {
             match split_path(file) {
                 (parent, CHART_FILE) => drop(charts.insert(parent)),

@@ -1,0 +1,85 @@
+//! How often `check` runs Kustomize to confirm that each edit has an effect.
+#![cfg(unix)]
+
+use std::process::Command;
+
+use super::{commit, fixture};
+use crate::common::Dir;
+
+const STAGES: [&str; 3] = ["dev", "canary", "live"];
+const PATCHES: [&str; 3] = ["a", "b", "c"];
+
+fn set_label(key: &str, value: &str) -> String {
+    format!("- op: add\n  path: /metadata/labels/{key}\n  value: {value}\n")
+}
+
+/// Three overlays with three patches each. The work tree adds the same value in every patch.
+fn edited_overlays() -> Dir {
+    let dir = Dir::new();
+    dir.write("base/profile.yaml", fixture("profile.yaml"));
+    dir.write(
+        "base/kustomization.yaml",
+        "resources: [profile.yaml]\nlabels: [{pairs: {team: a}}]\n",
+    );
+    let mut config = "landscapes:\n".to_owned();
+    for stage in STAGES {
+        config += &format!("- {{name: {stage}, sources: [{{kustomize: {stage}}}]}}\n");
+        let mut kustomization = "resources: [../base]\npatches:\n".to_owned();
+        for patch in PATCHES {
+            kustomization += &format!("- {{path: {patch}.yaml, target: {{kind: CloudProfile}}}}\n");
+            dir.write(&format!("{stage}/{patch}.yaml"), set_label(patch, "old"));
+        }
+        dir.write(&format!("{stage}/kustomization.yaml"), kustomization);
+    }
+    dir.write(".cpcap.yaml", config);
+    commit(&dir);
+    for stage in STAGES {
+        for patch in PATCHES {
+            let text = set_label(patch, "old") + &set_label(&format!("new-{patch}"), "same");
+            dir.write(&format!("{stage}/{patch}.yaml"), text);
+        }
+    }
+    dir
+}
+
+/// Returns the report and the number of builds.
+fn check(dir: &Dir) -> (String, usize) {
+    let bin = Dir::new();
+    let calls = bin.path().join("calls");
+    let path = std::env::var("PATH").unwrap();
+    bin.write(
+        "script",
+        format!("#!/bin/sh\necho \"$1\" >> {calls:?}\nPATH={path:?}\nexec kustomize \"$@\"\n"),
+    );
+    // A file that this process wrote can still be open in a child that another test has forked.
+    let install =
+        Command::new("install").args(["script", "kustomize"]).current_dir(bin.path()).status();
+    assert!(install.unwrap().success());
+    let output = Command::new(env!("CARGO_BIN_EXE_cpcap"))
+        .args(["check", "--base", "main", "--format", "human", "--now", "2026-11-27"])
+        .env("PATH", format!("{}:{path}", bin.path().display()))
+        .current_dir(dir.path())
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let builds = std::fs::read_to_string(calls).unwrap().matches("build").count();
+    (String::from_utf8(output.stdout).unwrap(), builds)
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn one_more_build_of_each_overlay_confirms_all_its_edits() {
+    let (report, builds) = check(&edited_overlays());
+    assert!(report.starts_with('✓'), "{report}");
+    assert_eq!(builds, 3 * STAGES.len());
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn an_overridden_edit_is_not_confirmed_by_equal_values() {
+    let dir = edited_overlays();
+    dir.write("live/a.yaml", set_label("a", "old") + &set_label("c", "same"));
+    let (report, _) = check(&dir);
+    assert!(report.starts_with('!'), "{report}");
+    assert!(report.contains("live/a.yaml does not change the rendered output"), "{report}");
+}
