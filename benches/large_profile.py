@@ -63,16 +63,23 @@ def varied_shoot(number: int, profile: Manifest, generator: random.Random) -> Ma
     return spec
 
 
-def export(profile: Manifest, projects: int) -> Manifest:
-    generator = random.Random(1)
+def child_spec(number: int, has_own_entries: bool) -> Manifest:
     extended = {"version": "1.30.5", "expirationDate": "2096-01-01T00:00:00Z"}
-    child = {"parent": {"kind": "CloudProfile", "name": "aws"}, "kubernetes": {"versions": [extended]}}
+    spec: Manifest = {"parent": {"kind": "CloudProfile", "name": "aws"}, "kubernetes": {"versions": [extended]}}
+    if has_own_entries:
+        spec["machineTypes"] = [inputs.machine_type(1000 + number)]
+    return spec
+
+
+def export(profile: Manifest, projects: int, has_own_entries: bool) -> Manifest:
+    generator = random.Random(1)
 
     def stored(kind: str, name: str, number: int, spec: Manifest) -> Manifest:
         namespace = f"garden-p{number % projects}"
         return manifest(kind, {"name": name, "namespace": namespace, "uid": f"{namespace}-{name}"}, spec)
 
-    items = [stored("NamespacedCloudProfile", "extended", number, child) for number in range(projects)]
+    children = [child_spec(number, has_own_entries) for number in range(projects)]
+    items = [stored("NamespacedCloudProfile", "extended", number, child) for number, child in enumerate(children)]
     for number in range(projects * SHOOTS_PER_PROJECT):
         items.append(stored("Shoot", f"s{number}", number, varied_shoot(number, profile, generator)))
     return {"apiVersion": "v1", "kind": "List", "items": items}
@@ -92,13 +99,15 @@ def write_profile(repository: Path, spec: Manifest) -> None:
     (repository / "profile.json").write_text(json.dumps(manifest("CloudProfile", {"name": "aws"}, spec), indent=1))
 
 
-def prepare_change(work: Path, edit: Callable[[Manifest], None], projects: int, divisor: int) -> Path:
+def prepare_change(work: Path, edit: Callable[[Manifest], None], options: argparse.Namespace, divisor: int) -> Path:
     """Returns a new repository in which the profile is edited. The export is next to it."""
     repository = Path(tempfile.mkdtemp(dir=work), "repository")
     repository.mkdir()
     spec = expiring_profile(divisor)
     write_profile(repository, spec)
-    (repository.parent / "live.json").write_text(json.dumps(export(spec, projects // divisor)))
+    (repository.parent / "live.json").write_text(
+        json.dumps(export(spec, options.projects // divisor, options.own_entries))
+    )
     identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
     for arguments in ("init -q -b main", "add .", "commit -q -m base"):
         subprocess.run(["git", *identity, *arguments.split()], cwd=repository, check=True)
@@ -111,6 +120,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", type=Path)
     parser.add_argument("--projects", type=int, default=400, help="projects with five Shoots each (default: 400)")
+    parser.add_argument("--own-entries", action="store_true", help="give each child a machine type of its own")
     parser.add_argument("--runs", type=int, default=3, help="runs per command (default: 3)")
     options = parser.parse_args()
     binary = options.binary.resolve()
@@ -119,8 +129,8 @@ def main() -> int:
     print("| --- | --- | --- | --- | --- |")
     with tempfile.TemporaryDirectory() as work:
         for change, edit in (("Kubernetes patch", add_kubernetes_patch), ("Image version", add_image_version)):
-            large = prepare_change(Path(work), edit, options.projects, divisor=1)
-            small = prepare_change(Path(work), edit, options.projects, divisor=10)
+            large = prepare_change(Path(work), edit, options, divisor=1)
+            small = prepare_change(Path(work), edit, options, divisor=10)
             check, maintain = measure(Command(binary, CHECK, large), Command(binary, MAINTAIN, large), options.runs)
             tenth, whole = measure(Command(binary, CHECK, small), Command(binary, CHECK, large), options.runs)
             if check.exit_code or maintain.exit_code or tenth.exit_code:

@@ -127,7 +127,7 @@ pub struct Fix {
 }
 
 /// Which object a finding is about.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
 pub struct Subject {
     /// Position of the document in the file, from 0.
     pub document: usize,

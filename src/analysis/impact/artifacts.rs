@@ -2,7 +2,7 @@
 //! have.
 
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
 use crate::analysis::impact::causes::{ProfileComparison, selection_causes};
@@ -86,10 +86,10 @@ pub(super) fn compare_artifacts<'a>(
         let own = is_defined_locally(entry);
         let version_at = new.place(entry.version().span);
         // Groups machine types with the same `providerConfig` change.
-        let mut by_replacement: BTreeMap<
+        let mut by_replacement: HashMap<
             (Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool),
             usize,
-        > = BTreeMap::new();
+        > = HashMap::new();
         for (position, machine) in machines.iter().enumerate() {
             let a = &old.matcher.machines()[machine.old];
             let b = &new.matcher.machines()[machine.new];

@@ -1,7 +1,7 @@
 //! Lists the edits that make existing worker pools invalid, for the `impossible` impacts of JSON and
 //! `--deny-impact`. The forecasts say which pools those are.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use super::causes::{ProfileComparison, selection_causes};
 use super::merging::ChangeMerger;
@@ -49,7 +49,7 @@ pub(super) fn add_invalid_pools<'a>(
         );
         Some((key, (located, cause)))
     });
-    let mut by_entry = BTreeMap::new();
+    let mut by_entry = HashMap::new();
     for edit in
         edits.iter().filter(|edit| matches!(edit.kind(), ImpactKind::Removed | ImpactKind::Changed))
     {

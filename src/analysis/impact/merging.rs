@@ -1,7 +1,7 @@
 //! Merges impacts with the same effect and cause across machine types, image versions and worker
 //! pools. Effects on the Shoots of a NamespacedCloudProfile are merged into its parent's.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::impact::{
     AffectedPool, ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactEntry, ImpactKind,
@@ -146,7 +146,7 @@ impl<'a> ChangeMerger<'a> {
         }
         let mut changes: Vec<Change<'a>> = Vec::with_capacity(self.changes.len());
         // Groups image versions that become incompatible with the same machine types.
-        let mut by_incompatibility: BTreeMap<IncompatibilityKey<'a>, usize> = BTreeMap::new();
+        let mut by_incompatibility: HashMap<IncompatibilityKey<'a>, usize> = HashMap::new();
         for change in self.changes {
             if change.kind() == ImpactKind::Impossible && change.entry.is_none() {
                 let index = *by_incompatibility
@@ -203,13 +203,13 @@ fn list_used_regions_first(change: &mut Change<'_>) {
 
 /// Merges the removal of an entry into the impact for the worker pools that it invalidates.
 pub(super) fn merge_removals(changes: &mut Vec<Change<'_>>) {
-    let mut removed: BTreeMap<ImpactEntry<'_>, usize> = BTreeMap::new();
+    let mut removed: HashMap<ImpactEntry<'_>, usize> = HashMap::new();
     for (index, change) in changes.iter().enumerate() {
         if let (true, Some(entry)) = (change.is_removed(), &change.entry) {
             removed.entry(entry.clone()).or_insert(index);
         }
     }
-    let mut reported = BTreeSet::new();
+    let mut reported = HashSet::new();
     for index in 0..changes.len() {
         let change = &changes[index];
         let known = change.entry.as_ref().and_then(|entry| removed.get(entry));

@@ -106,7 +106,7 @@ pub struct MissingUpgradePath<'a> {
 }
 
 /// The variants of [`ImpactDetail`] without their details, from most to least severe.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ImpactKind {
     Impossible,
     NoArtifact,
@@ -125,7 +125,7 @@ pub enum ImpactKind {
     Added,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ImpactCause {
     /// `machineCapabilities` is added, so the API server converts the profile.
     FirstMigration,
@@ -171,7 +171,7 @@ pub enum ImpactCause {
 }
 
 /// The kind of entry that an impact refers to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ImpactEntryKind {
     /// `kubernetes.versions`
     KubernetesVersion,
@@ -204,7 +204,7 @@ pub enum ImpactEntryKind {
     Setting,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RejectionScope {
     /// Creating such a worker pool, or switching to it, is rejected. Existing pools are kept.
     NewPools,
@@ -217,7 +217,7 @@ pub enum RejectionScope {
 }
 
 /// The replacement of a provider image.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ArtifactReplacement<'a> {
     /// An index into `Impact::images`.
     pub image: usize,
@@ -230,7 +230,7 @@ pub struct ArtifactReplacement<'a> {
 }
 
 /// Identifies an entry of a profile or Shoot.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ImpactEntry<'a> {
     pub list: ImpactEntryKind,
     /// The image of a version, or the region of a zone or access restriction. Empty otherwise.

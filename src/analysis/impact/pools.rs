@@ -299,7 +299,7 @@ fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Ch
         }
         _ => None,
     });
-    let arrivals: BTreeMap<_, _> = group_by_key(arrivals).into_iter().collect();
+    let arrivals: HashMap<_, _> = group_by_key(arrivals).into_iter().collect();
     for change in changes.iter_mut().filter(|change| change.after.is_some()) {
         let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
             continue;

@@ -1,7 +1,7 @@
 //! Compares the properties that do not affect compatibility: sizes, usability, zone availability
 //! and limits.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt::Display;
 
 use crate::analysis::forecast::ProfileEdits;
@@ -81,7 +81,7 @@ pub(super) fn compare_properties<'a>(
         }
     }
     // If a name is duplicated, the API server uses the first entry.
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     for after in new.spec().volume_types.iter() {
         let name = *after.name;
         let Some(before) = old.offer.volume_type(name).filter(|_| seen.insert(name)) else {

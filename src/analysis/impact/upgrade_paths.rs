@@ -1,6 +1,6 @@
 //! Reports versions that lose or regain an upgrade path, whether or not a Shoot uses them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::analysis::impact::causes::ProfileComparison;
 use crate::analysis::impact::{
@@ -104,10 +104,10 @@ fn compare_dead_ends<'a>(
     let shared: Vec<&'a str> =
         new.kubernetes.keys().filter(|name| old.kubernetes.contains_key(*name)).copied().collect();
     let keys: BTreeSet<&DeadEndKey<'a>> = before.keys().chain(after.keys()).collect();
-    let mut causes_by_group: BTreeMap<
+    let mut causes_by_group: HashMap<
         (ImpactEntryKind, &'a str, Option<&'a str>),
         Vec<ImpactCause>,
-    > = BTreeMap::new();
+    > = HashMap::new();
     for key in keys {
         let (list, image, version, failure, in_place) = *key;
         let listed_before = find_version(old, list, image, version);

@@ -2,7 +2,7 @@
 //! still describe a profile in the `--with` context. That file becomes their "home".
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::analysis::landscape::pairing::ObjectKey;
 use crate::analysis::landscape::{DecodedObject, Landscape};
@@ -40,7 +40,7 @@ impl<'t> Landscape<'t> {
         // Deduplicate by file, since one file can contain many Shoots.
         let users: BTreeMap<FileId, &Source> =
             self.users().map(|user| (user.file, user.source)).collect();
-        let mut replaced = BTreeSet::new();
+        let mut replaced = HashSet::new();
         let mut origins = HomeFiles::new();
         for (key, position) in &context_by_key {
             let Some(sides) = by_key.get(key) else {

@@ -7,7 +7,7 @@ pub(crate) mod maintenance;
 pub(crate) mod rejections;
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt::Display;
 
 use crate::analysis::landscape::duplicates::DuplicateObjects;
@@ -180,7 +180,7 @@ pub(crate) fn quoted_list<'a>(names: impl IntoIterator<Item = &'a str>) -> Strin
 
 /// Lists names without duplicates.
 pub(crate) fn quoted_unique_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    let mut known = BTreeSet::new();
+    let mut known = HashSet::new();
     quoted_list(names.into_iter().filter(|name| known.insert(*name)))
 }
 

@@ -3,7 +3,7 @@
 //! These fixes record a fact, so they are made even if they reveal errors, such as a field that the
 //! new minor version forbids. The other fixes then see the right versions.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::selection::{find_aliased_values, finding_key};
 use super::{FixJob, FixResult, FixRound, group_by_file};
@@ -18,7 +18,7 @@ pub(crate) fn is_drift(finding: &Finding) -> bool {
 
 /// Lists the running versions that remain unfixed because an alias shares them.
 pub(crate) fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) -> Vec<&'r Finding> {
-    let mut aliased = BTreeMap::new();
+    let mut aliased = HashMap::new();
     let mut is_aliased = |Place { file, span }| {
         let documents = aliased
             .entry(file)

@@ -160,7 +160,7 @@ pub struct CapabilityValues<'t> {
 }
 
 /// Where the values of a capability come from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ValuesOrigin {
     /// Set explicitly in the profile.
     Written,

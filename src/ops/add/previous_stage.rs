@@ -1,6 +1,6 @@
 //! Copies the image references of a version from the previous landscape of the promotion order.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::AddRequest;
 use super::artifact_matching::{MatchedArtifacts, read_flavor_key};
@@ -60,7 +60,7 @@ impl<'a> PreviousStage<'a> {
             }
         }
         // A flavor that only the other landscape had before is a deliberate difference.
-        let known: BTreeSet<&FlavorKey> =
+        let known: HashSet<&FlavorKey> =
             own.keys().chain(before.keys()).map(|(flavor, ..)| flavor).collect();
         let accepts_flavors = has_flavors(&slots);
         let mut skipped = BTreeSet::new();

@@ -17,7 +17,7 @@ pub(crate) struct RiskEffect<'a> {
 }
 
 /// Identifies a cause within one comparison.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct CauseId {
     object: usize,
     /// The position of the edit among the object's changes. Higher numbers are unlisted edits.

@@ -21,7 +21,7 @@ mod shoot_edits;
 mod summary;
 mod timeline;
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -308,13 +308,13 @@ impl<'a> Assessment<'a> {
 
     fn add_objects(&mut self) {
         let diff = &self.comparison.diff;
-        let reported: BTreeSet<_> = diff
+        let reported: HashSet<_> = diff
             .refused
             .iter()
             .chain(&diff.unchecked)
             .map(|finding| (&*finding.subject, finding.field.to_string()))
             .collect();
-        let rejected: BTreeSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
+        let rejected: HashSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
         for object in self.comparison.objects() {
             let subject = &**object.item.subject();
             for field in &object.details.unanalyzed {

@@ -1,6 +1,6 @@
 //! Collects the risks of each changed object, and applies the policy to them.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::causes::{CauseFinder, CauseId, RiskEffect};
 use super::removals::{RejectedRemovals, RemovalId};
@@ -270,8 +270,8 @@ pub(super) fn find_orphan_questions<'a>(
 /// Leaves a Shoot out of an upgrade with enough notice if that upgrade fails: because of the same
 /// edit, or because the version has no upgrade path.
 fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
-    let mut by_cause = BTreeSet::new();
-    let mut by_version = BTreeSet::new();
+    let mut by_cause = HashSet::new();
+    let mut by_version = HashSet::new();
     for risk in &*risks {
         if matches!(risk.kind, RiskKind::NoUpgradePath | RiskKind::MaintenanceFails) {
             by_cause.extend(list_shoots(&risk.pools).map(|shoot| (risk.cause, shoot)));
@@ -316,7 +316,7 @@ fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
         let edit = risk.edit.filter(|edit| edit.entry.is_some() && !risk.is_scheduled())?;
         Some((risk.object.item.name_at(), edit.kind(), &edit.entry))
     });
-    let causes: BTreeSet<_> = causes.collect();
+    let causes: HashSet<_> = causes.collect();
     assessed.changes.retain(|(category, object, change)| {
         *category != Category::Routine
             || object.is_shoot()
@@ -344,7 +344,7 @@ pub(super) fn order_by_urgency(mut risks: Vec<AssessedRisk<'_>>) -> Vec<Assessed
     let rank = |risk: &AssessedRisk<'_>| {
         (risk.effects.iter().map(|effect| effect.risk.date).min(), risk.kind)
     };
-    let mut first = BTreeMap::new();
+    let mut first = HashMap::new();
     for risk in &risks {
         let lowest = first.entry(risk.cause).or_insert(rank(risk));
         *lowest = rank(risk).min(*lowest);

@@ -11,7 +11,7 @@ pub(crate) mod policy;
 mod predictions;
 mod unread_neighbors;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
@@ -74,7 +74,7 @@ impl ChangeFindings {
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
         let errors = comparison.diff.refused.iter().chain(&self.lint.errors);
-        let failing: BTreeSet<_> = errors.map(|error| error.subject.clone()).collect();
+        let failing: HashSet<_> = errors.map(|error| error.subject.clone()).collect();
         let mut assessment = self.lint.assess(comparison, sources, policy);
         assessment.summary.changed_objects += self.neighbor_edits.len()
             + dry_run::count_other_objects(

@@ -1,6 +1,6 @@
 //! Combines the requested capabilities with the selected suggestions for each CloudProfile.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
@@ -74,7 +74,7 @@ pub(super) fn select_capabilities(
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
     let mut by_profile = BTreeMap::new();
     let mut available = BTreeSet::new();
-    let mut defined = BTreeSet::new();
+    let mut defined = HashSet::new();
     for item in primary.all() {
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;

@@ -1,6 +1,6 @@
 //! Validates one worker pool against the profile, in the API server's order.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use crate::base::finding::ErrorType::{Duplicate, Invalid, NotSupported};
 use crate::base::model::path::Path;
@@ -192,7 +192,7 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             .map(|region| region.zones.iter().map(|zone| *zone.name).collect())
             .unwrap_or_default();
         let list = path.field("zones");
-        let mut seen = BTreeMap::new();
+        let mut seen = HashMap::new();
         for (index, zone) in self.worker.zones.iter().enumerate() {
             let path = list.index(index);
             if !available.contains(&zone.value) {

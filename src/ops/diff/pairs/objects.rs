@@ -382,7 +382,7 @@ impl<'a> ComparedRevisions<'a> {
 fn find_duplicate_keys<'a>(
     items: impl Iterator<Item = &'a DecodedObject<'a>>,
 ) -> BTreeSet<ObjectKey<'a>> {
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     let mut duplicates = BTreeSet::new();
     for item in items {
         if !seen.insert(item.key()) {

@@ -1,7 +1,7 @@
 //! Detects entries added to a parent that a NamespacedCloudProfile already defines, and therefore
 //! shadows.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::landscape::pairing::ObjectId;
@@ -120,7 +120,7 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
     ) -> Vec<(&DecodedObject<'a>, Finding)> {
         let children: Vec<&DecodedObject<'a>> =
             self.items().filter(|item| selection.contains(item)).collect();
-        let files: BTreeSet<FileId> = children.iter().map(|item| item.file).collect();
+        let files: HashSet<FileId> = children.iter().map(|item| item.file).collect();
         // The rule needs only the CloudProfiles as context.
         let parents: HashSet<FileId> = self
             .items()

@@ -1,6 +1,6 @@
 //! The format-independent report on an assessment: entries to display, and findings for JSON and CI.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use super::context::{ReportContext, object_finding};
@@ -164,7 +164,7 @@ impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
         let neighbors = &self.assessment.summary.shoots.neighbors;
-        let shown_as_diff: BTreeSet<_> =
+        let shown_as_diff: HashSet<_> =
             neighbors.iter().map(|neighbor| (&neighbor.subject, neighbor.place)).collect();
         let findings = self.assessment.items.iter().filter_map(|item| match &item.content {
             ItemContent::Finding(finding)

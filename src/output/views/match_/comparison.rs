@@ -1,6 +1,6 @@
 //! The table that compares a machine type's capabilities with each flavor of a version.
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use crate::analysis::messages::join_with_and;
 use crate::gardener::capability::SelectionOutcome;
@@ -205,7 +205,7 @@ fn status_style(status: MatchStatus) -> TextStyle {
 /// Explains the symbols that appear in the table.
 fn write_legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
     let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
-    let origins: BTreeSet<ValuesOrigin> =
+    let origins: HashSet<ValuesOrigin> =
         comparison.machine.iter().chain(flavors).map(|side| side.origin).collect();
     if origins.contains(&ValuesOrigin::Defaulted) {
         let text = if legacy {
