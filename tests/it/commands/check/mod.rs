@@ -20,6 +20,7 @@ mod removals;
 mod render_counts;
 #[cfg(unix)]
 mod renderers;
+mod sibling_profiles;
 mod size_limit;
 mod sources;
 #[cfg(unix)]
