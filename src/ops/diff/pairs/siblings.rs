@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use crate::analysis::impact::{ImageResults, ProviderResults, SharedResults};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IMAGE_REFERENCE_FIELDS, SHOOT_RELEVANT_FIELDS,
@@ -26,7 +27,7 @@ pub(super) struct Inheritance<'a> {
 impl<'a> Inheritance<'a> {
     pub(super) fn new(child: Revisions<&EffectiveProfile<'a>>) -> Option<Self> {
         let parents = child.map(|profile| profile.parent).transpose()?;
-        let family = parents.map(|parent| parent.object_id());
+        let family = parents.map(DecodedObject::object_id);
         let has_config = child.new.item.cursor().field("spec").field("providerConfig").is_set();
         (!has_config)
             .then(|| Self { family, has_same_images: child.into_iter().all(has_same_images) })

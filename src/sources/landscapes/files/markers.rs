@@ -25,10 +25,10 @@ impl Markers {
     pub(crate) fn mark(&mut self, value: &mut Value) {
         match value {
             Value::Array(items) if !items.is_empty() => {
-                items.iter_mut().for_each(|item| self.mark(item))
+                items.iter_mut().for_each(|item| self.mark(item));
             }
             Value::Object(entries) if !entries.is_empty() => {
-                entries.values_mut().for_each(|item| self.mark(item))
+                entries.values_mut().for_each(|item| self.mark(item));
             }
             _ => {
                 let marker = format!("{}{}", self.prefix, self.count());
@@ -42,7 +42,7 @@ impl Markers {
         match value {
             Value::Array(items) => items.iter_mut().for_each(|item| self.restore(item, found)),
             Value::Object(entries) => {
-                entries.values_mut().for_each(|item| self.restore(item, found))
+                entries.values_mut().for_each(|item| self.restore(item, found));
             }
             Value::String(text) => {
                 if let Some(Ok(number)) = text.strip_prefix(&self.prefix).map(str::parse::<usize>)

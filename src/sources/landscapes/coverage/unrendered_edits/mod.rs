@@ -78,7 +78,7 @@ pub(crate) fn note_unrendered_edits(
     }
     let filter = ObjectFilter::new(&inventory);
     let mut analysis = EditAnalysis {
-        loader: loader,
+        loader,
         inventory: &inventory,
         inputs: &inputs,
         prober: Prober::new(loader, configured, config_directory, filter),
