@@ -199,6 +199,14 @@ pub(crate) fn has_same_data(path: &str, old: &str, new: &str) -> bool {
         && parse_data(old, 0).is_some_and(|old| Some(old) == parse_data(new, 0))
 }
 
+/// Returns whether two YAML texts are equal if the last of each repeated key wins. Restoring a key
+/// that was only moved repeats it.
+pub(crate) fn has_same_entries(path: &str, old: &str, new: &str) -> bool {
+    is_manifest_name(path)
+        && yaml::read(old).iter().all(YamlDocument::readable)
+        && parse_documents(old) == parse_documents(new)
+}
+
 fn parse_data(text: &str, depth: usize) -> Option<Vec<Value>> {
     let is_valid =
         |document: &YamlDocument<'_>| document.readable() && document.problems.is_empty();

@@ -13,6 +13,7 @@ mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;
+mod moved_values;
 mod mutation;
 mod other_tools;
 mod quarter;

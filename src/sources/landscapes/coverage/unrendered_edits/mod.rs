@@ -14,12 +14,12 @@ use crate::base::config::file::LandscapeConfig;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::sort::StableSort as _;
 use crate::sources::landscapes::coverage::edited_inputs::{
-    EditedInput, has_same_data, is_object_input, list_edited_inputs,
+    EditedInput, has_same_data, has_same_entries, is_object_input, list_edited_inputs,
 };
 use crate::sources::landscapes::coverage::probe::{ProbedFile, Prober};
 use crate::sources::landscapes::files::content::first_word;
 use crate::sources::landscapes::files::hunks::{
-    Hunk, Replacement, describe_lines, is_control_line, words,
+    Hunk, Replacement, TextChange, describe_lines, is_control_line, words,
 };
 use crate::sources::landscapes::files::value_lines::{Scalars, ValueLine};
 use crate::sources::landscapes::loading::loader::ManifestLoader;
@@ -87,7 +87,7 @@ pub(crate) fn note_unrendered_edits(
     let edits = analysis.run();
     for (index, input) in inputs.iter().enumerate() {
         let name = loader.display_name(&input.path);
-        if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
+        if let Some((line, subject)) = describe_edits(&edits.ineffective, index, input, &name) {
             let message = format!("{subject} changes no rendered object, and was not checked");
             let help = if input.is_template {
                 "if these lines are in a branch, add a source with values that take it"
@@ -97,7 +97,7 @@ pub(crate) fn note_unrendered_edits(
             };
             loader.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
         }
-        if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
+        if let Some((line, subject)) = describe_edits(&edits.undetermined, index, input, &name) {
             let message = format!("it was not determined whether {subject} changes an object");
             let help =
                 format!("cpcap renders at most {MAX_RENDERS} times to find out; split the change");
@@ -107,15 +107,41 @@ pub(crate) fn note_unrendered_edits(
 }
 
 /// Returns the first line of the edits to one input, and a phrase that names all of them.
-fn describe_edits(edits: &[Edit], input: usize, name: &str) -> Option<(usize, String)> {
+fn describe_edits(
+    edits: &[Edit],
+    input: usize,
+    file: &EditedInput,
+    name: &str,
+) -> Option<(usize, String)> {
     let edits = edits.iter().filter(|edit| edit.input == input);
     let hunks = edits.flat_map(|edit| &edit.hunks);
     let mut lines: Vec<Range<usize>> = hunks.map(|hunk| hunk.new.clone()).collect();
     lines.stable_sort_by_key(|range| range.start);
     let first = lines.first()?.start + 1;
-    let noun = if lines.iter().all(Range::is_empty) { "removal at" } else { "edit to" };
+    let noun = if lines.iter().all(Range::is_empty) {
+        "removal at"
+    } else if !file.is_template && lines.iter().all(|lines| replaces_key(&file.change, lines)) {
+        // Losing the old key may well have an effect.
+        "new key in"
+    } else {
+        "edit to"
+    };
     let lines = describe_lines(&lines);
     Some((first, format!("the {noun} {lines} of {name}")))
+}
+
+/// Whether a single line has a new key, in a hunk that also drops one.
+fn replaces_key(change: &TextChange, lines: &Range<usize>) -> bool {
+    fn list_keys(code: &[String]) -> HashSet<&str> {
+        code.iter().filter_map(|line| Some(ValueLine::parse(line)?.key)).collect()
+    }
+    let hunk = change.hunks.iter().find(|hunk| hunk.new.contains(&lines.start));
+    lines.len() == 1
+        && hunk.is_some_and(|hunk| {
+            let old = list_keys(&change.old.code[hunk.old.clone()]);
+            !list_keys(&change.new.code[lines.clone()]).is_subset(&old)
+                && !old.is_subset(&list_keys(&change.new.code[hunk.new.clone()]))
+        })
 }
 
 impl<'p> EditAnalysis<'p, '_> {
@@ -214,7 +240,7 @@ impl<'p> EditAnalysis<'p, '_> {
         }
     }
 
-    /// Returns whether an edit without effect is formatting, sets the variable of another
+    /// Returns whether an edit without effect is formatting, moves a key, sets the variable of another
     /// workload, or only spells out values that the objects already have.
     fn is_harmless(&mut self, edit: &Edit) -> bool {
         let input = &self.inputs[edit.input];
@@ -224,6 +250,10 @@ impl<'p> EditAnalysis<'p, '_> {
         let change = &input.change;
         let reverted = change.apply(&[&change.revert(hunk)]);
         if has_same_data(&input.path, &reverted, &change.new.raw.concat()) {
+            return true;
+        }
+        if hunk.new.is_empty() && has_same_entries(&input.path, &reverted, &change.new.raw.concat())
+        {
             return true;
         }
         let is_container = |line: &&str| line.ends_with(':');
