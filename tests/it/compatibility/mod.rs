@@ -35,3 +35,6 @@ mod signatures;
 #[path = "../../../testdata/releases/5f55fd69/library.rs"]
 #[rustfmt::skip]
 mod added_signatures;
+#[path = "../../../testdata/releases/7fc3f477/library.rs"]
+#[rustfmt::skip]
+mod added_risk_kinds;
