@@ -75,7 +75,7 @@ pub struct Snapshot<'a> {
     /// The source files of both.
     pub sources: &'a Sources,
     rules: ProviderRules,
-    preview: Preview,
+    pub(crate) preview: Preview,
     objects: Vec<&'a DecodedObject<'a>>,
     index: ProfileIndex<'a>,
     parents: OnceLock<ParentIndex<'a>>,

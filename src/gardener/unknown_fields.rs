@@ -25,16 +25,13 @@ pub(crate) fn find_unknown_fields(
     let (tree, Some(root)) = (object.tree(), object.node()) else {
         return Vec::new();
     };
+    let check = if preview.worker_capabilities { shape::check_with_preview } else { shape::check };
     let mut fields = Vec::new();
     let mut add = |section: &DecodedSection, problems: &[ShapeProblem]| {
         fields.extend(problems.iter().filter_map(|problem| section.to_unknown_field(problem)));
     };
     if let Some(section) = DecodedSection::whole_object(kind) {
-        let mut problems = if preview.worker_capabilities {
-            shape::check_with_preview(tree, root, section.schema)
-        } else {
-            shape::check(tree, root, section.schema)
-        };
+        let mut problems = check(tree, root, section.schema);
         release_fields::adjust_problems(release, kind.as_str(), object, &mut problems);
         add(&section, &problems);
     }
@@ -44,7 +41,7 @@ pub(crate) fn find_unknown_fields(
     };
     for section in configs {
         if let Some(node) = section.path.find_node(tree, root) {
-            let mut problems = shape::check(tree, node, section.schema);
+            let mut problems = check(tree, node, section.schema);
             for problem in &mut problems {
                 problem.field = section.path.clone().join(&problem.field);
             }

@@ -316,6 +316,10 @@ impl Document {
         document
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.blocks.is_empty()
+    }
+
     pub(crate) fn push(&mut self, block: DocumentBlock) {
         self.blocks.push(block);
     }

@@ -3,6 +3,7 @@
 //! Run one with `cargo test --locked --test transcripts apply/users-first`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+mod full_size;
 mod replay;
 mod rule_pages;
 #[path = "../support/mod.rs"]

@@ -4,13 +4,17 @@
 //! standard error and, unless it is zero, its exit code follow. The commands are `cpcap` (with
 //! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR` and
 //! `git`. A block opened with a file name, such as `yaml profile.yaml`, creates that file.
-//! cpcap runs in this process, with the clock at 2026-11-27.
+//! `replace FILE OLD NEW` replaces every occurrence of a text, and `generate-profile FILE` writes a
+//! profile of real size.
+//! cpcap runs in this process, with the clock at 2026-11-27. `COLUMNS=80` sets the width of its
+//! terminal.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::support::{Dir, compare_golden, files_below, git, root, run_in};
+use crate::full_size::generate_profile;
+use crate::support::{Dir, compare_golden, files_below, git, root, run_at};
 
 /// Runs a `case.md` in a copy of its directory.
 pub fn run_case(case: &Path) -> Result<(), String> {
@@ -90,6 +94,11 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
         ["git", args @ ..] => return git(cwd, args),
         ["cat", file] => return read(file),
         ["cp", from, to] => fs::write(cwd.join(to), read(from)).expect(command),
+        ["replace", file, old, new] => {
+            assert!(read(file).contains(old), "nothing to replace: {command}");
+            fs::write(cwd.join(file), read(file).replace(old, new)).expect(command);
+        }
+        ["generate-profile", file] => fs::write(cwd.join(file), generate_profile()).expect(command),
         ["rm", file] => fs::remove_file(cwd.join(file)).expect(command),
         ["cd", path] => *cwd = cwd.join(path).canonicalize().expect(command),
         _ => panic!("unsupported command in a transcript: {command}"),
@@ -98,7 +107,8 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
 }
 
 fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String {
-    let ran = run_in(cwd, args, stdin, env);
+    let columns = env.iter().find(|(name, _)| *name == "COLUMNS");
+    let ran = run_at(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
     match ran.exit.code() {
         0 => ran.stdout + &ran.stderr,
         code => format!("{}{}[exit code {code}]\n", ran.stdout, ran.stderr),

@@ -164,6 +164,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
             project: None,
             extension,
             gates: Gates::default(),
+            preview: forecaster.catalog.matcher.preview(),
             deployment: &forecaster.deployment,
             now: forecaster.start,
         });

@@ -69,15 +69,33 @@ impl<'a> Forecast<'a> {
 }
 
 impl<'a> Forecaster<'_, 'a> {
-    /// Compares the flavors of two versions of an image for a pool in `region`.
+    /// Compares the preferred flavors of two versions of an image. Returns `None` if no region has
+    /// both.
     pub(crate) fn compare_version_flavors(
         &self,
         pool: &MaintainedPool<'a>,
         versions: Revisions<ImageVersion<'a>>,
-        region: &'a str,
     ) -> Option<Arc<FlavorChange>> {
-        let images = versions.map(|version| self.select_image(pool, version, region));
+        let images = self
+            .profile
+            .profile
+            .regions
+            .iter()
+            .map(|region| versions.map(|version| self.select_image(pool, version, *region.name)))
+            .find(|images| {
+                images.old.missing_flavor.is_none() && images.new.missing_flavor.is_none()
+            })?;
         self.compare_flavors(pool.machine_type, &images.old, &images.new)
+    }
+
+    /// Returns the flavor that a pool prefers, if `region` has no provider image for it.
+    pub(crate) fn find_missing_flavor(
+        &self,
+        pool: &MaintainedPool<'a>,
+        version: ImageVersion<'a>,
+        region: &'a str,
+    ) -> Option<FlavorValues<'a>> {
+        self.select_image(pool, version, region).missing_flavor.clone()
     }
 
     /// Returns `None` if the machine type gets the same value of every capability.

@@ -39,7 +39,7 @@ pub(crate) enum Harm<'a> {
     Unavailable(RejectionCause<'a>),
     NoArtifact(VersionMove<'a>, MissingArtifact),
     /// The provider image is built for the other architecture that is given.
-    WrongArchitecture(VersionMove<'a>, ArtifactFields<'a>, &'a str),
+    WrongArchitecture(VersionMove<'a>, ArtifactFields<'a>, ImageArchitecture<'a>),
     /// The API server rejects a window with these updates.
     WindowRejected(Vec<VersionMove<'a>>, Vec<Rejection<'a>>),
     /// Maintenance updates no image, because it does not find a machine type or image.
@@ -85,4 +85,13 @@ impl Harm<'_> {
 
 pub(super) fn describe_step<'a>(component: Component, step: UpdateStep<'_, 'a>) -> VersionMove<'a> {
     VersionMove { component, from: step.from, to: step.target() }
+}
+
+/// The architecture that a provider image seems to have, which is not that of the pool.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ImageArchitecture<'a> {
+    /// Its name or its earlier use shows the architecture.
+    Known(&'a str),
+    /// A new image is mapped for this architecture too, so either mapping may be the wrong one.
+    Shared(&'a str),
 }

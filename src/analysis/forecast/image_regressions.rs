@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::harm::{Harm, VersionMove, describe_step};
+use super::harm::{Harm, ImageArchitecture, VersionMove, describe_step};
 use super::images::{FlavorValues, SelectedImage};
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
@@ -207,18 +207,24 @@ impl<'a> PoolComparison<'_, 'a> {
         }
         let own = self.new.cluster.pools.get(self.pool)?.architecture;
         let named = fields.iter().find_map(|(_, reference)| find_named_architecture(reference));
-        let architecture = named.or_else(|| {
-            let other = self
-                .forecasters
-                .new
-                .list_architectures(fields)
-                .into_iter()
-                .find(|name| *name != own)?;
-            // An image that was in use for this architecture alone is wrong for the other one.
-            let known = self.forecasters.old.list_architectures(fields);
-            (known.is_empty() || known.iter().any(|name| *name != own)).then_some(other)
-        })?;
-        (architecture != own).then(|| Harm::WrongArchitecture(update, fields.clone(), architecture))
+        let architecture = match named {
+            Some(name) if name == own => return None,
+            Some(name) => ImageArchitecture::Known(name),
+            None => {
+                let mapped = self.forecasters.new.list_architectures(fields);
+                let other = mapped.into_iter().find(|name| *name != own)?;
+                let known = self.forecasters.old.list_architectures(fields);
+                if known.is_empty() {
+                    ImageArchitecture::Shared(other)
+                } else if known.iter().any(|name| *name != own) {
+                    ImageArchitecture::Known(other)
+                } else {
+                    // An image that was in use for this architecture alone is right for it.
+                    return None;
+                }
+            }
+        };
+        Some(Harm::WrongArchitecture(update, fields.clone(), architecture))
     }
 }
 

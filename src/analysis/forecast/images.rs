@@ -7,7 +7,8 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{Capabilities, MachineType};
 use crate::base::short_strings::strings_equal;
-use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
 use crate::gardener::maintenance::MaintainedPool;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
@@ -36,6 +37,8 @@ pub(crate) struct SelectedImage<'a> {
     pub is_compatible: bool,
     /// The selected flavor, or several that tie. Empty in the legacy format.
     pub flavors: Vec<FlavorValues<'a>>,
+    /// The preferred flavor, if the region has no provider image for it.
+    pub missing_flavor: Option<FlavorValues<'a>>,
     /// `None` if the provider or its `providerConfig` is not known.
     pub artifact: Option<Result<ArtifactFields<'a>, MissingArtifact>>,
 }
@@ -60,34 +63,48 @@ impl<'a> Forecaster<'_, 'a> {
         region: &'a str,
     ) -> Arc<SelectedImage<'a>> {
         let names = [region, pool.machine_type, pool.architecture];
-        let select = || {
-            let flavors = self.select_flavors(pool, version);
-            Arc::new(SelectedImage {
-                version,
-                is_compatible: flavors.is_some(),
-                flavors: flavors.unwrap_or_default(),
-                artifact: self.find_artifact(pool, version, region),
-            })
-        };
+        let select = || Arc::new(self.look_up_image(pool, version, region));
         self.selections.get_or_compute((version, names, pool.demand), select)
     }
 
-    fn select_flavors(
+    fn look_up_image(
         &self,
         pool: &MaintainedPool<'a>,
-        (image, version): ImageVersion<'a>,
-    ) -> Option<Vec<FlavorValues<'a>>> {
-        let catalog = self.catalog;
-        let machine = catalog.machine_at(catalog.machine(pool.machine_type)?);
-        let entry = catalog.version_at(catalog.version(image, version)?);
-        let compatibility = catalog.matcher.answer_for(machine, entry, pool.demand);
-        if !compatibility.compatible {
-            return None;
+        version: ImageVersion<'a>,
+        region: &'a str,
+    ) -> SelectedImage<'a> {
+        let profile = self.profile;
+        let catalog = self.artifacts.get_or_init(|| profile.decoded_catalog()).as_ref();
+        let machine = self.maintenance.machine(pool.machine_type);
+        let architecture = pool.architecture;
+        let image = match machine.zip(self.catalog.version(version.0, version.1)) {
+            Some((machine, index)) => {
+                let selector = ImageSelector { matcher: self.catalog.matcher, catalog };
+                let placement = PoolPlacement { region, architecture, requirements: pool.demand };
+                selector.select(machine, self.catalog.version_at(index), placement)
+            }
+            // `providerConfig` may still map a version that the profile no longer lists.
+            None => RegionalImage {
+                is_compatible: false,
+                flavor: SelectionOutcome::Nothing,
+                fallback: None,
+                artifact: catalog.map(|catalog| {
+                    catalog.find_for(version, region, pool.machine_type, architecture, pool.demand)
+                }),
+            },
+        };
+        let flavors = self.list_flavors(version);
+        let (selected, tied) = image.flavor.parts();
+        let machine_type = machine.map(|machine| machine.machine_type);
+        SelectedImage {
+            version,
+            is_compatible: image.is_compatible,
+            flavors: selected.iter().chain(tied).map(|index| flavors[*index].clone()).collect(),
+            missing_flavor: image.fallback.map(|fallback| flavors[fallback.preferred].clone()),
+            artifact: image.artifact.map(|result| {
+                result.map(|artifact| list_artifact_fields(profile, machine_type, &artifact))
+            }),
         }
-        let (selected, tied) = compatibility.selected.parts();
-        let flavors = self.list_flavors((image, version));
-        let indexes = selected.iter().chain(tied);
-        Some(indexes.filter_map(|index| flavors.get(*index).cloned()).collect())
     }
 
     /// The flavors of an image version, with capabilities and values in sorted order.
@@ -108,22 +125,6 @@ impl<'a> Forecaster<'_, 'a> {
             .iter()
             .filter(|definition| *definition.name == capability)
             .any(|definition| definition.values.iter().any(|defined| defined.value == value))
-    }
-
-    fn find_artifact(
-        &self,
-        pool: &MaintainedPool<'a>,
-        version: ImageVersion<'a>,
-        region: &'a str,
-    ) -> Option<Result<ArtifactFields<'a>, MissingArtifact>> {
-        let profile = self.profile;
-        let catalog = self.artifacts.get_or_init(|| profile.decoded_catalog()).as_ref()?;
-        let machine_type = pool.machine_type;
-        let architecture = pool.architecture;
-        let artifact = catalog.find_for(version, region, machine_type, architecture, pool.demand);
-        let machine = self.maintenance.machine(machine_type);
-        let machine_type = machine.map(|machine| machine.machine_type);
-        Some(artifact.map(|artifact| list_artifact_fields(profile, machine_type, &artifact)))
     }
 
     /// The architectures for which `providerConfig` uses a provider image.

@@ -38,7 +38,7 @@ pub(crate) use comparison::{compare_forecasts, find_update_changes, is_unaffecte
 pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange};
-pub(crate) use harm::{Harm, Regression, VersionMove};
+pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
 pub(crate) use images::{
     ArchitectureCache, ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities,
 };

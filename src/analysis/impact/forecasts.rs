@@ -1,6 +1,7 @@
 //! Runs the forecast comparison for the Shoots that a change touches, and assigns each regression
 //! to the profile or to the Shoot whose edit causes it.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use super::causes::ProfileComparison;
@@ -11,8 +12,8 @@ use super::{
     AffectedPool, ProfileRevision, ProviderResults, ReferencingShoot, ShootRisk, ShootUpdate,
 };
 use crate::analysis::forecast::{
-    ForecastDifference, ForecastSubject, Forecaster, Regression, UpdateChange, compare_forecasts,
-    equivalence_key, find_update_changes, is_unaffected,
+    ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
+    UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
@@ -22,7 +23,10 @@ use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::Cluster;
-use crate::gardener::shoot::{ProfileAvailability, ShootRequest, admit_shoot, default_shoot};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::shoot::{
+    ImageVersion, ProfileAvailability, ShootRequest, admit_shoot, default_shoot,
+};
 
 /// With fewer Shoots, planning each pool on its own costs more than it saves.
 const MIN_SHOOTS_TO_SHARE_POOLS: usize = 16;
@@ -205,6 +209,34 @@ pub(super) fn collect_risks<'a>(
     regressions: &[PoolRegression<'a>],
     profile: &ProfileRevision<'a>,
 ) -> Vec<ShootRisk<'a>> {
-    let describe = |located| describe_regression(located, profile);
-    merge_risks(regressions.iter().map(describe))
+    // A shared image is wrong for only one architecture. If pools of both get it, it is more likely
+    // to be a copy of the default architecture's image.
+    let copied: HashSet<_> = regressions
+        .iter()
+        .filter_map(find_shared_image)
+        .filter(|(_, other)| *other == DEFAULT_ARCHITECTURE)
+        .map(|(version, _)| version)
+        .collect();
+    let has_original = |located: &PoolRegression<'a>| {
+        find_shared_image(located).is_some_and(|(version, other)| {
+            other != DEFAULT_ARCHITECTURE && copied.contains(&version)
+        })
+    };
+    merge_risks(
+        regressions
+            .iter()
+            .filter(|located| !has_original(located))
+            .map(|located| describe_regression(located, profile)),
+    )
+}
+
+/// Returns the version whose new provider image a pool shares, and the other architecture.
+fn find_shared_image<'a>(located: &PoolRegression<'a>) -> Option<(ImageVersion<'a>, &'a str)> {
+    let Harm::WrongArchitecture(update, _, ImageArchitecture::Shared(other)) =
+        &located.regression.harm
+    else {
+        return None;
+    };
+    let (image, current) = update.from;
+    Some(((image, update.to.unwrap_or(current)), other))
 }

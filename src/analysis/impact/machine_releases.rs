@@ -85,12 +85,11 @@ impl<'a> ReleaseComparison<'_, 'a> {
             return Vec::new();
         };
         pool.image = Some(PoolImage { name: version.0, version: predecessor });
-        let region = profile.spec().regions.first().map_or("", |region| *region.name);
         let versions = Revisions::new((version.0, predecessor), version);
         let Revisions { old, new } = self
             .forecasters
             .as_ref()
-            .map(|forecaster| forecaster.compare_version_flavors(&pool, versions, region));
+            .map(|forecaster| forecaster.compare_version_flavors(&pool, versions));
         let known = old.filter(|_| is_released(self.profiles.old, version));
         // A migration only labels the images that the machine types got before.
         let is_labelled = is_released(self.profiles.old, version)

@@ -40,7 +40,7 @@ pub(crate) use merging::ChangeMerger;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
     ReleaseEffect, ReleaseEffectKind, ReleaseImpact, format_value_changes, merge_release_impacts,
-    name_flavor, name_machine_types,
+    name_machine_types,
 };
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};

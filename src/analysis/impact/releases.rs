@@ -6,7 +6,7 @@ use super::profile_entries::{find_version, version_entry};
 use super::{AffectedPool, ImpactEntry, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
 use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{group_by_key, join_truncated, join_with_and};
+use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, name_flavor};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
@@ -138,14 +138,6 @@ pub(crate) fn name_machine_types(names: &BTreeSet<impl AsRef<str>>) -> String {
         1 => format!("machine type {list}"),
         _ => format!("machine types {list}"),
     }
-}
-
-/// Returns `amd64/gen2`.
-pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
-    if capabilities.is_empty() {
-        return "without capabilities".to_owned();
-    }
-    capabilities.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
 }
 
 impl<'a> ReleaseImpact<'a> {

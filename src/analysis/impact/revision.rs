@@ -10,8 +10,9 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::Matcher;
+use crate::gardener::matching::{IndexedImageVersion, Matcher};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ProfileCatalog;
 
@@ -183,7 +184,7 @@ pub(super) fn classify_capability_changes(
     causes
 }
 
-/// Whether a machine type and an image version are compatible, and which flavor is selected.
+/// Whether a machine type and an image version are compatible, and which flavor is preferred.
 pub(super) fn select_flavor(
     revision: &ProfileRevision<'_>,
     machine: usize,
@@ -192,13 +193,20 @@ pub(super) fn select_flavor(
     let matcher = revision.matcher;
     let version = &revision.matcher.versions()[version];
     let compatibility = matcher.answer(&matcher.machines()[machine], version);
-    let (selected, tied) = compatibility.selected.parts();
+    (compatibility.compatible, describe_selection(version, &compatibility.selected))
+}
+
+/// Describes the selected flavor, or those that tie.
+pub(super) fn describe_selection(
+    version: &IndexedImageVersion<'_, '_>,
+    outcome: &SelectionOutcome,
+) -> Option<ChangeValue> {
+    let (selected, tied) = outcome.parts();
     let flavors: Vec<_> = selected
         .iter()
         .chain(tied)
         .filter_map(|index| version.version.capability_flavors.get(*index))
         .map(|flavor| sort_capabilities(&flavor.capabilities))
         .collect();
-    let flavors = (!flavors.is_empty()).then(|| ChangeValue::from_flavors(&flavors));
-    (compatibility.compatible, flavors)
+    (!flavors.is_empty()).then(|| ChangeValue::from_flavors(&flavors))
 }

@@ -4,18 +4,19 @@ use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::releases::{ReleaseImpact, format_value_changes};
 use super::risk::PoolRegression;
 use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
-use crate::analysis::forecast::{Component, FlavorValues, Harm, VersionMove};
+use crate::analysis::forecast::{Component, FlavorValues, Harm, ImageArchitecture, VersionMove};
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
 };
 use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
+use crate::analysis::messages::name_flavor;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{
     CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
 };
-use crate::gardener::shoot::RejectionCause;
+use crate::gardener::shoot::{ImageVersion, RejectionCause};
 
 pub(super) fn describe_regression<'a>(
     located: &PoolRegression<'a>,
@@ -165,7 +166,12 @@ fn describe_reason<'a>(
             describe_lookup_failure(&missing.why),
             describe_consequence(missing.webhook)
         ),
-        Harm::WrongArchitecture(_, fields, other) => {
+        Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => format!(
+            "`{}` is mapped for {other} too; if that is the wrong mapping, the {other} pools are \
+             affected instead",
+            format_fields(fields)
+        ),
+        Harm::WrongArchitecture(_, fields, ImageArchitecture::Known(other)) => {
             format!("`{}` appears to be built for {other}", format_fields(fields))
         }
         Harm::WindowRejected(..) => {
@@ -181,15 +187,29 @@ fn describe_reason<'a>(
         Harm::VariantChanged(_) => {
             "Gardener treats the suffix as a pre-release of an ordinary version".to_owned()
         }
+        Harm::WorseFlavor(update, ..) => {
+            describe_regional_gap(located, (update.from.0, update.to?), profile)?
+        }
+        Harm::FlavorChanged(version, _) => describe_regional_gap(located, *version, profile)?,
         Harm::ArtifactChanged(_, old, new) => describe_replacement(old, new.as_deref()),
         Harm::ArtifactSwapped(_, Revisions { old, new }) => describe_replacement(old, Some(new)),
         Harm::Blocked(_)
         | Harm::Unavailable(_)
         | Harm::ImagesBlocked(_)
-        | Harm::ForcedUpgrade(_)
-        | Harm::WorseFlavor(..)
-        | Harm::FlavorChanged(..) => return None,
+        | Harm::ForcedUpgrade(_) => return None,
     })
+}
+
+/// Names the preferred flavor of a version, if the pool's region has no provider image for it.
+fn describe_regional_gap<'a>(
+    located: &PoolRegression<'a>,
+    version: ImageVersion<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<String> {
+    let region = located.affected.region;
+    let forecaster = profile.forecaster(profile.offer.now);
+    let flavor = forecaster.find_missing_flavor(located.pool()?, version, region)?;
+    Some(format!("flavor {} has no provider image in {region}", name_flavor(&flavor)))
 }
 
 fn find_excluded_targets<'a>(

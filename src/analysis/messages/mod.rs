@@ -77,6 +77,30 @@ pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
     capabilities.iter().map(format_capability).collect::<Vec<_>>().join(", ")
 }
 
+/// Returns `amd64/gen2`.
+pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
+    if capabilities.is_empty() {
+        return "without capabilities".to_owned();
+    }
+    capabilities.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
+}
+
+/// Like [`name_flavor`], for the capabilities in a manifest.
+pub(crate) fn name_capabilities(capabilities: &Capabilities<'_>) -> String {
+    name_flavor(&list_capabilities(capabilities))
+}
+
+/// Lists capabilities and their values as written.
+pub(crate) fn list_capabilities<'t>(
+    capabilities: &[Capability<'t>],
+) -> Vec<(&'t str, Vec<&'t str>)> {
+    let list = |capability: &Capability<'t>| {
+        let values = capability.values.iter().map(|value| value.value);
+        (*capability.name, values.collect())
+    };
+    capabilities.iter().map(list).collect()
+}
+
 /// Formats locations as `a.yaml:3 and b.yaml:3`.
 fn format_locations(places: &[Place], sources: &Sources) -> String {
     let place = |place: &Place| {

@@ -189,6 +189,7 @@ pub(super) fn lint_shoot<'a>(
         (None, None) => PreviousShoot::Absent,
     };
     let decision = decide_admission(AdmissionRequest {
+        preview: settings.preview,
         new: SubmittedShoot {
             manifest: item.cursor(),
             shoot: written,

@@ -7,11 +7,15 @@ pub(super) const LOOKALIKES: &[char] = &[
     '\u{feff}',
 ];
 
-/// Returns help for the first such character in `text`.
+/// Further into a text, such a character is unlikely to be the mistake.
+const MAX_LENGTH: usize = 200;
+
+/// Returns help for the first such character in the first line of `text`.
 pub(super) fn suggest_replacement(text: &str) -> Option<String> {
-    let character = text.chars().find(|c| LOOKALIKES.contains(c))?;
+    let mut line = text.chars().take(MAX_LENGTH).take_while(|c| !matches!(c, '\n' | '#'));
+    let character = line.find(|c| LOOKALIKES.contains(c))?;
     Some(format!(
-        "replace U+{:04X} with a regular space; such characters usually come from text pasted \
+        "replace U+{:04X} with a regular space, or delete it; such characters usually come from text pasted \
          from a web page or chat",
         u32::from(character)
     ))

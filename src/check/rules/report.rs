@@ -9,6 +9,7 @@ use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severit
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::Rule;
+use crate::check::rules::lookalike;
 
 /// A finding under construction.
 #[derive(Clone, Debug)]
@@ -341,6 +342,17 @@ impl<'a> Reporter<'a> {
         }
     }
 
+    /// Returns the help for an error in a value with a character that only looks like a space.
+    fn explain_lookalike(&self, place: Place) -> Option<String> {
+        let FindingTarget::Object(item) = self.target else {
+            return None;
+        };
+        if self.rule.severity != Severity::Error || place.file != item.file {
+            return None;
+        }
+        lookalike::suggest_replacement(item.text.get(place.span.range())?)
+    }
+
     pub fn report(&mut self, mut report: FindingBuilder) {
         let inherited = self.relocate_to_child(&mut report);
         let relation = self.parent.and_then(|context| Some((context.how?, context.parent)));
@@ -388,7 +400,7 @@ impl<'a> Reporter<'a> {
             error_type: report.error_type,
             value: report.value,
             message,
-            help: report.help,
+            help: self.explain_lookalike(place).or(report.help),
             related,
             fix: report.fix,
             anchor: String::new(),

@@ -22,6 +22,7 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
+use crate::output::views::migrate::MigrationReport;
 use crate::sources::flags::{
     ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
 };
@@ -85,6 +86,8 @@ pub(super) struct PendingEdits {
     descriptions: BTreeMap<FileId, Vec<String>>,
     /// The output without `--write` and `--diff`.
     pub reports: Vec<String>,
+    /// The report that presents the review, if the edits are a migration.
+    pub migration: Option<MigrationReport>,
     /// The messages to print with `--write` and `--diff`, even under `--quiet`.
     warnings: Vec<WarningLine>,
     /// Advice on the errors and risks that the review will find.
@@ -100,6 +103,7 @@ impl PendingEdits {
             completed: None,
             descriptions: BTreeMap::new(),
             reports: Vec::new(),
+            migration: None,
             warnings: Vec::new(),
             hints: Vec::new(),
             is_blocked: false,

@@ -24,9 +24,12 @@ impl EditCommand {
         &self,
         loaded: &LoadedInputs<'_>,
         edits: &mut PendingEdits,
-        io: &Io<'_>,
+        io: &mut Io<'_>,
     ) -> Exit {
         if edits.descriptions.is_empty() {
+            if let Some(report) = edits.migration.take() {
+                self.print_report(report.render(None, &edits.hints), loaded, io);
+            }
             return Exit::Success;
         }
         let check = |revision| self.check(loaded, edits, revision, io);
@@ -49,7 +52,11 @@ impl EditCommand {
         hints.extend((!review.accept_entries.is_empty()).then(|| ACCEPT_HELP.to_owned()));
         let is_staged = self.may_promote && has_earlier_stage(loaded);
         hints.extend(is_staged.then(|| PROMOTION_NOTE.to_owned()));
-        if self.is_preview() && self.format != ReportFormat::Data {
+        if let Some(report) = edits.migration.take() {
+            let entries = std::mem::take(&mut review.accept_entries);
+            self.print_report(report.render(Some(review), &hints), loaded, io);
+            entries.iter().for_each(|entry| io.print_detail(entry));
+        } else if self.is_preview() && self.format != ReportFormat::Data {
             let text = self.render_review(&review, &hints, io);
             if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
                 *last = format!("{}\n\n{text}", last.trim_end());
@@ -58,6 +65,15 @@ impl EditCommand {
             add_warnings(&review, &hints, edits, io);
         }
         Exit::from_findings(obstacle.is_some())
+    }
+
+    /// Prints a report to stderr, because stdout is reserved for the manifest or the diff.
+    fn print_report(&self, report: Document, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
+        let options = io.render_options(io.color(io.stderr_terminal, self.display.color));
+        if !report.is_empty() {
+            let text = report.in_landscape(&loaded.sources).text(options);
+            drop(writeln!(io.stderr, "{}", text.trim_end()));
+        }
     }
 
     /// Checks the edited files of `revision` with the rules and the policy of the configuration.
@@ -98,8 +114,13 @@ impl EditCommand {
         };
         let mut storage = ReviewStorage::default();
         let (assessment, obstacle) = edited.review(request, &mut storage);
-        let review =
-            EditReview::new(&assessment, &edited.sources, &self.purpose, loaded.is_partial);
+        let review = EditReview::new(
+            &assessment,
+            &edited.sources,
+            &self.purpose,
+            loaded.is_partial,
+            obstacle.is_some(),
+        );
         (review, obstacle)
     }
 

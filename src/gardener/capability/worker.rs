@@ -2,12 +2,15 @@
 //! than its machine type. They rank below the profile's own capabilities, and each has a default
 //! for flavors that omit it (`docs/gardener/shoot.md#worker-capabilities`).
 
+use std::borrow::Cow;
+
 use crate::base::model::cloudprofile::{
-    Capabilities, Capability, CapabilityDefinition, CloudProfile,
+    Capabilities, Capability, CapabilityDefinition, CloudProfile, MachineImageVersion,
 };
 use crate::base::model::cursor::Spanned;
 use crate::base::model::shoot::{ProviderConfig, Worker};
 use crate::base::source::Span;
+use crate::gardener::capability::Vocabulary;
 
 /// A capability that worker pools can require.
 #[derive(Debug, PartialEq, Eq)]
@@ -110,6 +113,43 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
             by_default: Some(capability.by_default),
         });
     }
+}
+
+/// Whether the preview is on, and only `inPlaceUpdates` says that a version supports such updates.
+pub(crate) fn implies_update_type(
+    vocabulary: &Vocabulary<'_>,
+    version: &MachineImageVersion<'_>,
+) -> bool {
+    let updates = version.in_place_updates.as_ref();
+    updates.is_some_and(|updates| *updates.supported == Some(true))
+        && is_enabled(vocabulary)
+        && version
+            .capability_flavors
+            .iter()
+            .flat_map(|flavor| &flavor.capabilities)
+            .all(|capability| *capability.name != UPDATE_TYPE)
+}
+
+/// Whether [`add_to`] has added the worker capabilities.
+pub(crate) fn is_enabled(vocabulary: &Vocabulary<'_>) -> bool {
+    vocabulary.get(UPDATE_TYPE).is_some_and(|definition| definition.by_default.is_some())
+}
+
+/// Adds the capabilities that a version implies to one of its flavors. This keeps existing profiles
+/// working, as GEP-54 requires.
+pub(crate) fn complete_flavor<'c, 't>(
+    vocabulary: &Vocabulary<'t>,
+    version: &MachineImageVersion<'_>,
+    flavor: &'c Capabilities<'t>,
+) -> Cow<'c, Capabilities<'t>> {
+    let mut flavor = Cow::Borrowed(flavor);
+    if implies_update_type(vocabulary, version)
+        && let Some(definition) = vocabulary.get(UPDATE_TYPE)
+    {
+        let values = Spanned::new(definition.values.to_vec(), definition.name.span);
+        flavor.to_mut().push(Capability { name: definition.name, values });
+    }
+    flavor
 }
 
 /// The capabilities that a worker pool requires of its image.

@@ -1,6 +1,7 @@
 //! Compares a machine type with an image version's flavors, tracking the origin of each value.
 
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::capability::worker::complete_flavor;
 use crate::gardener::capability::{
     ARCHITECTURE, EliminationStep, FlavorSelection, WorkerRequirements, documented_steps,
 };
@@ -110,9 +111,9 @@ impl<'a, 't> ValueOrigins<'a, 't> {
             .capability_flavors
             .iter()
             .map(|flavor| {
-                collect_values(matcher, converted, |name| {
-                    matcher.flavor_values(&flavor.capabilities, name)
-                })
+                let flavor =
+                    complete_flavor(matcher.vocabulary(), version.version, &flavor.capabilities);
+                collect_values(matcher, converted, |name| matcher.flavor_values(&flavor, name))
             })
             .collect()
     }

@@ -14,10 +14,12 @@ use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
+use crate::base::config::Preview;
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
 use crate::base::source::Span;
+use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
 use crate::gardener::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, FlavorSelection, SelectionOutcome, Vocabulary,
     WorkerRequirements, architecture, choose_flavor, select, select_as_documented,
@@ -39,6 +41,7 @@ pub use default_image::{
 pub use flavors::{FlavorUse, OutrankedFlavor};
 pub use names::{NamePattern, VersionPattern};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
+pub(crate) use regions::RegionAvailability;
 pub use regions::regions_without_machine_type;
 
 /// A profile indexed for matching, with per-machine-type and per-version data precomputed.
@@ -211,11 +214,17 @@ impl<'a, 't> Matcher<'a, 't> {
                 let flavors: Vec<CapabilityRow<'t>> = version
                     .capability_flavors
                     .iter()
-                    .map(|flavor| layout.row(&flavor.capabilities))
+                    .map(|flavor| {
+                        layout.row(&complete_flavor(&vocabulary, version, &flavor.capabilities))
+                    })
                     .collect();
                 let architectures = architecture::list_for_version(version, &vocabulary);
                 let class = *version_keys
-                    .entry((flavors.clone(), architectures.clone()))
+                    .entry((
+                        flavors.clone(),
+                        architectures.clone(),
+                        implies_update_type(&vocabulary, version),
+                    ))
                     .or_insert_with(|| {
                         version_classes.push(versions.len());
                         version_classes.len() - 1
@@ -306,10 +315,24 @@ impl<'a, 't> Matcher<'a, 't> {
         self.demand
     }
 
+    /// The previews that the profile was indexed for.
+    pub(crate) fn preview(&self) -> Preview {
+        Preview { worker_capabilities: !self.worker_results.is_empty() }
+    }
+
     /// The layout of the rows.
     #[must_use]
     pub fn layout(&self) -> &BitLayout<'t> {
         &self.layout
+    }
+
+    /// Encodes a flavor of `version`.
+    pub(crate) fn encode_flavor(
+        &self,
+        version: &IndexedImageVersion<'_, '_>,
+        flavor: &Capabilities<'t>,
+    ) -> CapabilityRow<'t> {
+        self.layout.row(&complete_flavor(&self.vocabulary, version.version, flavor))
     }
 
     /// Returns the machine types in profile order.
@@ -452,7 +475,7 @@ impl<'a, 't> Matcher<'a, 't> {
                 vec![conflict.into_iter().collect()]
             } else if version.flavors.is_empty() {
                 let defaults = Capabilities::new();
-                vec![list_conflicts(&self.layout.row(&defaults), &defaults)]
+                vec![list_conflicts(&self.encode_flavor(version, &defaults), &defaults)]
             } else {
                 version
                     .version
@@ -560,7 +583,8 @@ impl<'a, 't> Matcher<'a, 't> {
         // A version without flavors is compatible with every machine type, but offers only the
         // default worker capabilities.
         let fits_defaults = || {
-            demand.is_none() || self.layout.compatible(row, &self.layout.row(&Capabilities::new()))
+            demand.is_none()
+                || self.layout.compatible(row, &self.encode_flavor(version, &Capabilities::new()))
         };
         PairCompatibility {
             compatible: if flavors.is_empty() {

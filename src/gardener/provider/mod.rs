@@ -10,6 +10,7 @@ pub mod config;
 pub mod fault;
 pub mod listing;
 pub mod lookup;
+pub(crate) mod machine_names;
 pub mod mapping;
 pub mod merge;
 pub mod part;

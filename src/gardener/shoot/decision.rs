@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use crate::base::config::{Deployment, Gates};
+use crate::base::config::{Deployment, Gates, Preview};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
@@ -59,6 +59,7 @@ pub(crate) struct AdmissionRequest<'r, 'o, 'a> {
     pub project: Option<&'r str>,
     pub extension: ExtensionInputs<'r, 'o, 'a>,
     pub gates: Gates,
+    pub preview: Preview,
     pub deployment: &'r Deployment,
     pub now: Time,
 }
@@ -137,6 +138,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
     };
     let environment = ShootEnvironment {
         project: request.project,
+        preview: request.preview,
         profile_config: extension.profile.and_then(|profile| profile.part),
         run_profile_check: Some(&check_profile),
     };

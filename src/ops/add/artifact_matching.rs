@@ -122,6 +122,8 @@ pub(super) struct MatchedArtifacts {
     /// The new value of each slot.
     pub values: HashMap<FieldPath, String>,
     pub new_flavors: NewFlavors,
+    /// The mappings to leave out, in file order: those without a row whose region is not offered.
+    pub omitted: Vec<FieldPath>,
     pub errors: Vec<ArtifactError>,
     /// The columns and rows that were ignored.
     pub notes: Vec<String>,
@@ -156,6 +158,32 @@ impl ArtifactMatcher<'_> {
                 && !contains_ignoring_case(&self.architectures, architecture)
                 && !self.targets.iter().any(is_supported)
         })
+    }
+
+    /// Reports the targets that need a row and have none. Returns the regions that are left out
+    /// instead, because they are not `available`.
+    fn check_missing_rows(
+        &self,
+        available: &[&str],
+        matched: &mut MatchedArtifacts,
+    ) -> BTreeSet<&str> {
+        let mut omitted = BTreeSet::new();
+        for target in self.targets.iter().filter(|target| target.line.is_none()) {
+            let slot = &target.slots[0];
+            if let Some(region) = slot.region
+                && !available.is_empty()
+                && !contains_ignoring_case(available, region)
+                && let Some(mapping) = slot.path.parent()
+                && mapping.parent().is_some_and(|list| list.last_name() == "regions")
+            {
+                omitted.insert(region);
+                matched.omitted.push(mapping);
+            } else if target.slots.iter().any(|slot| !slot.value.is_empty()) {
+                let key = describe_target(slot.region, &target.capabilities);
+                matched.errors.push(self.table.error(None, format!("missing row for {key}")));
+            }
+        }
+        omitted
     }
 
     /// Records a row that no flavor of the copied version supports.
@@ -343,7 +371,12 @@ pub(super) fn match_artifacts(
             matched.errors.extend(matcher.assign(row).err());
         }
     }
+    let omitted = matcher.check_missing_rows(&available, &mut matched);
     for (names, subject) in [
+        (
+            omitted,
+            format!("left out the regions that have no row and that `{profile}` does not offer"),
+        ),
         (columns, "ignored unknown columns".to_owned()),
         (regions, format!("skipped the regions that `{profile}` does not offer")),
         (architectures, "skipped the architectures that the copied version lacks".to_owned()),
@@ -351,13 +384,6 @@ pub(super) fn match_artifacts(
         if !names.is_empty() {
             let names = messages::quoted_short_list(names, MAX_LISTED);
             matched.notes.push(format!("{}: {subject}: {names}", table.file));
-        }
-    }
-    for target in &matcher.targets {
-        if target.line.is_none() && target.slots.iter().any(|slot| !slot.value.is_empty()) {
-            let key = describe_target(target.slots[0].region, &target.capabilities);
-            let message = format!("missing row for {key}");
-            matched.errors.push(table.error(None, message));
         }
     }
     matched.values = matcher.values;

@@ -36,6 +36,8 @@ pub(super) struct VersionCopier<'a> {
     pub lifecycle_changes: Vec<LifecycleChange>,
     pub deprecations: Deprecations,
     new_flavors: Option<&'a NewFlavors>,
+    /// The region mappings that are not copied, in file order.
+    omitted: &'a [FieldPath],
     now: Time,
 }
 
@@ -68,6 +70,7 @@ impl<'a> VersionCopier<'a> {
             lifecycle_changes: Vec::new(),
             deprecations,
             new_flavors: None,
+            omitted: &[],
             now,
         };
         copier.lifecycle_changes =
@@ -77,6 +80,10 @@ impl<'a> VersionCopier<'a> {
 
     pub(crate) fn with_flavors(self, flavors: &'a NewFlavors) -> Self {
         Self { new_flavors: (!flavors.is_empty()).then_some(flavors), ..self }
+    }
+
+    pub(crate) fn without_mappings(self, omitted: &'a [FieldPath]) -> Self {
+        Self { omitted, ..self }
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
@@ -181,7 +188,14 @@ impl<'a> VersionCopier<'a> {
         let version = layout.tree.get(item, "version")?.value;
         let name = self.request.entry.name;
         scratch.set_string(&path.clone().field("version"), version, name)?;
-        if self.new_flavors.is_some() {
+        let mut is_restructured = self.new_flavors.is_some();
+        for mapping in self.omitted.iter().rev().filter(|mapping| mapping.below(path).is_some()) {
+            let index = mapping.steps().last()?.position()?;
+            let list = scratch.expected_at(&mapping.parent()?)?.as_array_mut()?;
+            (index < list.len()).then(|| list.remove(index))?;
+            is_restructured = true;
+        }
+        if is_restructured {
             scratch.rewrite_item(path, item)?;
         }
         let expected = scratch.expected_at(path)?;

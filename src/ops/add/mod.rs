@@ -276,6 +276,7 @@ fn copy_version<'a, T>(
         };
         VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
             .with_flavors(&matched.new_flavors)
+            .without_mappings(&matched.omitted)
     };
     let deprecate = options.deprecate_previous;
     let copier = copier_for(request.classification, deprecate);

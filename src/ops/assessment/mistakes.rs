@@ -5,12 +5,13 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::check::rules::Rule;
 use crate::check::rules::design::{boolean_values, implausible_machine_type};
-use crate::check::rules::provider::{misnamed_artifact, shared_artifact};
+use crate::check::rules::provider::{misnamed_artifact, regional_fallback, shared_artifact};
 use crate::check::rules::schema::memory_without_unit;
 use crate::check::rules::size::near_limit;
 
-/// The design rules of Gardener's operator guide whose violation no forecast shows.
-static DESIGN_RULES: [&Rule; 2] = [&boolean_values::RULE, &near_limit::RULE];
+/// The rules whose warnings are summarized by their first sentence.
+static SUMMARIZED_RULES: [&Rule; 3] =
+    [&boolean_values::RULE, &near_limit::RULE, &regional_fallback::RULE];
 
 const MAX_SUMMARY_LENGTH: usize = 140;
 
@@ -30,13 +31,13 @@ pub(crate) enum LikelyMistake {
     EmptyRegion(String),
     /// The name of an image or Kubernetes, and the version.
     EarlyPromotion(String),
-    /// The summary of a warning about the design of capabilities, or about the size limit.
+    /// The summary of a warning about the design of capabilities, a regional gap or the size limit.
     Design(String),
 }
 
 impl LikelyMistake {
     pub(crate) fn from_lint(finding: &Finding) -> Option<Self> {
-        if DESIGN_RULES.iter().any(|rule| rule.name == finding.rule) {
+        if SUMMARIZED_RULES.iter().any(|rule| rule.name == finding.rule) {
             return summarize_finding(finding).map(Self::Design);
         }
         let build = match finding.rule {

@@ -12,6 +12,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
+use crate::gardener::matching::NamePattern;
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]
@@ -165,11 +166,17 @@ pub(crate) struct EditTarget {
 }
 
 impl EditTarget {
-    /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of.
+    /// Returns `entry` if the profile lists it, and otherwise the versions that it is a prefix of,
+    /// or the machine types that it matches as a glob.
     pub(crate) fn matching_entries(&self, entry: EntryKey<'_>) -> Vec<&str> {
         let names = self.entries.iter().map(String::as_str);
         if let Some(exact) = names.clone().find(|name| *name == entry.name) {
             return vec![exact];
+        }
+        if entry.what == EntryKind::MachineType
+            && let Ok(pattern) = NamePattern::new(entry.name)
+        {
+            return names.filter(|name| pattern.matches(name)).collect();
         }
         // A Kubernetes major version would match everything.
         let is_prefix = entry.what == EntryKind::ImageVersion

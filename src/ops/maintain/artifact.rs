@@ -3,8 +3,8 @@
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact};
 
 /// Looks up an image name and version for a pool of a defaulted Shoot, if the provider is supported.
@@ -36,13 +36,17 @@ pub(in crate::ops) fn find_pool_reference<'v>(
     Some(artifact.map(|artifact| artifacts::format_reference(&artifact)))
 }
 
-/// Returns the flavor that a pool prefers, if the version has flavors.
-pub(in crate::ops) fn select_pool_flavor<'m>(
-    matcher: &'m Matcher<'_, '_>,
-    machine: &IndexedMachineType<'_, '_>,
-    version: &IndexedImageVersion<'_, '_>,
-    requirements: WorkerRequirements,
-) -> Option<&'m SelectionOutcome> {
-    let has_flavors = !matcher.vocabulary().is_empty() && !version.flavors.is_empty();
-    has_flavors.then(|| &matcher.answer_for(machine, version, requirements).selected)
+/// Selects the image of a pool, if the profile has its machine type. `version` is an index into
+/// `Matcher::versions`.
+pub(in crate::ops) fn select_pool_image<'v>(
+    profile: &PreparedProfile<'v>,
+    shoot: &Shoot<'v>,
+    worker: &Worker<'v>,
+    version: usize,
+) -> Option<RegionalImage<'v>> {
+    let catalog = &profile.offer;
+    let machine = catalog.machine_at(catalog.machine(*worker.machine_type)?);
+    let selector = ImageSelector { matcher: catalog.matcher, catalog: profile.catalog.as_ref() };
+    let pool = PoolPlacement::for_worker(shoot, worker);
+    Some(selector.select(machine, catalog.version_at(version), pool))
 }

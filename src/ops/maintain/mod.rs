@@ -27,7 +27,7 @@ use crate::gardener::maintenance::{
 };
 
 pub(crate) use admission::UPDATE_REJECTED;
-pub(super) use artifact::{find_pool_artifact, find_pool_reference, select_pool_flavor};
+pub(super) use artifact::{find_pool_artifact, find_pool_reference, select_pool_image};
 pub(crate) use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
@@ -36,6 +36,7 @@ pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
 pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};
+pub(crate) use simulation::{simulate_profiles, simulate_shoots};
 pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.

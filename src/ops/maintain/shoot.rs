@@ -22,7 +22,7 @@ use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
     AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, ShootForecast,
     UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails, VersionForecast,
-    WindowForecast, find_pool_reference, select_pool_flavor,
+    WindowForecast, find_pool_reference, select_pool_image,
 };
 
 /// Selects the maintenance windows to simulate.
@@ -182,8 +182,8 @@ impl<'v> WindowReporter<'_, 'v> {
             Some(Ok(name)) => (Some(name), None),
             Some(Err(missing)) => (None, Some(artifacts::describe_lookup_failure(&missing.why))),
         };
-        let (flavor, tied) =
-            self.select_flavor(row, index).map_or((None, &[][..]), SelectionOutcome::parts);
+        let selected = self.select_flavor(row, index).unwrap_or(SelectionOutcome::Nothing);
+        let (flavor, tied) = selected.parts();
         let classification = listed.map(|listed| listed.classification_at(row.window.at).as_str());
         VersionDetails {
             version,
@@ -210,17 +210,15 @@ impl<'v> WindowReporter<'_, 'v> {
         }
     }
 
-    /// Returns the flavor selected for a pool, if the version has flavors.
+    /// Returns the flavor that a row's worker pool gets in the Shoot's region.
     fn select_flavor(
         &self,
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
-    ) -> Option<&SelectionOutcome> {
-        let matcher = self.maintenance.matcher();
-        let version = matcher.versions().get(index?)?;
-        let (_, pool) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
-        let machine = self.maintenance.machine(pool.machine_type)?;
-        select_pool_flavor(matcher, machine, version, pool.demand)
+    ) -> Option<SelectionOutcome> {
+        let (pool, _) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
+        let worker = self.shoot.workers.get(pool)?;
+        Some(select_pool_image(self.profile, self.shoot, worker, index?)?.flavor)
     }
 
     /// Looks up the image reference for a row's worker pool.

@@ -4,7 +4,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
-use crate::base::config::{Preview, ProviderRules};
+use crate::base::config::ProviderRules;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -88,17 +88,25 @@ pub fn forecast_shoots<T>(
     options: ForecastOptions,
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    let snapshot = Snapshot::new(landscape, context, sources, rules);
+    simulate_shoots(&Snapshot::new(landscape, context, sources, rules), options, consume)
+}
+
+/// Like [`forecast_shoots`], with the previews of `snapshot`.
+pub(crate) fn simulate_shoots<T>(
+    snapshot: &Snapshot<'_>,
+    options: ForecastOptions,
+    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+) -> T {
     let referred = snapshot.referred();
     let ties = snapshot.ties();
-    let matchers = referred.matchers(Preview::default());
+    let matchers = referred.matchers(snapshot.preview);
     // Each profile is prepared once, however many Shoots it has.
     let prepared = PreparedProfile::all(&matchers, options.start);
     let mut shoot_entries = Vec::new();
     let mut shoots = Vec::new();
     let mut unanswered = Vec::new();
-    let mut simulator = FleetSimulator::new(options, sources);
-    for (item, written) in landscape.shoots() {
+    let mut simulator = FleetSimulator::new(options, snapshot.sources);
+    for (item, written) in snapshot.input.shoots() {
         match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
             Ok(profile) => {
                 let admitted = profile.stored(&written);
@@ -126,16 +134,28 @@ pub fn forecast_profiles<T>(
     (now, range): (Time, (Time, Time)),
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    let snapshot = Snapshot::new(landscape, context, sources, rules);
+    simulate_profiles(&Snapshot::new(landscape, context, sources, rules), now, range, consume)
+}
+
+/// Like [`forecast_profiles`], with the previews of `snapshot`.
+pub(crate) fn simulate_profiles<T>(
+    snapshot: &Snapshot<'_>,
+    now: Time,
+    range: (Time, Time),
+    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
+) -> T {
+    let sources = snapshot.sources;
+    let preview = snapshot.preview;
     let parents = snapshot.parents();
     let ties = snapshot.ties();
     let mut effective = Vec::new();
     let mut unanswered = Vec::new();
     for resolved in
-        landscape.items.iter().filter_map(|item| EffectiveProfile::new(item, parents, sources))
+        snapshot.input.items.iter().filter_map(|item| EffectiveProfile::new(item, parents, sources))
     {
         match resolved {
-            Ok(profile) => {
+            Ok(mut profile) => {
+                profile.add(preview);
                 if let Some((item, path)) = profile.unread(SHOOT_RELEVANT_FIELDS) {
                     unanswered.push(UnresolvedShoot::Unread(item, path));
                 } else if let Some(tie) = ties.for_user(profile.item) {
@@ -148,7 +168,7 @@ pub fn forecast_profiles<T>(
         }
     }
     let matchers: Vec<Matcher<'_, '_>> =
-        effective.iter().map(|effective| Matcher::new(&effective.profile)).collect();
+        effective.iter().map(|effective| effective.matcher(preview)).collect();
     let forecasts = effective.iter().zip(&matchers).map(|(effective, matcher)| {
         profile::forecast_profile(effective, &Maintenance::new(matcher), now, range, sources)
     });

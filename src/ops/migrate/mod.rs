@@ -27,6 +27,7 @@ pub use pools::{PoolChange, PoolImageResult, PoolVerification};
 pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
 pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
+pub(crate) use verification::exceeds_apply_limit;
 pub use verification::{
     ArtifactDifference, DifferenceCause, FileRevision, MigrationVerification, VerificationRequest,
     prove,

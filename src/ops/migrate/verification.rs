@@ -181,7 +181,7 @@ impl VerificationSources {
 }
 
 /// The size limit of client-side apply is no fault of the profile, so it does not fail verification.
-fn exceeds_apply_limit(finding: &Finding) -> bool {
+pub(crate) fn exceeds_apply_limit(finding: &Finding) -> bool {
     finding.rule == client_side_apply::RULE.name && finding.severity == Severity::Error
 }
 

@@ -22,7 +22,7 @@ use crate::base::yaml::AnnotationStep;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason};
-use crate::ops::maintain::{DocumentLocation, find_pool_reference, select_pool_flavor};
+use crate::ops::maintain::{DocumentLocation, find_pool_reference};
 
 pub(crate) use fallback::FlavorFallback;
 pub(crate) use shoots::resolve_single_shoot;
@@ -239,7 +239,9 @@ impl<'v> ResolvedPool<'v> {
                 let machine = catalog.machine_at(machine);
                 let version = catalog.version_at(version);
                 let requirements = WorkerRequirements::of(worker, *stored.provider.provider_type);
-                select_pool_flavor(catalog.matcher, machine, version, requirements)
+                let matcher = catalog.matcher;
+                let has_flavors = !matcher.vocabulary().is_empty() && !version.flavors.is_empty();
+                has_flavors.then(|| &matcher.answer_for(machine, version, requirements).selected)
             });
             let pool_value = |field, value| rules.annotate(Some(position), field, value);
             Self {

@@ -4,6 +4,7 @@ use super::usage::EntryUsage;
 use super::{EntryRemoval, RetireRequest, RetirementState, deprecation, removal};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::uses::EntryKind;
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
@@ -80,8 +81,12 @@ impl NextEdit {
             let extension =
                 ProfileExtension::new(item, *spec.provider_type, &settings.provider_rules);
             let provider = extension.map(|extension| extension.provider);
+            // The zones also restrict a child's machine type of the same name.
+            let cleaned = (entry.what == EntryKind::MachineType && !usage.is_redefined)
+                .then(|| removal::remove_with_references(item, entry))
+                .flatten();
             EntryRemoval {
-                texts: removal::remove_entry(items, entry, provider),
+                texts: cleaned.or_else(|| removal::remove_entry(items, entry, provider)),
                 refused: Vec::new(),
                 remaining: 0,
             }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::image_locations::find_version_lists;
 use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::edit::{ObjectEditor, finish_all};
@@ -34,6 +35,37 @@ pub(super) fn remove_entry(
         editors.entry(item.file).or_default().push(editor);
     }
     editors.into_iter().map(|(file, editors)| Some((file, finish_all(&editors)?))).collect()
+}
+
+/// Removes a machine type from a CloudProfile, its zones and its `providerConfig`. Returns the
+/// edited file.
+pub(super) fn remove_with_references(
+    item: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
+) -> Option<BTreeMap<FileId, String>> {
+    let mut editor = prepare_removal(item, entry, None)?;
+    let mut remove = |list: FieldPath, names: &[Spanned<&str>]| {
+        let indices: Vec<usize> =
+            (0..names.len()).filter(|index| *names[*index] == entry.name).collect();
+        if indices.is_empty() {
+            Some(())
+        } else if indices.len() < names.len() {
+            remove_items(&mut editor, item, &list, &indices)
+        } else {
+            let map = list.parent()?;
+            editor.remove(&map, item.find_node(&map)?, list.last_name())
+        }
+    };
+    for (position, region) in item.body.profile()?.regions.iter().enumerate() {
+        for (index, zone) in region.zones.iter().enumerate() {
+            let path = FieldPath::from("spec.regions").index(position).field("zones").index(index);
+            remove(path.field("unavailableMachineTypes"), &zone.unavailable_machine_types)?;
+        }
+    }
+    let settings = item.cursor().field("spec").field("providerConfig").field("machineTypes");
+    let names = settings.list(|machine| machine.field("name").string());
+    remove("spec.providerConfig.machineTypes".into(), &names)?;
+    Some(BTreeMap::from([(item.file, editor.finish()?)]))
 }
 
 /// Prepares the removal from one object.

@@ -16,6 +16,8 @@ pub(super) struct EntryUsage<'a> {
     pub hides_users: bool,
     pub may_be_used: bool,
     pub knows_shoots: bool,
+    /// Whether a NamespacedCloudProfile has its own machine type of this name.
+    pub is_redefined: bool,
     /// Whether some namespaces were not read.
     is_partial_fleet: bool,
 }
@@ -44,7 +46,9 @@ impl<'a> EntryUsage<'a> {
         for user in users.definite {
             match user.how {
                 // A child's machine types do not depend on its parent's.
-                UsageKind::Child(_) if entry.what == EntryKind::MachineType => {}
+                UsageKind::Child(_) if entry.what == EntryKind::MachineType => {
+                    usage.is_redefined = true
+                }
                 UsageKind::Child(_) => usage.children.push(user.item),
                 UsageKind::Shoot { pool, .. } => usage.add_shoot(user.item, pool),
             }

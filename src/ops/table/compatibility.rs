@@ -1,124 +1,106 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
+use std::collections::HashMap;
+
 use crate::base::model::version::Version;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{IndexedMachineType, Matcher, PairCompatibility};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::ops::table::cells::{CellBuilder, RegionalOutcomes};
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
-    CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, TableRow,
+    EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions, TableRow,
     empty_table, list_capabilities, merge_rows,
 };
 
-/// Machine types by image versions.
-pub(super) fn build_version_table<'t>(
-    matcher: &Matcher<'_, 't>,
+/// Stands for the versions that have the same cells.
+struct ColumnClass<'m, 't> {
+    version: &'m IndexedImageVersion<'m, 't>,
+    /// By machine class. Classes that get the preferred flavor everywhere are left out.
+    outcomes: HashMap<usize, RegionalOutcomes<'t>>,
+}
+
+/// Builds the table of machine types by image versions, or by their flavors.
+pub(super) fn build_compatibility_table<'t>(
+    builder: &CellBuilder<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
+    let matcher = builder.matcher;
     let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
-    let columns =
-        version_columns(matcher, &filters.select_versions(matcher, options.now)?, options);
-    let mut table = empty_table(matcher, options, rows, columns);
-    table.column_keys = matcher.version_classes();
-    let classes = (0..matcher.machine_classes())
-        .flat_map(|machine| (0..matcher.version_classes()).map(move |version| (machine, version)));
-    table.cells = classes
-        .map(|(machine, version)| convert_to_cell(matcher.answer_of_classes(machine, version)))
-        .collect();
-    Ok(table)
-}
-
-pub(super) fn build_flavor_table<'t>(
-    matcher: &Matcher<'_, 't>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, EmptyTable> {
-    let machines = filters.select_machines(matcher)?;
     let positions = filters.select_versions(matcher, options.now)?;
-    let mut table =
-        empty_table(matcher, options, machine_rows(&machines, options.expand), Vec::new());
-    // Each version class has one column key per flavor, or a single key if it has no flavors.
-    let mut first_keys = vec![0; matcher.version_classes()];
-    let mut examples: Vec<Option<usize>> = vec![None; matcher.version_classes()];
-    for (index, version) in matcher.versions().iter().enumerate() {
-        examples[version.class].get_or_insert(index);
+    let (keys, classes) = classify_versions(builder, &positions);
+    let columns = version_columns(matcher, &positions, &keys, options);
+    let mut table = empty_table(matcher, options, rows, columns);
+    table.column_keys = classes.len();
+    let is_by_flavor = options.kind == TableKind::Flavors;
+    if is_by_flavor {
+        split_by_flavor(&mut table, &classes);
     }
-    for (first, example) in first_keys.iter_mut().zip(&examples) {
-        *first = table.column_keys;
-        table.column_keys +=
-            example.map_or(1, |index| matcher.versions()[index].flavors.len().max(1));
-    }
-    let mut known = Interner::new();
-    for column in version_columns(matcher, &positions, options) {
-        let class = column.key;
-        let Some(version) = examples[class].map(|index| &matcher.versions()[index]) else {
-            continue;
-        };
-        for (flavor, flavor_values) in version.version.capability_flavors.iter().enumerate() {
-            let flavor_values = known.intern(list_capabilities(&flavor_values.capabilities));
-            table.columns.push(TableColumn {
-                flavor: Some((flavor, flavor_values)),
-                key: first_keys[class] + flavor,
-                ..column.clone()
-            });
-        }
-        if version.flavors.is_empty() {
-            table.columns.push(TableColumn { key: first_keys[class], ..column });
-        }
-    }
-    table.flavors = known.into_values();
-    table.cells = build_flavor_cells(matcher, &examples);
-    Ok(table)
-}
-
-/// Computes the cells for every machine class and every flavor of every version class.
-fn build_flavor_cells<'t>(
-    matcher: &Matcher<'_, 't>,
-    examples: &[Option<usize>],
-) -> Vec<CellValue<'t>> {
     let mut cells = Vec::new();
-    let mut machines: Vec<Option<&IndexedMachineType<'_, 't>>> =
-        vec![None; matcher.machine_classes()];
-    for machine in matcher.machines() {
-        machines[machine.class].get_or_insert(machine);
-    }
-    for machine in machines.into_iter().flatten() {
-        for version in
-            examples.iter().filter_map(|index| index.map(|index| &matcher.versions()[index]))
-        {
-            let compatibility = matcher.answer(machine, version);
-            let flavor = |(index, row)| match &compatibility.selected {
-                _ if !matcher.layout().compatible(&machine.row, row) => CellValue::Unfit,
-                SelectionOutcome::One(taken) if *taken == index => CellValue::Taken,
-                SelectionOutcome::Ambiguous(tied) if tied.contains(&index) => CellValue::Tied,
-                _ => CellValue::Passed,
-            };
-            cells.extend(version.flavors.iter().enumerate().map(flavor));
-            if version.flavors.is_empty() {
-                cells.push(convert_to_cell(compatibility));
+    for machine in &builder.classes {
+        for class in &classes {
+            let outcomes = class.outcomes.get(&machine.class).map_or(&[][..], Vec::as_slice);
+            if is_by_flavor {
+                cells.extend(builder.build_by_flavor(machine, class.version, outcomes));
+            } else {
+                cells.push(builder.build(machine, class.version, outcomes));
             }
         }
     }
-    cells
+    (table.cells, table.details) = cells.into_iter().unzip();
+    Ok(table)
 }
 
-/// Converts a matching result to a cell.
-pub(super) fn convert_to_cell<'t>(compatibility: &PairCompatibility) -> CellValue<'t> {
-    match &compatibility.selected {
-        _ if !compatibility.compatible => CellValue::Unfit,
-        SelectionOutcome::Nothing => CellValue::Fits,
-        SelectionOutcome::Ambiguous(flavors) => CellValue::Ambiguous(flavors.clone()),
-        SelectionOutcome::One(taken) => {
-            let documented = match &compatibility.documented {
-                same if *same == compatibility.selected => Vec::new(),
-                SelectionOutcome::Nothing => Vec::new(),
-                SelectionOutcome::One(other) => vec![*other],
-                SelectionOutcome::Ambiguous(others) => others.clone(),
-            };
-            CellValue::Flavor { taken: *taken, documented }
+/// Returns the column key of each of the versions at `positions`, and the class of each key.
+fn classify_versions<'m, 't>(
+    builder: &CellBuilder<'m, 't>,
+    positions: &[usize],
+) -> (Vec<usize>, Vec<ColumnClass<'m, 't>>) {
+    let mut known = Interner::new();
+    let mut keys = Vec::new();
+    let mut classes = Vec::new();
+    for position in positions {
+        let version = &builder.matcher.versions()[*position];
+        let groups = builder.group_regions(version);
+        let outcomes: Vec<_> = builder
+            .classes
+            .iter()
+            .map(|machine| (machine.class, builder.look_up(machine, version, &groups)))
+            .filter(|(_, outcomes)| !outcomes.is_empty())
+            .collect();
+        let key = known.intern((version.class, outcomes.clone()));
+        if key == classes.len() {
+            classes.push(ColumnClass { version, outcomes: outcomes.into_iter().collect() });
+        }
+        keys.push(key);
+    }
+    (keys, classes)
+}
+
+/// Replaces each column with one per flavor. A version without flavors keeps its column.
+fn split_by_flavor<'t>(table: &mut ProfileTable<'t>, classes: &[ColumnClass<'_, 't>]) {
+    let mut first_keys = Vec::new();
+    table.column_keys = 0;
+    for class in classes {
+        first_keys.push(table.column_keys);
+        table.column_keys += class.version.flavors.len().max(1);
+    }
+    let mut known = Interner::new();
+    for column in std::mem::take(&mut table.columns) {
+        let first_key = first_keys[column.key];
+        let flavors = &classes[column.key].version.version.capability_flavors;
+        for (index, flavor) in flavors.iter().enumerate() {
+            table.columns.push(TableColumn {
+                flavor: Some((index, known.intern(list_capabilities(&flavor.capabilities)))),
+                key: first_key + index,
+                ..column.clone()
+            });
+        }
+        if flavors.is_empty() {
+            table.columns.push(TableColumn { key: first_key, ..column });
         }
     }
+    table.flavors = known.into_values();
 }
 
 /// Creates one row per machine class.
@@ -134,22 +116,23 @@ pub(super) fn machine_rows<'t>(
     merge_rows(machines.iter().map(row), expand)
 }
 
-/// Creates one column per image, version class and classification, so that merging never hides a
+/// Creates one column per image, key and classification, so that merging never hides a
 /// different classification.
 fn version_columns<'t>(
     matcher: &Matcher<'_, 't>,
     positions: &[usize],
+    keys: &[usize],
     options: TableOptions,
 ) -> Vec<TableColumn<'t>> {
-    let columns = positions.iter().map(|position| {
+    let columns = positions.iter().zip(keys).map(|(position, &key)| {
         let version = &matcher.versions()[*position];
         let classification = version.version.expirable.classification_at(options.now);
         let name = (*version.version.version(), version.nth);
         let column = TableColumn {
             classification: Some(classification),
-            ..TableColumn::new(*version.image.name, Some(name), version.class)
+            ..TableColumn::new(*version.image.name, Some(name), key)
         };
-        let key = (version.image_index, version.class, classification.as_str());
+        let key = (version.image_index, key, classification.as_str());
         (key, (column, vec![*position]))
     });
     let columns = merge_equal(columns, options.expand, |(column, members), other| {

@@ -3,20 +3,22 @@
 use std::collections::BTreeMap;
 
 use crate::gardener::matching::{
-    self, ImageRequest, IndexedMachineType, Matcher, count_occurrence, default_image,
+    self, ImageRequest, IndexedMachineType, count_occurrence, default_image,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::ops::table::compatibility::{convert_to_cell, machine_rows};
+use crate::ops::table::cells::{Cell, CellBuilder, CellDetails};
+use crate::ops::table::compatibility::machine_rows;
 use crate::ops::table::filter::matches_any;
 use crate::ops::table::{
     CellValue, EmptyTable, ProfileTable, TableColumn, TableFilters, TableOptions, empty_table,
 };
 
 pub(super) fn build_image_table<'t>(
-    matcher: &Matcher<'_, 't>,
+    builder: &CellBuilder<'_, 't>,
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
+    let matcher = builder.matcher;
     let machines = filters.select_machines(matcher)?;
     // Version filters do not apply to this table. This only checks that some image matches.
     filters.select_versions(matcher, options.now)?;
@@ -33,35 +35,43 @@ pub(super) fn build_image_table<'t>(
         empty_table(matcher, options, machine_rows(&machines, options.expand), columns.collect());
     table.column_keys = matcher.profile().machine_images.len();
     table.cells = vec![CellValue::Unfit; table.column_keys * matcher.machine_classes()];
+    table.details = vec![CellDetails::default(); table.cells.len()];
     let mut known = vec![false; matcher.machine_classes()];
     for machine in machines {
         if std::mem::replace(&mut known[machine.class], true) {
             continue;
         }
         for column in &table.columns {
-            table.cells[machine.class * table.column_keys + column.key] =
-                build_cell(matcher, machine, column, options);
+            let index = machine.class * table.column_keys + column.key;
+            (table.cells[index], table.details[index]) =
+                build_cell(builder, machine, column, options);
         }
     }
     Ok(table)
 }
 
 fn build_cell<'t>(
-    matcher: &Matcher<'_, 't>,
+    builder: &CellBuilder<'_, 't>,
     machine: &IndexedMachineType<'_, 't>,
     column: &TableColumn<'t>,
     options: TableOptions,
-) -> CellValue<'t> {
+) -> Cell<'t> {
+    let matcher = builder.matcher;
     let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
     let request =
         ImageRequest { image: Some(column.group), architecture, ..ImageRequest::default() };
     match default_image(matcher, Some(machine), request, options.now) {
-        Ok(matching::DefaultImageVersion::Chosen { version, .. }) => CellValue::Default {
-            version: version.version.version().value,
-            classification: version.version.expirable.classification_at(options.now),
-            fit: Box::new(convert_to_cell(matcher.answer(machine, version))),
-        },
-        Ok(matching::DefaultImageVersion::Kept) => CellValue::NoDefault,
+        Ok(matching::DefaultImageVersion::Chosen { version, .. }) => {
+            let outcomes = builder.look_up(machine, version, &builder.group_regions(version));
+            let (fit, details) = builder.build(machine, version, &outcomes);
+            let value = CellValue::Default {
+                version: version.version.version().value,
+                classification: version.version.expirable.classification_at(options.now),
+                fit: Box::new(fit),
+            };
+            (value, details)
+        }
+        Ok(matching::DefaultImageVersion::Kept) => (CellValue::NoDefault, CellDetails::default()),
         Err(_) => {
             let mut image_versions =
                 matcher.versions().iter().filter(|version| version.image_index == column.key);
@@ -69,7 +79,8 @@ fn build_cell<'t>(
                 version.architectures.contains(&architecture)
                     && matcher.answer(machine, version).compatible
             });
-            if compatible { CellValue::NoDefault } else { CellValue::Unfit }
+            let value = if compatible { CellValue::NoDefault } else { CellValue::Unfit };
+            (value, CellDetails::default())
         }
     }
 }

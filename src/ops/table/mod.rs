@@ -3,26 +3,31 @@
 //! A [`ProfileTable`] holds plain values, which `output::views::table` and the HTML pages render.
 
 mod availability;
+mod build;
+mod cells;
 mod compatibility;
 mod distinctions;
 mod filter;
+mod flavor_names;
 mod grouping;
 mod images;
 mod kubernetes_versions;
 mod machine_types;
 mod regions;
+mod summary;
 
-use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
-use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
-use crate::base::model::cloudprofile::{Capability, CloudProfile};
+use crate::analysis::messages::list_capabilities;
+use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::gardener::matching::{Matcher, NamePattern};
+use crate::gardener::matching::Matcher;
 
+pub(crate) use build::TableRequest;
+pub use build::{build_core_table, build_table};
+pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
 pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
@@ -43,6 +48,32 @@ pub enum TableKind {
     VolumeTypes,
     /// Provider images by version, flavor and region.
     Regions,
+}
+
+impl TableKind {
+    /// Whether the table compares machine types with images.
+    pub(crate) fn is_compatibility(self) -> bool {
+        matches!(self, Self::Versions | Self::Flavors | Self::Images)
+    }
+}
+
+/// Whether a table is built for programs or for people.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TableStyle {
+    /// One row per set of capabilities, and flavors by index.
+    Data,
+    /// Merges the rows that have the same cells, names the flavors, and marks regional gaps.
+    Summary,
+}
+
+/// The region that a compatibility table is limited to.
+#[derive(Debug)]
+pub(crate) struct TableRegion<'t> {
+    pub name: &'t str,
+    /// The machine types that are left out, because no zone offers them.
+    pub unavailable_types: Vec<&'t str>,
+    /// Why the provider images were not looked up, if they were not.
+    pub unknown_images: Option<String>,
 }
 
 /// The options for building a table.
@@ -106,6 +137,12 @@ pub struct ProfileTable<'t> {
     pub(crate) kubernetes_versions: Vec<KubernetesVersionDetails<'t>>,
     /// The cells, indexed by row key and column key.
     pub(crate) cells: Vec<CellValue<'t>>,
+    /// Parallel to `cells` in a compatibility table, and otherwise empty.
+    pub(crate) details: Vec<CellDetails<'t>>,
+    /// The values that several capabilities define.
+    pub(crate) shared_values: HashSet<&'t str>,
+    pub(crate) region: Option<TableRegion<'t>>,
+    pub(crate) is_expanded: bool,
     /// The number of column keys.
     column_keys: usize,
 }
@@ -124,6 +161,10 @@ pub struct TableRow<'t> {
     pub architecture: Option<&'t str>,
     /// The image and flavor. Used only by [`TableKind::Regions`], where the names are versions.
     pub listed: Option<Box<RegionRowDetails<'t>>>,
+    /// In a summary, the capabilities that decide the row's cells.
+    pub(crate) capabilities: FlavorText<'t>,
+    /// In a summary, the prefix of each name if the row has all machine types with that prefix.
+    pub(crate) families: Vec<Option<&'t str>>,
     key: usize,
 }
 
@@ -198,89 +239,16 @@ impl<'t> ProfileTable<'t> {
         row.key * self.column_keys + column.key
     }
 
-    /// Returns the values of the visible cells, once per index.
-    pub(crate) fn visible_cells(&self) -> impl Iterator<Item = &CellValue<'t>> {
+    /// Returns the distinct indices of the visible cells.
+    pub(crate) fn visible_cells(&self) -> impl Iterator<Item = usize> {
         let mut used = vec![false; self.cells.len()];
         for key in BTreeSet::from_iter(self.rows.iter().map(|row| row.key)) {
             for column in &self.columns {
                 used[key * self.column_keys + column.key] = true;
             }
         }
-        self.cells.iter().zip(used).filter(|(_, used)| *used).map(|(cell, _)| cell)
+        (0..used.len()).filter(move |index| used[*index])
     }
-}
-
-/// Builds the table for a defaulted profile.
-///
-/// # Errors
-/// Fails if the table would be empty.
-pub fn build_core_table<'t>(
-    profile: &CloudProfile<'t>,
-    subject: TableSubject<'t>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, EmptyTable> {
-    let matcher = Matcher::new(profile);
-    let mut table = match options.kind {
-        TableKind::Versions => compatibility::build_version_table(&matcher, filters, options)?,
-        TableKind::Flavors => compatibility::build_flavor_table(&matcher, filters, options)?,
-        TableKind::Images => images::build_image_table(&matcher, filters, options)?,
-        TableKind::MachineTypes => {
-            availability::build_machine_type_table(&matcher, filters, options)?
-        }
-        TableKind::VolumeTypes => {
-            availability::build_volume_type_table(&matcher, filters, options)?
-        }
-        // This table needs `providerConfig`, so `regions` builds it.
-        TableKind::Regions => return Err(EmptyTable::new("provider image")),
-    };
-    if matches!(options.kind, TableKind::Versions | TableKind::Flavors | TableKind::Images) {
-        table.distinctions = Distinctions::new(&matcher, &table);
-    }
-    table.subject = subject;
-    Ok(table)
-}
-
-/// Builds any kind of table for a resolved profile.
-///
-/// # Errors
-/// Fails if the table would be empty or the provider images are unknown.
-pub fn build_table<'t>(
-    profile: &EffectiveProfile<'t>,
-    subject: TableSubject<'t>,
-    filters: &TableFilters,
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, TableError> {
-    build_regional_table(profile, subject, (filters, &[]), options)
-}
-
-/// Like [`build_table`], with only the regions that match a pattern. No patterns match all.
-pub(crate) fn build_regional_table<'t>(
-    profile: &EffectiveProfile<'t>,
-    subject: TableSubject<'t>,
-    (filters, patterns): (&TableFilters, &[NamePattern]),
-    options: TableOptions,
-) -> Result<ProfileTable<'t>, TableError> {
-    let mut core = Cow::Borrowed(&profile.profile);
-    if !patterns.is_empty() {
-        let regions = &mut core.to_mut().regions.value;
-        regions.retain(|region| patterns.iter().any(|pattern| pattern.matches(*region.name)));
-        if regions.is_empty() {
-            let what = "region";
-            let flags = filter::format_flags("--region", patterns);
-            return Err(TableError::Empty(EmptyTable { what, flags }));
-        }
-    }
-    if options.kind != TableKind::Regions {
-        return build_core_table(&core, subject, filters, options).map_err(TableError::Empty);
-    }
-    if let Some(reason) = artifacts::describe_unavailable_lookup(profile) {
-        return Err(TableError::UnknownArtifacts(reason));
-    }
-    let references = profile.artifacts.as_ref().filter(|references| references.is_there);
-    let catalog = profile.catalog().and(references).map(|references| references.catalog(&core));
-    let catalog = catalog.ok_or(TableError::NoProviderConfig)?;
-    regions(&catalog, subject, filters, options).map_err(TableError::Empty)
 }
 
 /// Creates a table without cells or a subject.
@@ -302,6 +270,10 @@ fn empty_table<'t>(
         machine_types: Vec::new(),
         kubernetes_versions: Vec::new(),
         cells: Vec::new(),
+        details: Vec::new(),
+        shared_values: HashSet::new(),
+        region: None,
+        is_expanded: options.expand,
         column_keys: 0,
     }
 }
@@ -342,6 +314,8 @@ impl<'t> TableRow<'t> {
             usable: true,
             architecture: None,
             listed: None,
+            capabilities: Vec::new(),
+            families: Vec::new(),
             key,
         }
     }
@@ -363,12 +337,4 @@ impl<'t> TableRow<'t> {
             _ => false,
         }
     }
-}
-
-fn list_capabilities<'t>(capabilities: &[Capability<'t>]) -> FlavorText<'t> {
-    let list = |capability: &Capability<'t>| {
-        let values = capability.values.iter().map(|value| value.value);
-        (*capability.name, values.collect())
-    };
-    capabilities.iter().map(list).collect()
 }

@@ -43,7 +43,10 @@ pub(super) fn write(
     let shows_all = options.max_findings == usize::MAX;
     let similar = group_similar(&findings, |index| shows_all || folded(index).is_some());
     // When truncating, keep the most severe findings in their original order.
-    let severities = similar.iter().map(|group| group.first.severity);
+    let severities = similar.iter().map(|group| {
+        let caused = consequences.get(&cause_key(group.first)).into_iter().flatten();
+        caused.map(|finding| finding.severity).fold(group.first.severity, Severity::max)
+    });
     let shown = select_most_severe(severities, options.max_findings);
     let mut text = String::new();
     let mut hidden = 0;
@@ -63,7 +66,7 @@ pub(super) fn write(
             let owner = object_prefix(group.first, outcome);
             draw_finding(first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
-            options.print(&build_notes(group, caused, sources), out)?;
+            options.print(&build_notes(group, caused, shows_all, sources), out)?;
         }
         writeln!(out)?;
     }
@@ -81,6 +84,7 @@ pub(super) fn write(
 fn build_notes<'f>(
     group: &SimilarFindings<'_>,
     caused: impl Iterator<Item = &'f Finding>,
+    shows_all: bool,
     sources: &Sources,
 ) -> Document {
     let mut notes = Document::default();
@@ -88,7 +92,10 @@ fn build_notes<'f>(
         notes.paragraph(2, StyledText::prose(&line));
     }
     let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
-    let consequences = own.iter().map(|finding| describe_consequence(finding, sources));
+    let consequences = group_similar(&own, |_| shows_all).into_iter().flat_map(|group| {
+        std::iter::once(describe_consequence(group.first, sources))
+            .chain(group.summary_lines(sources))
+    });
     for line in consequences.chain(describe_inheritance(&inherited)) {
         notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
     }

@@ -5,7 +5,8 @@ use maud::{Markup, html};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, FlavorText, ProfileTable, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellLabel, CellValue, FlavorText, ProfileTable, TableColumn, TableKind,
+    TableRow,
 };
 use crate::output::Document;
 use crate::output::html::render_prose;
@@ -186,7 +187,11 @@ fn render_cell(
             .map(|label| (label, notation.selected_flavor(*taken, documented))),
         _ => None,
     };
-    let lines = notation.cell(value);
+    let lacks_image = table
+        .details
+        .get(table.cell_index(row, &table.columns[column]))
+        .is_some_and(|details| details.label == CellLabel::NoImage);
+    let lines = notation.cell(value, lacks_image.then_some("no image"));
     let class = match cell_tone_at(table, row, &table.columns[column]) {
         _ if *value == CellValue::Unavailable => "hole",
         CellTone::Good => "yes",

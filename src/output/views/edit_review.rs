@@ -8,6 +8,7 @@ use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::ops::assessment::{Assessment, Category, Failures, ItemContent};
+use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::check::CheckOutcome;
 use crate::output::views::diff::{ChangeReport, ReportExtent};
@@ -24,8 +25,14 @@ const MAX_ACCEPTED_NAMES: usize = 20;
 /// The result of `cpcap check` for an edit.
 pub(crate) struct EditReview {
     pub fails: bool,
+    /// Whether the edit is written only with `--force`.
+    pub is_unsafe: bool,
+    /// Whether the check fails only because an object is too large for client-side apply.
+    pub needs_server_side: bool,
     /// The verdict as one sentence.
     pub headline: String,
+    /// The same in the words of `check` itself.
+    pub verdict: String,
     /// The YAML list items that accept the failing risks. Empty if there are errors to fix first.
     pub accept_entries: Vec<String>,
     report: ChangeReport,
@@ -39,6 +46,7 @@ impl EditReview {
         sources: &Sources,
         reason: &str,
         is_partial: bool,
+        is_unsafe: bool,
     ) -> Self {
         let summary = &assessment.summary;
         let fails = summary.exit_code() != 0;
@@ -55,9 +63,15 @@ impl EditReview {
         } else {
             "For this edit, `cpcap check` would pass"
         };
+        let is_about_size = assessment.items.iter().filter(|item| item.fails).all(|item| {
+            matches!(&item.content, ItemContent::Finding(finding) if exceeds_apply_limit(finding))
+        });
         Self {
             fails,
+            is_unsafe,
+            needs_server_side: summary.count(Category::Error) > 0 && is_about_size,
             headline: outcome.describe(passed, "`cpcap check` would fail"),
+            verdict: outcome.describe("Passed", "Failed"),
             accept_entries: match summary.count(Category::Error) {
                 0 => propose_accept_entries(assessment, reason),
                 _ => Vec::new(),
@@ -76,6 +90,12 @@ impl EditReview {
             "`cpcap check` would fail while the image references are blank"
                 .clone_into(&mut self.headline);
         }
+    }
+
+    /// Leaves out the errors that another part of the output states.
+    pub(crate) fn omit_errors(&mut self, is_stated: impl Fn(&str) -> bool) {
+        let entries = &mut self.report.entries;
+        entries.retain(|entry| entry.section != Category::Error || !is_stated(&entry.text));
     }
 
     /// Whether the check fails, reports a risk, or has a timeline.

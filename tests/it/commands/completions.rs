@@ -343,6 +343,43 @@ fn zsh_adds_no_space_after_an_equals_sign() {
     assert_eq!(lines[1..], ["suppression/unused=note"], "{out}");
 }
 
+/// Types into an interactive Zsh that has run nothing but the documented set-up.
+#[test]
+#[ignore = "requires zsh"]
+fn a_bare_zsh_completes_in_the_home_directory() {
+    let script = r"
+        zmodload zsh/zpty
+        wait_for() { repeat 600; do while zpty -rt shell line; do :; done; [[ -s $1 ]] && return; sleep 0.1; done; exit 3 }
+        mkdir empty; cd empty
+        zpty -b shell zsh -fi
+        zpty -w shell 'bindkey -e; source <(cpcap completions zsh); zle-line-init() { echo yes >ready }; zle -N zle-line-init'
+        wait_for ready
+        zpty -w shell $'cpcap match ~/prof\t -m arm\t --with=~/prof\t \x01\edecho >out'
+        wait_for out
+        print -r -- ${$(<out)/$HOME/HOME}";
+    let out = in_shell("zsh", &["-f", "-c", script], "unused");
+    assert_eq!(out, "match HOME/profile.yaml -m arm-medium --with=~/profile.yaml\n");
+}
+
+#[test]
+fn bash_completes_in_the_home_directory() {
+    let line = "source ./cpcap.bash; mkdir empty; cd empty; COMP_TYPE=9; \
+        COMP_WORDS=(cpcap lint '~/prof'); COMP_CWORD=2; _clap_complete_cpcap cpcap '~/prof' lint; \
+        echo \"${COMPREPLY[@]}\"; COMP_WORDS=(cpcap match '~/profile.yaml' -m arm); COMP_CWORD=4; \
+        _clap_complete_cpcap cpcap arm -m; echo \"${COMPREPLY[@]}\"";
+    let out = in_shell("bash", &["--norc", "-c", line], "cpcap.bash");
+    assert_eq!(out, "~/profile.yaml\narm-medium\n");
+}
+
+#[test]
+#[ignore = "requires fish"]
+fn fish_completes_in_the_home_directory() {
+    let line = "mkdir empty; cd empty; complete -C 'cpcap lint ~/prof'; \
+        complete -C 'cpcap match -p ~/profile.yaml -m arm'";
+    let out = in_shell("fish", &["-c", line], ".config/fish/completions/cpcap.fish");
+    assert_eq!(out.split_whitespace().collect::<Vec<_>>(), ["~/profile.yaml", "arm-medium"]);
+}
+
 /// Runs the script in Fish, installed as the help describes.
 #[test]
 #[ignore = "requires fish"]

@@ -310,7 +310,11 @@ fn undeclared_worker_capabilities_have_only_default_values() {
     let bare = "      - {architecture: [amd64]}\n";
     assert_eq!(matched(bare, "plain", &[]), Some(0));
     assert_eq!(matched(bare, "plain", &["--gpu", "other"]), Some(0));
-    for pool in [&["--secure-boot"][..], &["--in-place"], &["--gpu", "nvidia"]] {
+    // The version has `inPlaceUpdates`, which counts until a flavor declares its update type.
+    assert_eq!(matched(bare, "plain", &["--in-place"]), Some(0));
+    let rolling = "      - {architecture: [amd64], gardener-updateType: [rolling]}\n";
+    assert_eq!(matched(rolling, "plain", &["--in-place"]), None);
+    for pool in [&["--secure-boot"][..], &["--gpu", "nvidia"]] {
         assert_eq!(matched(bare, "plain", pool), None, "{pool:?}");
     }
     assert_eq!(

@@ -10,6 +10,7 @@ use crate::common::Dir;
 
 const CAPABILITIES: [(&str, &[&str]); 2] =
     [("bootMode", &["uefi", "bios"]), ("storage", &["nvme", "scsi", "ide"])];
+const AWS: &str = "aws.provider.extensions.gardener.cloud/v1alpha1";
 const MACHINE_TYPES: [&str; 4] = ["a", "b", "c", "d"];
 
 fn generate_capabilities(rng: &mut Rng) -> Value {
@@ -42,8 +43,8 @@ fn build_profile(machine_types: &[Value], versions: &[Value]) -> Value {
     })
 }
 
-fn build_shoot(machine_type: &str) -> String {
-    let shoot = json!({
+fn build_shoot(machine_type: &str, is_regional: bool) -> String {
+    let mut shoot = json!({
         "apiVersion": "core.gardener.cloud/v1beta1", "kind": "Shoot",
         "metadata": {"name": machine_type, "namespace": "garden-a"},
         "spec": {
@@ -56,7 +57,54 @@ fn build_shoot(machine_type: &str) -> String {
             }]},
         },
     });
+    if is_regional {
+        let provider = &mut shoot["spec"]["provider"];
+        provider["type"] = json!("aws");
+        provider["workers"][0]["zones"] = json!(["eu-a"]);
+        provider["workers"][0]["volume"] = json!({"type": "gp3", "size": "50Gi"});
+        provider["infrastructureConfig"] = json!({
+            "apiVersion": AWS, "kind": "InfrastructureConfig",
+            "networks": {"vpc": {"cidr": "10.250.0.0/16"}, "zones": [{
+                "name": "eu-a", "workers": "10.250.0.0/19", "public": "10.250.32.0/20", "internal": "10.250.48.0/20",
+            }]},
+        });
+    }
     format!("---\n{shoot}\n")
+}
+
+/// Turns a profile into one for AWS. An AMI ends with the index of its flavor, and the flavors in
+/// `gaps` lack the Shoots' region in the second version.
+fn add_provider_images(profile: &mut Value, gaps: &[bool]) {
+    let spec = &mut profile["spec"];
+    let versions: Vec<_> = items(&spec["machineImages"][0]["versions"])
+        .enumerate()
+        .map(|(position, version)| {
+            let flavors: Vec<_> = items(&version["capabilityFlavors"])
+                .enumerate()
+                .map(|(index, flavor)| {
+                    let regions = [
+                        json!({"name": "eu", "ami": format!("ami-e{position}{index}")}),
+                        json!({"name": "us", "ami": format!("ami-a{position}{index}")}),
+                    ];
+                    let skipped = usize::from(position == 1 && gaps[index]);
+                    json!({"capabilities": flavor, "regions": regions[skipped..]})
+                })
+                .collect();
+            json!({"version": version["version"], "capabilityFlavors": flavors})
+        })
+        .collect();
+    spec["type"] = json!("aws");
+    spec["regions"] = json!([{"name": "us"}, {"name": "eu", "zones": [{"name": "eu-a"}]}]);
+    spec["volumeTypes"] = json!([{"name": "gp3", "class": "standard"}]);
+    spec["providerConfig"] = json!({
+        "apiVersion": AWS, "kind": "CloudProfileConfig",
+        "machineImages": [{"name": "linux", "versions": versions}],
+    });
+}
+
+/// Returns the index of the flavor whose AMI an answer of `match` names.
+fn read_flavor_of_ami(answer: &Value) -> Option<usize> {
+    answer.to_string().split_once("ami-e")?.1[1..2].parse().ok()
 }
 
 fn run_json(dir: &Dir, command: &str) -> Value {
@@ -81,6 +129,18 @@ fn rank_values(flavor: &Value, machine: &Value) -> [Option<usize>; 2] {
 
 #[test]
 fn a_report_names_the_flavor_that_match_selects() {
+    let outcomes = compare_releases(false);
+    assert!(outcomes.len() == 4 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
+}
+
+#[test]
+fn a_report_names_the_flavor_that_match_selects_in_a_region_with_gaps() {
+    let outcomes = compare_releases(true);
+    assert!(outcomes.len() == 5 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
+}
+
+/// Returns how often each outcome occurs.
+fn compare_releases(is_regional: bool) -> BTreeMap<&'static str, usize> {
     let mut outcomes = BTreeMap::<&str, usize>::new();
     for seed in 0..80 {
         let rng = &mut Rng::with_seed(seed);
@@ -89,20 +149,27 @@ fn a_report_names_the_flavor_that_match_selects() {
         });
         let versions = ["1.0.0", "1.1.0"].map(|version| generate_version(rng, version));
         let dir = Dir::new();
-        dir.write("old.json", build_profile(&machines, &versions[..1]).to_string());
-        dir.write("new.json", build_profile(&machines, &versions).to_string());
-        dir.write("shoots.yaml", MACHINE_TYPES.map(build_shoot).concat());
+        let gaps = [rng.bool(), false, rng.bool()];
+        for (file, versions) in [("old.json", &versions[..1]), ("new.json", &versions)] {
+            let mut profile = build_profile(&machines, versions);
+            if is_regional {
+                add_provider_images(&mut profile, &gaps);
+            }
+            dir.write(file, profile.to_string());
+        }
+        dir.write("shoots.yaml", MACHINE_TYPES.map(|name| build_shoot(name, is_regional)).concat());
         let report = run_json(&dir, "diff old.json new.json --with shoots.yaml");
         for (name, machine) in MACHINE_TYPES.iter().zip(&machines) {
             let context = format!("seed {seed}, machine type {name}: {report:#}");
             let [before, after] = ["1.0.0", "1.1.0"].map(|version| {
                 let command = format!(
-                    "match new.json --machine-type {name} --image linux --version {version}"
+                    "match new.json --machine-type {name} --image linux:{version} --region eu"
                 );
                 run_json(&dir, &command)["profiles"][0]["answers"][0].clone()
             });
             let find_flavor = |answer: &Value, version: &Value| {
-                let index = usize::try_from(answer["selection"]["selected"].as_u64()?).ok()?;
+                let preferred = usize::try_from(answer["selection"]["selected"].as_u64()?).ok()?;
+                let index = if is_regional { read_flavor_of_ami(answer)? } else { preferred };
                 Some(version["capabilityFlavors"][index].clone())
             };
             let Some(old) = find_flavor(&before, &versions[0]) else { continue };
@@ -121,6 +188,10 @@ fn a_report_names_the_flavor_that_match_selects() {
                 }
                 continue;
             };
+            if read_flavor_of_ami(&after).is_some_and(|used| after["selection"]["selected"] != used)
+            {
+                *outcomes.entry("fallback").or_default() += 1;
+            }
             let old_ranks = rank_values(&old, &machine["capabilities"]);
             let new_ranks = rank_values(&new, &machine["capabilities"]);
             let has_risk = |risk: &str| {
@@ -146,5 +217,5 @@ fn a_report_names_the_flavor_that_match_selects() {
             *outcomes.entry(outcome).or_default() += 1;
         }
     }
-    assert!(outcomes.len() == 4 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
+    outcomes
 }

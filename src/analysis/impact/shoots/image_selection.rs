@@ -1,11 +1,11 @@
 //! Resolves a worker pool against a profile.
 
 use crate::analysis::forecast::list_artifact_fields;
-use crate::analysis::impact::revision::select_flavor;
+use crate::analysis::impact::revision::describe_selection;
 use crate::analysis::impact::{ChangeValue, ProfileRevision};
 use crate::analysis::messages::artifacts::format_fields;
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
 use crate::gardener::provider::lookup::MissingArtifact;
 
 /// The compatibility, flavor and provider image of a worker pool.
@@ -32,22 +32,16 @@ pub(super) fn select_pool_image<'a>(
     let Some((machine, index)) = machine.zip(revision.versions.get(&(name, version))) else {
         return PoolImageSelection::default();
     };
-    let architecture = worker.architecture.unwrap_or_default();
-    let (compatible, flavor) = select_flavor(revision, *machine, *index);
-    if !compatible || !revision.matcher.versions()[*index].architectures.contains(&architecture) {
+    let matcher = revision.matcher;
+    let version = &matcher.versions()[*index];
+    let pool = PoolPlacement::for_worker(shoot, worker);
+    let selector = ImageSelector { matcher, catalog: revision.catalog.as_ref() };
+    let image = selector.select(&matcher.machines()[*machine], version, pool);
+    if !image.is_compatible || !version.architectures.contains(&pool.architecture) {
         return PoolImageSelection::default();
     }
-    let requirements = WorkerRequirements::of(worker, *shoot.provider.provider_type);
-    let lookup = revision.catalog.as_ref().map(|catalog| {
-        catalog.find_for(
-            (name, version),
-            *shoot.region,
-            *worker.machine_type,
-            architecture,
-            requirements,
-        )
-    });
-    let (artifact, missing) = match lookup {
+    let flavor = describe_selection(version, &image.flavor);
+    let (artifact, missing) = match image.artifact {
         None => (None, None),
         Some(Ok(artifact)) => {
             let fields = list_artifact_fields(

@@ -86,7 +86,7 @@ impl Type {
     pub fn preview_field(&self, name: &str) -> Option<&'static Field> {
         preview::FIELDS
             .iter()
-            .find(|(owner, field)| *owner == self.name && field.name == name)
+            .find(|(owner, field)| std::ptr::eq(*owner, self) && field.name == name)
             .map(|(_, field)| field)
     }
 

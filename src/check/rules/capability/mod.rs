@@ -13,6 +13,7 @@ pub(super) mod malformed_definition;
 pub(super) mod missing_architecture;
 pub(super) mod missing_flavor_architecture;
 pub(super) mod missing_flavors;
+pub(super) mod misspelled_definition;
 mod overruled_machine_architecture;
 mod repeated_value;
 mod reserved_name;
@@ -38,6 +39,7 @@ pub static RULES: &[&Rule] = &[
     &missing_architecture::RULE,
     &unsupported_architecture::RULE,
     &malformed_definition::RULE,
+    &misspelled_definition::RULE,
     &unregistered_name::RULE,
     &unregistered_value::RULE,
     &unsupported_legacy_architecture::RULE,

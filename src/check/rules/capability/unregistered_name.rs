@@ -1,6 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
+use crate::check::rules::capability::misspelled_definition::Misspellings;
 use crate::check::rules::capability::{
     depend_on_unnamed_definition, worker_capability, worker_names,
 };
@@ -20,8 +21,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
+    let misspellings = Misspellings::new(view.profile);
     walk::capability_maps(view, |path, capabilities| {
-        check_capabilities(view, path, capabilities, reporter);
+        check_capabilities(view, path, capabilities, &misspellings, reporter);
     });
 }
 
@@ -29,6 +31,7 @@ fn check_capabilities(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     capabilities: &[Capability<'_>],
+    misspellings: &Misspellings<'_>,
     reporter: &mut Reporter<'_>,
 ) {
     for name in capabilities
@@ -37,6 +40,17 @@ fn check_capabilities(
         .filter(|name| view.vocabulary.get(name).is_none())
     {
         if view.refused.touches(&path.field(*name)) || worker_capability(view, *name).is_some() {
+            continue;
+        }
+        let message = format!(
+            "Unsupported value: {}: `spec.machineCapabilities` does not define this capability",
+            *name
+        );
+        let report = FindingBuilder::new(name.span, path, message)
+            .error(ErrorType::NotSupported)
+            .value(*name);
+        if let Some(misspelling) = misspellings.find(None, *name) {
+            reporter.report(misspelling.explain(report));
             continue;
         }
         // Do not suggest a name that would create a duplicate key.
@@ -61,19 +75,9 @@ fn check_capabilities(
                 messages::quoted_list(worker_capabilities.into_iter())
             );
         }
-        let mut report = FindingBuilder::new(
-            name.span,
-            path,
-            format!(
-                "Unsupported value: {}: `spec.machineCapabilities` does not define this \
-                 capability",
-                *name
-            ),
-        )
-        .error(ErrorType::NotSupported)
-        .value(*name)
-        .also(view.profile.machine_capabilities.span, "the capabilities are defined here")
-        .help(help);
+        let mut report = report
+            .also(view.profile.machine_capabilities.span, "the capabilities are defined here")
+            .help(help);
         if let Some(near) = near
             && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
         {

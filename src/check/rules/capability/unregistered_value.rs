@@ -4,6 +4,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::check::rules::capability::misspelled_definition::Misspellings;
 use crate::check::rules::capability::worker_capability;
 use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 use crate::gardener::capability::Definition;
@@ -17,8 +18,9 @@ rule!(
 );
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let misspellings = Misspellings::new(view.profile);
     walk::capability_maps(view, |path, capabilities| {
-        check_capabilities(view, path, capabilities, reporter);
+        check_capabilities(view, path, capabilities, &misspellings, reporter);
     });
 }
 
@@ -26,6 +28,7 @@ fn check_capabilities(
     view: &ProfileView<'_>,
     path: &Path<'_>,
     capabilities: &[Capability<'_>],
+    misspellings: &Misspellings<'_>,
     reporter: &mut Reporter<'_>,
 ) {
     for capability in capabilities {
@@ -41,7 +44,7 @@ fn check_capabilities(
         for (n, value) in
             capability.values.iter().enumerate().filter(|(_, value)| !definition.has(value.value))
         {
-            reporter.report(report(view, definition, &listed, value, &path.index(n)));
+            reporter.report(report(view, definition, &listed, value, &path.index(n), misspellings));
         }
     }
 }
@@ -92,12 +95,19 @@ fn report(
     listed: &BTreeSet<&str>,
     value: &Spanned<&str>,
     path: &Path<'_>,
+    misspellings: &Misspellings<'_>,
 ) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let known = || definition.values.iter().map(|value| value.value);
     let near = messages::closest_unused_match(value.value, known(), |near| listed.contains(near));
     let message =
         format!("Unsupported value: {}: capability {name} does not define this value", value.value);
+    let report = FindingBuilder::new(value.span, path, message)
+        .error(ErrorType::NotSupported)
+        .value(value.value);
+    if let Some(misspelling) = misspellings.find(Some(*definition.name), value.value) {
+        return misspelling.explain(report);
+    }
     let help = if definition.values.is_empty() {
         format!("the definition of {name} lists no value")
     } else {
@@ -108,10 +118,6 @@ fn report(
             messages::quoted_unique_list(known())
         )
     };
-    let report = FindingBuilder::new(value.span, path, message)
-        .error(ErrorType::NotSupported)
-        .value(value.value)
-        .also(definition.name.span, format!("{name} is defined here"))
-        .help(help);
+    let report = report.also(definition.name.span, format!("{name} is defined here")).help(help);
     edit::add_value_fix(report, view.item.text, *value, near)
 }

@@ -12,6 +12,10 @@ use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::source::{FileId, Place};
+use crate::check::rules::capability::misspelled_definition;
+use crate::check::rules::provider::unknown_region;
+use crate::check::rules::schema::wrong_type;
+use crate::check::rules::yaml::syntax_error;
 use table::{CAUSES, CauseRelation};
 
 /// Maximum number of edit distance comparisons per object.
@@ -52,7 +56,49 @@ pub fn link_causes<'f, 's: 'f>(
             }
         }
     }
+    link_misspellings(findings);
+    link_to_syntax_errors(findings);
     link_inherited(findings);
+}
+
+/// Links the findings that point at a misspelled name to the warning about it.
+fn link_misspellings(findings: &mut [Finding]) {
+    let is_misspelling = |finding: &Finding| {
+        [unknown_region::RULE.name, misspelled_definition::RULE.name].contains(&finding.rule)
+    };
+    let causes: HashMap<_, _> = findings
+        .iter()
+        .filter(|finding| is_misspelling(finding))
+        .map(|finding| ((finding.subject_id(), finding.place), to_cause(finding)))
+        .collect();
+    for finding in findings {
+        if finding.cause.is_none() && !is_misspelling(finding) {
+            finding.cause = finding
+                .related
+                .iter()
+                .map(|label| label.place)
+                .chain([finding.place])
+                .find_map(|place| causes.get(&(finding.subject_id(), place)))
+                .cloned();
+        }
+    }
+}
+
+/// Links a value of the wrong type to a syntax error inside it.
+fn link_to_syntax_errors(findings: &mut [Finding]) {
+    let causes: BTreeMap<Place, FindingCause> = findings
+        .iter()
+        .filter(|finding| finding.rule == syntax_error::RULE.name)
+        .map(|finding| (finding.place, to_cause(finding)))
+        .collect();
+    for finding in findings.iter_mut().filter(|finding| finding.rule == wrong_type::RULE.name) {
+        if let Some((place, cause)) = causes.range(finding.place..).next()
+            && place.file == finding.place.file
+            && place.span.end <= finding.place.span.end
+        {
+            finding.cause = Some(cause.clone());
+        }
+    }
 }
 
 /// Links inherited errors of a merged profile to the same error in the parent, if that was linted

@@ -5,7 +5,8 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 use crate::check::rules::FindingBuilder;
-use crate::check::rules::design::implausible_machine_type::{find_family, find_implausible_size};
+use crate::check::rules::design::implausible_machine_type::find_implausible_size;
+use crate::gardener::provider::machine_names::find_family;
 
 rule!(
     "change/resized-machine-type",

@@ -2,19 +2,22 @@ use std::collections::HashMap;
 
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 use crate::check::rules::schema::memory_without_unit::find_bytes_without_unit;
-use crate::check::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
-use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::check::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+use crate::edit::replace_name;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::machine_names::{NamedProcessor, find_family, find_processor};
 
 rule!(
     "design/implausible-machine-type",
     Design,
     Warning,
     Effective(check),
-    "A machine type has an implausible size, or a different architecture than the rest of its \
+    "A machine type has an implausible size, or an architecture that contradicts its name or its \
      family."
 );
 
@@ -70,7 +73,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .help("compare the numbers and their units with the provider's catalog"),
             );
         }
-        if let Some(Outlier { sibling, is_tie }) = outliers.get(*name)
+        if let Some(processor) = find_processor(provider, *name) {
+            if let Some(report) = check_processor(view, path, machine_type, processor) {
+                reporter.report(report);
+            }
+        } else if let Some(Outlier { sibling, is_tie }) = outliers.get(*name)
             && let Some(own) = find_architecture(view, machine_type)
             && let Some(usual) = find_architecture(view, sibling)
         {
@@ -97,6 +104,40 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             );
         }
     });
+}
+
+fn check_processor(
+    view: &ProfileView<'_>,
+    path: &Path<'_>,
+    machine_type: &MachineType<'_>,
+    processor: NamedProcessor,
+) -> Option<FindingBuilder> {
+    let expected = processor.architecture;
+    let own = find_architecture(view, machine_type)
+        .filter(|own| *own != expected && ARCHITECTURES.contains(own))?;
+    let name = machine_type.name;
+    let message = format!(
+        "machine type {} is `{own}`, but the `{}` in its name stands for {} processors, which are \
+         `{expected}`. Its pools get an image that does not boot",
+        messages::quoted(*name),
+        processor.letter,
+        processor.name,
+    );
+    let report = FindingBuilder::new(name.span, path.field("name"), message)
+        .value(*name)
+        .help(format!("set its architecture to `{expected}`"));
+    let edits = declared_values(&machine_type.capabilities, ARCHITECTURE)
+        .iter()
+        .map(|value| value.span)
+        .chain([machine_type.architecture.span])
+        // A defaulted value has the span of another node.
+        .filter(|span| view.vocabulary.architectures().iter().all(|value| value.span != *span))
+        .filter_map(|span| replace_name(view.item.text, span, own, expected));
+    let edits = edit::sort_edits(edits.collect());
+    if edits.is_empty() {
+        return Some(report);
+    }
+    Some(report.unsafe_fix(format!("write `{expected}`"), edits))
 }
 
 /// An inherited machine type is reported for the parent.
@@ -174,25 +215,6 @@ fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
         }
     }
     outliers
-}
-
-/// The parts of a name that determine the processor, for the providers with a naming scheme.
-pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
-    let is_digit = |c: char| c.is_ascii_digit();
-    let family = match provider {
-        // `m6g.large`, `ecs.g8y.large`
-        "aws" | "alicloud" => name.rsplit_once('.')?.0,
-        // `t2a-standard-4`
-        "gcp" => name.split_once('-')?.0,
-        // `Standard_D4ps_v5`
-        "azure" => {
-            let (series, rest) = name.split_at(name.find(is_digit)?);
-            let features = rest.trim_start_matches(is_digit);
-            return series.starts_with("Standard_").then_some((series, features));
-        }
-        _ => return None,
-    };
-    family.contains(is_digit).then_some((family, ""))
 }
 
 /// `None` if a profile with capabilities does not give the machine type exactly one.

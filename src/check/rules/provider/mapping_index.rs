@@ -9,6 +9,7 @@ use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
 use crate::base::model::version::Version as ParsedVersion;
 use crate::base::source::Span;
+use crate::check::rules::capability::misspelled_definition::Misspellings;
 use crate::check::rules::{ProviderConfigView, messages};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
@@ -50,6 +51,7 @@ pub(super) struct MappingIndex<'a> {
     spellings: OnceCell<BTreeMap<Span, Spellings<'a>>>,
     /// The number of findings that have shown a closest match.
     explained: Cell<usize>,
+    pub misspellings: Misspellings<'a>,
 }
 
 impl<'a> MappingIndex<'a> {
@@ -60,6 +62,7 @@ impl<'a> MappingIndex<'a> {
         let parent = view.parent.map(|parent| index_versions(&parent.profile));
         let mut index = Self {
             images: view.images(),
+            misspellings: Misspellings::new(view.core),
             vocabulary: view.vocabulary,
             mapping: section.map(|section| {
                 ImageMapping::new(view.core, view.vocabulary, &section.config, None)

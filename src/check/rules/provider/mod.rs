@@ -2,7 +2,6 @@
 
 mod already_in_parent;
 pub(super) mod ambiguous_artifacts;
-mod availability;
 mod both_formats;
 mod changed_setting;
 mod conflicting_settings;
@@ -32,16 +31,18 @@ pub(super) mod not_in_profile;
 mod not_one_architecture;
 mod only_in_parent;
 mod overwritten_flavors;
+mod region_gaps;
 mod region_mapping;
 mod region_setting;
 mod region_without_setting;
+pub(crate) mod regional_fallback;
 mod repeated_entry;
 mod repeated_setting;
 pub(crate) mod shared_artifact;
 pub(crate) mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;
-mod unknown_region;
+pub(super) mod unknown_region;
 mod unknown_type;
 mod unlisted;
 pub(super) mod unmapped_flavor;
@@ -110,6 +111,7 @@ pub static RULES: &[&Rule] = &[
     &shared_artifact::RULE,
     &misnamed_artifact::RULE,
     &flavor_without_architecture::RULE,
+    &regional_fallback::RULE,
     &unknown_region::RULE,
     &region_without_setting::RULE,
     &malformed_pattern::RULE,

@@ -4,9 +4,10 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::check::rules::provider::unserved::{LookupChecker, LookupFailureKind};
-use crate::check::rules::provider::{lost_in_merge, names};
+use crate::check::rules::provider::{lost_in_merge, names, region_gaps};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::provider::config::ProviderFlavor;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 
 rule!(
@@ -131,12 +132,12 @@ fn rejected_versions<'a>(view: &ProviderConfigView<'a>) -> BTreeSet<(&'a str, &'
     rejected
 }
 
-fn report(
-    view: &ProviderConfigView<'_>,
+fn report<'a>(
+    view: &ProviderConfigView<'a>,
     regions: &[&str],
     classes: &[usize],
     cause: LookupFailureKind,
-    versions: &[&IndexedImageVersion<'_, '_>],
+    versions: &[&IndexedImageVersion<'_, 'a>],
 ) -> FindingBuilder {
     let classes: HashSet<usize> = classes.iter().copied().collect();
     let machines = view
@@ -150,7 +151,15 @@ fn report(
         [""] => String::new(),
         _ => format!(" in {}", names::describe_names("region", regions.iter().copied(), NAMED)),
     };
-    let reason = describe_cause(view, cause, versions.len() == 1);
+    let is_gap = matches!(cause, LookupFailureKind::Incompatible | LookupFailureKind::Region);
+    let flavor = find_preferred_flavor(view, first, &classes).filter(|_| is_gap);
+    let reason = match flavor {
+        Some(flavor) if cause == LookupFailureKind::Incompatible => format!(
+            "flavor {} has no provider image there",
+            messages::name_capabilities(&flavor.capabilities)
+        ),
+        _ => describe_cause(view, cause, versions.len() == 1),
+    };
     // The webhook accepts a flavor without an architecture, which another rule reports.
     let rejected =
         view.provided.provider.lookup.judges_shoots && cause != LookupFailureKind::NoArchitecture;
@@ -184,10 +193,33 @@ fn report(
             .then_some(entry.version.span)
     });
     let region = regions.first().and_then(|name| view.find_region(name));
-    FindingBuilder::new(first.version.version().span, path, message)
-        .help(select_help(view, cause))
-        .maybe_also(entry, "the version is mapped here")
-        .maybe_also(region, "the provider image is missing in this region")
+    let report = FindingBuilder::new(first.version.version().span, path, message);
+    let report = match flavor {
+        Some(flavor) => report
+            .help(select_help(view, LookupFailureKind::Region))
+            .also(flavor.regions.span, "the region is missing from this list"),
+        None => report
+            .help(select_help(view, cause))
+            .maybe_also(entry, "the version is mapped here")
+            .maybe_also(region, "the provider image is missing in this region"),
+    };
+    region_gaps::label_misspelling(report, view, first, regions)
+}
+
+/// Finds the regional `providerConfig` flavor that the first of the machine `classes` prefers.
+fn find_preferred_flavor<'a>(
+    view: &ProviderConfigView<'a>,
+    version: &IndexedImageVersion<'_, 'a>,
+    classes: &HashSet<usize>,
+) -> Option<&'a ProviderFlavor<'a>> {
+    let class = *classes.iter().min()?;
+    let (preferred, _) = view.matcher.answer_of_classes(class, version.class).selected.parts();
+    let (_, flavor) = region_gaps::find_flavor(view, version, &version.flavors[preferred?])?;
+    (!flavor.regions.is_empty()).then_some(flavor)
+}
+
+fn selects_by_architecture(view: &ProviderConfigView<'_>) -> bool {
+    !view.artifacts.provider.lookup.is_by_flavor() || view.vocabulary.is_empty()
 }
 
 fn select_help(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
@@ -199,7 +231,7 @@ fn select_help(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'sta
         LookupFailureKind::NoRegions => {
             "add its provider images to `providerConfig`, or remove the version"
         }
-        LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+        LookupFailureKind::Incompatible if selects_by_architecture(view) => {
             "add a provider image for the architecture of the machine type"
         }
         LookupFailureKind::Incompatible => {
@@ -223,7 +255,7 @@ fn describe_cause(
         LookupFailureKind::Region => {
             format!("`providerConfig` maps {subject} only in other regions")
         }
-        LookupFailureKind::Incompatible if !view.artifacts.provider.lookup.is_by_flavor() => {
+        LookupFailureKind::Incompatible if selects_by_architecture(view) => {
             "no `providerConfig` entry has the right architecture".to_owned()
         }
         LookupFailureKind::Incompatible => "no `providerConfig` flavor is compatible".to_owned(),

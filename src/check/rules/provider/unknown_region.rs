@@ -6,9 +6,9 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::is_location_typo;
 use crate::base::short_strings::strings_equal;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Span;
-use crate::check::rules::provider::{entry_path, region_mapping, region_setting};
+use crate::check::rules::provider::{entry_path, region_gaps, region_mapping, region_setting};
 use crate::check::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, messages};
+use crate::gardener::provider::config::RegionMapping;
 
 use super::names::{describe_names, is_or_are};
 
@@ -29,7 +29,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     // Each region name with its first location and count.
-    let mut regions: Vec<(&str, RegionOccurrences)> = Vec::new();
+    let mut regions: Vec<(&str, RegionOccurrences<'_>)> = Vec::new();
     let mut positions: HashMap<&str, usize> = HashMap::new();
     // Fast path: lists usually repeat the same regions in the same order.
     let mut next = 0;
@@ -41,7 +41,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 Some(_) => next,
                 None => *positions.entry(name).or_insert_with(|| {
                     let occurrences = RegionOccurrences {
-                        span: mapping.name.span,
+                        mapping,
+                        list: match place.flavor {
+                            Some(flavor) => &version.flavors[flavor].regions,
+                            None => &version.regions,
+                        },
                         path: place.to_path(entry_path(entry)).field("name"),
                         count: 0,
                     };
@@ -53,20 +57,23 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             next = (position + 1) % regions.len();
         }
     }
-    let mapped: BTreeMap<&str, RegionOccurrences> = regions.into_iter().collect();
+    let mapped: BTreeMap<&str, RegionOccurrences<'_>> = regions.into_iter().collect();
     check_settings(view, reporter);
     let names: BTreeSet<&str> = mapped.keys().copied().collect();
     let mut foreign = Vec::new();
     for (name, occurrences) in
         mapped.into_iter().filter(|(name, _)| !name.is_empty() && !known.contains(name))
     {
-        match intended_region(name, &known, &names) {
+        let intended = intended_region(name, &known, &names).or_else(|| {
+            region_gaps::find_intended_region(view, occurrences.list, occurrences.mapping)
+        });
+        match intended {
             Some(near) => reporter.report(report_typo(view, name, near, &occurrences)),
             None => foreign.push((name, occurrences)),
         }
     }
     // Images are often listed for all of a cloud's regions, so one note is enough.
-    foreign.stable_sort_by_key(|(_, occurrences)| occurrences.span);
+    foreign.stable_sort_by_key(|(_, occurrences)| occurrences.mapping.name.span);
     if let Some((name, first)) = foreign.first() {
         let entries: usize = foreign.iter().map(|(_, occurrences)| occurrences.count).sum();
         let images = match (entries, foreign.len()) {
@@ -79,7 +86,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             describe_names("region", foreign.iter().map(|(name, _)| *name), NAMED),
             is_or_are(foreign.len())
         );
-        let report = FindingBuilder::new(first.span, &first.path, message)
+        let report = FindingBuilder::new(first.mapping.name.span, &first.path, message)
             .value(name)
             .severity(Severity::Note);
         reporter.report(
@@ -160,8 +167,10 @@ fn suggest_region(
 }
 
 /// The first location of a region name, and its number of occurrences.
-struct RegionOccurrences {
-    span: Span,
+struct RegionOccurrences<'a> {
+    mapping: &'a RegionMapping<'a>,
+    /// The list that contains `mapping`.
+    list: &'a [RegionMapping<'a>],
     path: FieldPath,
     count: usize,
 }
@@ -170,7 +179,7 @@ fn report_typo(
     view: &ProviderConfigView<'_>,
     name: &str,
     near: &str,
-    occurrences: &RegionOccurrences,
+    occurrences: &RegionOccurrences<'_>,
 ) -> FindingBuilder {
     let count_suffix = if occurrences.count > 1 {
         format!(" (used {} times in `providerConfig`)", occurrences.count)
@@ -191,10 +200,11 @@ fn report_typo(
             messages::quoted(name)
         )
     };
-    let report = FindingBuilder::new(occurrences.span, &occurrences.path, message).value(name);
+    let report =
+        FindingBuilder::new(occurrences.mapping.name.span, &occurrences.path, message).value(name);
     // A fix would correct only the first occurrence.
     let replacement = Some(near).filter(|_| occurrences.count == 1);
-    let name = Spanned::new(name, occurrences.span);
+    let name = Spanned::new(name, occurrences.mapping.name.span);
     let report = edit::add_name_fix(report, view.item.text, name, replacement);
     suggest_region(view, report, near)
 }

@@ -39,6 +39,9 @@ fn report_capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuild
         context.owner_suffix(),
         messages::quoted(name)
     );
+    if let Some(misspelling) = context.index().misspellings.find(None, name) {
+        return misspelling.explain(context.report(message).value(name));
+    }
     let mut report = context.report(message).value(name).help(format!(
         "{}the defined capabilities are {}",
         messages::did_you_mean(near),
@@ -70,6 +73,9 @@ fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> Find
         messages::quoted(value),
         messages::quoted(name)
     );
+    if let Some(misspelling) = context.index().misspellings.find(Some(name), value) {
+        return misspelling.explain(context.report(message).value(value));
+    }
     let mut report = context.report(message).value(value).help(format!(
         "{}the values of {} are {}",
         messages::did_you_mean(near),

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use crate::check::rules::ProviderConfigView;
 use crate::check::rules::provider::COMPARISONS;
-use crate::check::rules::provider::availability::RegionAvailability;
 use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, PairVerdict};
+use crate::gardener::matching::{
+    IndexedImageVersion, IndexedMachineType, PairVerdict, RegionAvailability,
+};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
 
@@ -54,7 +55,7 @@ impl<'c, 'a> LookupChecker<'c, 'a> {
         Self {
             view,
             catalog,
-            availability: RegionAvailability::new(view),
+            availability: RegionAvailability::new(view.matcher),
             classes: classes.collect(),
             regions: view.lookup_regions(catalog),
             budget: Cell::new(COMPARISONS),

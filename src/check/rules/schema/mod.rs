@@ -24,7 +24,7 @@ mod unknown_kind;
 mod unknown_version;
 mod walk;
 mod wrapped_flavor;
-mod wrong_type;
+pub(super) mod wrong_type;
 
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};

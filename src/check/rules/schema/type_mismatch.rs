@@ -8,7 +8,7 @@ use crate::base::yaml::{NodeValue, Tree};
 use crate::check::rules::schema::location::{
     enclosing_objects, find_flavor, find_object_type, flavor_step, is_plain, unquoted_span,
 };
-use crate::check::rules::{FindingBuilder, ObjectView, edit, lookalike};
+use crate::check::rules::{FindingBuilder, ObjectView, edit};
 use crate::edit::{map_to_definitions, names_to_objects};
 
 /// A value of the wrong type.
@@ -246,9 +246,6 @@ pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBu
     else {
         return report.help("write its fields, one on each line");
     };
-    if let Some(help) = lookalike::suggest_replacement(mismatch.raw()) {
-        return report.help(help);
-    }
     // `name:x` without a space is one word.
     if let Some((key, value)) =
         mismatch.raw().split_once(':').filter(|(key, _)| object_type.field(key).is_some())

@@ -15,7 +15,7 @@ mod not_finite_number;
 mod not_utf8;
 mod parser_messages;
 mod self_reference;
-mod syntax_error;
+pub(super) mod syntax_error;
 mod too_deep;
 mod unclosed;
 mod unknown_anchor;

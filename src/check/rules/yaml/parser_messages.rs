@@ -171,10 +171,33 @@ pub(crate) fn explain_yaml_error(reason: &str, before: &str, line: &str) -> Synt
     if let Some(first) = line.chars().next().filter(|_| reason.contains("unexpected character")) {
         return (format!("a value cannot begin with `{first}`"), "put the value in quotes");
     }
+    if let Some(indicator) = find_inline_block(line).filter(|_| reason.contains("block scalar")) {
+        return (
+            format!("an unquoted value cannot begin with `{indicator}`"),
+            "put the value in quotes; the text of a block starts on the next line",
+        );
+    }
     match YAML.iter().find(|(part, ..)| reason.contains(part)) {
         Some((_, clause, help)) => ((*clause).to_owned(), help),
         None => (reason.to_owned(), "check the surrounding quotes, brackets and indentation"),
     }
+}
+
+/// Returns the `>` or `|` that starts a value, if more follows than a block's header may have.
+fn find_inline_block(value: &str) -> Option<char> {
+    let rest = value
+        .strip_prefix(['>', '|'])?
+        .trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, '+' | '-'))
+        .trim_start();
+    value.chars().next().filter(|_| !rest.is_empty() && !rest.starts_with('#'))
+}
+
+/// Finds a character that only looks like the space after a line's `-`, or after its key.
+fn find_false_separator(line: &str) -> Option<(usize, char)> {
+    let (offset, character) = line.char_indices().find(|(_, c)| LOOKALIKES.contains(c))?;
+    let start = line[..offset].trim_start_matches(' ').trim_start_matches("- ");
+    let is_key = start.ends_with(':') && !start.contains([' ', '#']);
+    (is_key || start == "-").then_some((offset, character))
 }
 
 /// The number of lines searched after an error, since parsers report the start of the unfinished
@@ -205,6 +228,11 @@ pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, S
     for line in text[start..].split_inclusive('\n').take(1 + LINES) {
         let line_start = start;
         start += line.len();
+        if let Some((offset, character)) = find_false_separator(line) {
+            let subject = if line[..offset].ends_with(':') { "`:`" } else { "`-`" };
+            let context = format!("{subject} is followed by");
+            return Some(explain_lookalike(&context, line_start + offset, character));
+        }
         let line = line.trim_end();
         if ["<<<<<<<", "=======", ">>>>>>>", "|||||||"]
             .iter()
@@ -224,22 +252,18 @@ pub(crate) fn find_obvious_cause(text: &str, position: usize) -> Option<(Span, S
         if let Some((offset, character)) =
             line[..indentation].char_indices().find(|(_, c)| LOOKALIKES.contains(c))
         {
-            let clause = format!(
-                "the indentation has the character U+{:04X}, which only looks like a space",
-                u32::from(character)
-            );
-            let place = Span::new(line_start + offset, line_start + offset + character.len_utf8());
-            return Some((
-                place,
-                (
-                    clause,
-                    "replace it with a regular space; such characters usually come from text \
-                     pasted from a web page or chat",
-                ),
-            ));
+            return Some(explain_lookalike("the indentation has", line_start + offset, character));
         }
     }
     None
+}
+
+fn explain_lookalike(context: &str, offset: usize, character: char) -> (Span, SyntaxExplanation) {
+    let code = u32::from(character);
+    let clause = format!("{context} the character U+{code:04X}, which only looks like a space");
+    let help = "replace it with a regular space; such characters usually come from text pasted \
+                from a web page or chat";
+    (Span::new(offset, offset + character.len_utf8()), (clause, help))
 }
 
 fn ends_marker(rest: &str) -> bool {

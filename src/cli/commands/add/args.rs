@@ -39,7 +39,7 @@ pub(in crate::cli) struct AddArgs {
     pub like: Option<String>,
     /// Read image references from a CSV, YAML or JSON file.
     ///
-    /// The file needs one row for each combination of region and flavor. Use a `region` column, one
+    /// The file needs one row for each offered region of each flavor. Use a `region` column, one
     /// column per capability, and a column for the image reference, such as `ami`. Other columns,
     /// and regions that the profile does not offer, are ignored. Rows with other capability values
     /// than those of the copied version add a flavor.

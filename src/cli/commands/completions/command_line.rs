@@ -47,10 +47,13 @@ impl CommandLine {
                 let value =
                     attached.map(|value| (index, value.to_owned())).or_else(|| words.next());
                 if let Some((_, value)) = value.filter(|(index, _)| *index != cursor) {
-                    line.options.push((option.get_long().unwrap_or_default().to_owned(), value));
+                    line.options.push((
+                        option.get_long().unwrap_or_default().to_owned(),
+                        expand_home(value, io),
+                    ));
                 }
             } else if index != cursor && !word.starts_with('-') {
-                line.positionals.push(word);
+                line.positionals.push(expand_home(word, io));
             }
         }
         line
@@ -88,6 +91,14 @@ impl CommandLine {
         let context = self.values("with").into_iter().map(|path| self.cwd.join(path));
         paths.extend(context.filter(|path| path.is_file()));
         paths
+    }
+}
+
+/// Shells expand `~/` only when they run the command.
+fn expand_home(word: String, io: &Io<'_>) -> String {
+    match word.strip_prefix("~/").zip((io.env)("HOME")) {
+        Some((path, home)) => format!("{home}/{path}"),
+        None => word,
     }
 }
 

@@ -24,7 +24,7 @@ use args::CompletionsArgs;
 const SHELL_VARIABLE: &str = "CPCAP_COMPLETE";
 
 /// Replacements in the scripts that `clap_complete` generates.
-const SCRIPT_PATCHES: [(&str, &str); 4] = [
+const SCRIPT_PATCHES: [(&str, &str); 6] = [
     // Bash splits words at `=` and `:`. Directly after one, `$2` is empty and would overwrite it.
     (
         "words[COMP_CWORD]=\"$2\"",
@@ -39,6 +39,17 @@ const SCRIPT_PATCHES: [(&str, &str); 4] = [
     ),
     // Unlike an array assignment, `read` does not expand globs in the candidates.
     ("\n    ) )\n", "\n    ) && read -r -a COMPREPLY <<< \"$reply\"\n"),
+    // Zsh would escape the `~` of a candidate, so the typed prefix is kept out of the match.
+    (
+        "        local -a dirs=()",
+        "        compset -P '(|--*=)\\~/' && completions=(\"${(@)completions#*\\~/}\")
+        local -a dirs=()",
+    ),
+    // A bare Zsh has not loaded its completion system.
+    (
+        "\ncompdef ",
+        "\n(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i }\ncompdef ",
+    ),
     // Zsh would append a space to a candidate that ends with `=`.
     (
         "[[ -n $other ]] && _describe",

@@ -6,7 +6,9 @@ use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::shoot_selection::ShootArgs;
-use crate::sources::flags::{ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs};
+use crate::sources::flags::{
+    ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
+};
 use crate::sources::settings::args::ReleaseArgs;
 use crate::sources::values::{self, TimeArg};
 
@@ -70,6 +72,8 @@ pub(in crate::cli) struct MaintainArgs {
     pub release: ReleaseArgs,
     #[command(flatten)]
     pub provider: ProviderArgs,
+    #[command(flatten)]
+    pub preview: PreviewArgs,
 
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]

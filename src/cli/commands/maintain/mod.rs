@@ -12,7 +12,6 @@ use crate::analysis::namesakes::{advise_key, find_unknown_key, find_unmatched_sh
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::uses::{collect_in_full, has_pending_entries};
-use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::retire::args::GroupBy;
@@ -61,7 +60,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet && has_shoots,
         ..InputRequest::new(&args.input, &args.paths)
     };
-    let command = (AnalysisCommand::Maintain, Preview::default());
+    let command = (AnalysisCommand::Maintain, args.preview.enabled());
     let may_have_sections = request.per_landscape && args.input.landscapes.landscape.is_none();
     let mut has_skipped = false;
     let mut has_forecast = false;
@@ -135,15 +134,13 @@ fn forecast_landscape(
 
     let landscape = snapshot.input;
     let context = snapshot.context;
-    let rules = &loaded.settings.provider_rules;
     let run =
         MaintainCommand { args, sources, landscapes: [landscape, context], start, now: io.now };
     if lists_profiles {
         if args.is_summary() {
             return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
         }
-        let requested = (start, run.range());
-        maintain::forecast_profiles(landscape, context, sources, rules, requested, |forecast| {
+        maintain::simulate_profiles(snapshot, start, run.range(), |forecast| {
             for reason in &forecast.unanswered {
                 match reason {
                     // The other profiles are still shown in full.
@@ -160,7 +157,7 @@ fn forecast_landscape(
             settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
-        maintain::forecast_shoots(landscape, context, sources, rules, requested, |forecast| {
+        maintain::simulate_shoots(snapshot, requested, |forecast| {
             for reason in &forecast.unanswered {
                 problems.report(&reason.clone().into());
             }

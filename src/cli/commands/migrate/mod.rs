@@ -67,49 +67,27 @@ fn migrate_landscape(
     };
     let plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
     let name = |input: usize| inputs.get(input).map_or("", |input| sources.get(input.file).name());
-    for (input, rejection) in &plan.refused {
-        io.complain(&format!("{}: {}", name(*input), rejection.why));
-        for line in &rejection.details {
-            io.complain(&format!("  {line}"));
-        }
-    }
-    let failed = !plan.refused.is_empty() || is_incomplete || !loaded.failures.is_empty();
-    if plan.profiles.is_empty() && !failed {
+    let is_complete = !is_incomplete && loaded.failures.is_empty();
+    let failed = !plan.refused.is_empty() || !is_complete;
+    if !plan.profiles.is_empty() || !plan.refused.is_empty() {
+        edits.migration =
+            Some(view::MigrationReport::new(&plan, name, is_complete, args.display.quiet));
+    } else if !failed {
         io.complain("no CloudProfile or NamespacedCloudProfile found in the input");
     }
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
     }
     let holds = plan.holds();
-    for profile in plan.profiles.iter().filter(|profile| !args.display.quiet || !profile.holds()) {
-        io.complain(&format!("{}: {}", name(profile.input), profile.title));
-        view::lines(profile).iter().for_each(|line| io.complain(&format!("  {line}")));
-    }
-    if let Some(pools) = &plan.pools {
-        let lines = if args.display.quiet && pools.holds() {
-            // Unverified Shoots are reported even with `--quiet`.
-            view::unjudged_line(pools).into_iter().collect()
-        } else {
-            view::pool_lines(pools)
-        };
-        lines.iter().for_each(|line| io.complain(line));
-    }
-    let mut suggestions = plan.profiles.iter().flat_map(|profile| &profile.suggestions);
-    let merges = suggestions.any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
-    let changes = plan.profiles.iter().any(|profile| profile.migrated.text.is_some());
-    if merges && changes && plan.pools.is_none() {
-        io.complain(
-            "warning: the input has no Shoots, so suffixed versions are removed even if they are \
-             in use; pass an export with --stored",
-        );
-    }
     if holds || args.force {
         record_edits(&plan, loaded, edits);
     }
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
-        io.complain("verification failed, so nothing was written; use --force to migrate anyway");
+        edits.add_hint(
+            "help: verification failed, so nothing was written; use --force to migrate anyway",
+        );
         edits.is_blocked = true;
     } else if !args.edit.diff && !args.edit.write {
         edits.reports.push(select_single_text(&plan)?.to_owned());

@@ -12,7 +12,8 @@ use crate::sources::values::{self, TimeArg};
 /// and their upgrade dates. A version or machine type is removed in one run if no Shoot needs it.
 /// If a Shoot still needs it, the removal takes two runs. The first run deprecates the entry: a
 /// version gets an expiration date, and a machine type gets `usable: false`. The second run removes
-/// the entry once it is unused. A prefix such as 1.32 covers all of its patch versions.
+/// the entry once it is unused. A prefix such as 1.32 covers all of its patch versions, and a
+/// glob such as 'm4.*' covers all matching machine types.
 ///
 /// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
 /// including those read with `--with`.

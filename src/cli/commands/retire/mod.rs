@@ -12,6 +12,7 @@ use crate::cli::edits::{
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
+use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, list_edit_targets};
@@ -33,6 +34,9 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         return Err(CliError::usage("--group-by does not apply to JSON; use --format csv"));
     }
     let (entry, paths) = parse_entry(args, &io.cwd)?;
+    if args.what == WhatArg::MachineType {
+        NamePattern::new(entry.name).map_err(|error| CliError::usage(error.to_string()))?;
+    }
     let now = TimeArg::or_now(args.clock.now, io.now);
     let notice = expiration_date(args.notice.unwrap_or(TimeArg::In(DEFAULT_NOTICE_SECONDS)), now)?;
     if args.notice.is_some() && args.what == WhatArg::MachineType {
@@ -152,8 +156,9 @@ impl RetireRun<'_, '_> {
             })
             .unwrap_or(false)
         };
+        let are_independent = requests.len() == 1 || request.entry.what == EntryKind::MachineType;
         let allow_removal =
-            !request.replaces && (requests.len() == 1 || !requests.iter().any(needs_notice));
+            !request.replaces && (are_independent || !requests.iter().any(needs_notice));
         for request in requests {
             let current = EditInputs { sources: &self.edits.sources.clone(), ..original };
             let is_valid = plan_retirement(
@@ -224,8 +229,8 @@ fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<
     names.into_iter().map(to_request).collect()
 }
 
-/// Returns the profiles for `--all-profiles` or a version prefix. `None` leaves the choice, or the
-/// error, to [`plan_retirement`].
+/// Returns the profiles for `--all-profiles`, a version prefix or a glob. `None` leaves the choice,
+/// or the error, to [`plan_retirement`].
 fn select_targets(
     args: &RetireArgs,
     entry: EntryKey<'_>,

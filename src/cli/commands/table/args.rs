@@ -18,8 +18,8 @@ use crate::sources::values::{self, ImageSelector};
 /// Show a compatibility or availability matrix.
 ///
 /// Prints one table per profile. NamespacedCloudProfiles are merged with their parents. Machine
-/// types share a row if they have the same capabilities. Image versions share a column if they have
-/// the same flavors and classification.
+/// types share a row if they get the same flavors for the same reason. Image versions share a column
+/// if they have the same flavors and classification.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit legends")))]
@@ -83,7 +83,8 @@ pub(in crate::cli) struct TableArgs {
     pub classification: Vec<Classification>,
     /// Filter by region; for images by region, use `--regions`.
     ///
-    /// Applies to `--availability` and `--regions`. Takes a comma-separated list. Can be repeated.
+    /// Prints one compatibility table per region, with the machine types and provider images that it
+    /// has. Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     pub region: Vec<NamePattern>,
     /// Filter by architecture.
@@ -120,6 +121,7 @@ Exit codes:
 Examples:
   cpcap table profile.yaml
   cpcap table --image gardenlinux --classification supported,preview profile.yaml
+  cpcap table --region eu-west-1 profile.yaml
   cpcap table --by image profile.yaml      # Show default image versions
   cpcap table --by flavor --machine-type 'm5.*' profile.yaml
   cpcap table --availability profile.yaml  # Show machine types by zone

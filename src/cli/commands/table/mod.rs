@@ -12,7 +12,9 @@ use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
-use crate::ops::table::{self, ProfileTable, TableFilters, TableSubject};
+use crate::ops::table::{
+    self, ProfileTable, TableFilters, TableRegion, TableRequest, TableStyle, TableSubject,
+};
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::profile_order::order_parents_first;
 use crate::output::views::table::{self as view, TableDisplayOptions};
@@ -25,12 +27,6 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
     let filters = args.filters();
     if let Some((flag, reason)) = filters.out_of_place(args.kind()) {
         return Err(CliError::usage(format!("{flag} has no effect here: {reason}")));
-    }
-    if !args.region.is_empty() && args.availability.is_none() && !args.regions {
-        return Err(CliError::usage(
-            "--region has no effect here: add --availability or --regions, or use `cpcap match \
-             --region`",
-        ));
     }
     if args.ascii && args.format == MatrixFormat::Html {
         return Err(CliError::usage(
@@ -127,6 +123,10 @@ fn tabulate_landscape(
         },
         now: loaded.settings.now,
     };
+    let style = match args.format {
+        MatrixFormat::Table | MatrixFormat::Markdown => TableStyle::Summary,
+        MatrixFormat::Csv | MatrixFormat::Json | MatrixFormat::Html => TableStyle::Data,
+    };
     let mut tables = Vec::new();
     for (profile, written) in profiles.iter().copied().zip(&written) {
         let item = profile.item;
@@ -136,14 +136,25 @@ fn tabulate_landscape(
             document: item.document.index,
             name,
         };
-        match table::build_regional_table(profile, subject, (&filters, &args.region), options) {
-            Ok(table) => tables.push((profile, *written, table)),
-            Err(reason) => empty.push(format!(
-                "nothing to show for {} `{}` in {}: {reason}",
-                name.kind.as_str(),
-                name.qualified(),
-                subject.file
-            )),
+        let request = TableRequest { subject, filters: &filters, options, style };
+        for result in request.build_all(profile, &args.region) {
+            match result {
+                Ok(table) => tables.push((profile, *written, table)),
+                Err(reason) => empty.push(format!(
+                    "nothing to show for {} `{}` in {}: {reason}",
+                    name.kind.as_str(),
+                    name.qualified(),
+                    subject.file
+                )),
+            }
+        }
+    }
+    for (_, _, table) in &tables {
+        if let Some(TableRegion { name, unknown_images: Some(reason), .. }) = &table.region {
+            let profile = table.subject.name;
+            io.complain(&format!(
+                "note: the provider images of {profile} in {name} were not checked: {reason}"
+            ));
         }
     }
     let shown = tables.len();

@@ -4,7 +4,7 @@
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{
-    ARCHITECTURE, CapabilityRow, SelectionOutcome, WorkerRequirements, choose_flavor,
+    ARCHITECTURE, CapabilityRow, SelectionOutcome, WorkerRequirements, choose_flavor, worker,
 };
 use crate::gardener::merge::architecture_only;
 use crate::gardener::provider::lookup::{
@@ -79,10 +79,32 @@ impl<'a, 't> Catalog<'a, 't> {
         }
         let machine = machine_row().ok_or(NoArtifact::UnknownMachineType)?;
         let candidates = self.candidates(image, version, region).map_err(NoArtifact::Absent)?;
-        let rows: Vec<_> = candidates.iter().map(|flavor| self.row(flavor)).collect();
+        let rows = self.encode_candidates(image, version, &candidates);
         let outcome = choose_flavor(&self.layout, &machine, &rows);
         let selected = self.resolve_outcome(&candidates, &rows, &machine, &outcome)?;
         Ok(self.artifact(selected))
+    }
+
+    fn encode_candidates(
+        &self,
+        image: &str,
+        version: &str,
+        candidates: &[FlavorCandidate<'_, 't>],
+    ) -> Vec<CapabilityRow<'t>> {
+        let find_version = || {
+            let entry = self.core.machine_images.iter().find(|entry| *entry.name == image)?;
+            entry.versions.iter().find(|entry| *entry.version() == version)
+        };
+        let entry = worker::is_enabled(&self.vocabulary).then(find_version).flatten();
+        let encode = |flavor: &FlavorCandidate<'_, 't>| match entry {
+            Some(entry) => self.layout.row(&worker::complete_flavor(
+                &self.vocabulary,
+                entry,
+                &flavor.capabilities,
+            )),
+            None => self.row(flavor),
+        };
+        candidates.iter().map(encode).collect()
     }
 
     /// Performs a lookup that is independent of the machine type, because the provider has no

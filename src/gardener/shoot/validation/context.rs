@@ -6,6 +6,7 @@ use super::cidr::CidrField;
 use super::field::{ShootField, UnknownValues, ViolationCollector};
 use super::version::VersionGuard;
 use crate::base::config::Deployment;
+use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::{Shoot, Worker};
@@ -43,7 +44,7 @@ pub struct ValidationRequest<'a> {
 }
 
 impl<'a> ValidationRequest<'a> {
-    pub(super) fn build_collector(&self) -> ViolationCollector<'a> {
+    pub(super) fn build_collector(&self, preview: Preview) -> ViolationCollector<'a> {
         let fields = FieldClassifier {
             kind: ObjectKind::Shoot,
             object: self.new.manifest,
@@ -52,7 +53,7 @@ impl<'a> ValidationRequest<'a> {
         };
         let unknown =
             Revisions { old: self.old.and_then(|old| old.unknown), new: self.new.unknown };
-        ViolationCollector::new(unknown, fields)
+        ViolationCollector::new(unknown, fields, preview)
     }
 }
 
@@ -63,6 +64,7 @@ pub(crate) struct ShootEnvironment<'a> {
     pub project: Option<&'a str>,
     /// The CloudProfile's `providerConfig`.
     pub profile_config: Option<Cursor<'a>>,
+    pub preview: Preview,
     pub run_profile_check: Option<&'a ProfileCheckRunner<'a>>,
 }
 

@@ -11,6 +11,7 @@ use std::fmt::Display;
 use serde_json::Value as Json;
 
 use super::violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
+use crate::base::config::Preview;
 use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
@@ -51,6 +52,7 @@ pub(super) struct ViolationCollector<'a> {
     deferred: Cell<bool>,
     /// Classifies the unknown fields of the new Shoot.
     pub fields: FieldClassifier<'a>,
+    pub preview: Preview,
     /// The unknown fields that the extensions have, or may have.
     pub unchecked: RefCell<Vec<(UnknownField, FieldSupport)>>,
 }
@@ -59,8 +61,10 @@ impl<'a> ViolationCollector<'a> {
     pub(crate) fn new(
         unknown: Revisions<Option<&'a dyn UnknownValues>>,
         fields: FieldClassifier<'a>,
+        preview: Preview,
     ) -> Self {
         Self {
+            preview,
             trail: RefCell::new(Vec::with_capacity(256)),
             violations: RefCell::default(),
             unknown,

@@ -90,7 +90,7 @@ pub(super) fn validate_in_environment(
     profile: Option<&ProfileCatalog<'_>>,
     environment: ShootEnvironment<'_>,
 ) -> ValidationResult {
-    let collector = request.build_collector();
+    let collector = request.build_collector(environment.preview);
     let context =
         collector.isolate(|| ValidationContext::new(request, profile, environment, &collector));
     validate_statically(&context);

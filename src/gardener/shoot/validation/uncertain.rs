@@ -156,7 +156,7 @@ fn find_existing_violations(
         ..context.request
     };
     let environment = ShootEnvironment { run_profile_check: None, ..context.environment };
-    let collector = request.build_collector();
+    let collector = request.build_collector(environment.preview);
     let mut context = collector
         .isolate(|| ValidationContext::new(request, context.profile, environment, &collector));
     extensions::run_webhooks(&context);

@@ -11,12 +11,13 @@ use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::check::rules::FindingBuilder;
 use crate::check::rules::change::resized_machine_type::{self, UsedMachineType};
-use crate::check::rules::design::implausible_machine_type::{self, find_family};
+use crate::check::rules::design::implausible_machine_type;
 use crate::check::rules::provider::no_artifact;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
+use crate::gardener::provider::machine_names::find_family;
 use crate::ops::assessment::{Assessment, ItemContent, LikelyMistake};
 use crate::ops::diff::Comparison;
 

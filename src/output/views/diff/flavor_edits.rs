@@ -2,8 +2,7 @@
 
 use serde_json::Value;
 
-use crate::analysis::impact::name_flavor;
-use crate::analysis::messages::join_with_and;
+use crate::analysis::messages::{join_with_and, name_flavor};
 use crate::base::revisions::Revisions;
 use crate::ops::diff::FieldEdit;
 

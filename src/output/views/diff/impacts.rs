@@ -24,6 +24,7 @@ pub(super) struct ChangeDescription<'a> {
     change: &'a Change<'a>,
     /// The number of entries that the change stands for.
     entries: usize,
+    summary: Option<&'a str>,
     /// Print lists of names in full.
     expand: bool,
 }
@@ -34,14 +35,20 @@ impl<'a> ChangeDescription<'a> {
         combined: &'a CombinedChange<'a>,
         expand: bool,
     ) -> Self {
-        Self { object, change: &combined.change, entries: combined.entries, expand }
+        Self {
+            object,
+            change: &combined.change,
+            entries: combined.entries,
+            summary: combined.summary.as_deref(),
+            expand,
+        }
     }
 
     /// Returns the main line of the entry.
     pub(crate) fn text(&self) -> String {
         let change = self.change;
         if !self.object.is_shoot() {
-            return self.difference();
+            return self.summary.map_or_else(|| self.difference(), str::to_owned);
         }
         let pool = change.pools.first().map_or("", |pool| pool.pool);
         let value = change.after.as_ref().or(change.before.as_ref());

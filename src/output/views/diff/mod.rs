@@ -3,6 +3,7 @@
 //! It is converted to a `ChangeReport`, which the text, Markdown and HTML formats share.
 
 mod affected;
+mod availability;
 mod changes;
 mod condense;
 mod context;

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use super::availability::changes_availability;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::impacts::{ChangeDescription, describe_cause};
@@ -30,6 +31,8 @@ enum GroupKey<'a> {
     Cause(CauseId),
     /// The same edit to many entries of an object.
     Siblings(Place, SiblingKey<'a>),
+    /// Types become unavailable in the zones of an object.
+    Availability(Place),
 }
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
@@ -43,16 +46,18 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let causes = group_by_key(risks).into_iter().map(|((category, cause), risks)| {
         let AssessedRisk { object, edit, .. } = *risks[0].0;
         let key = match edit.and_then(SiblingKey::new) {
-            Some(key) if !context.expand && !object.is_shoot() => {
-                GroupKey::Siblings(object.item.name_at(), key)
+            _ if context.expand || object.is_shoot() => GroupKey::Cause(cause),
+            Some(key) => GroupKey::Siblings(object.item.name_at(), key),
+            None if edit.is_some_and(changes_availability) => {
+                GroupKey::Availability(object.item.name_at())
             }
             _ => GroupKey::Cause(cause),
         };
         ((category, key), risks)
     });
     let mut entries = Vec::new();
-    for ((category, _), mut causes) in group_by_key(causes) {
-        if causes.len() > MAX_UNGROUPED {
+    for ((category, key), mut causes) in group_by_key(causes) {
+        if causes.len() > MAX_UNGROUPED || matches!(key, GroupKey::Availability(_)) {
             causes = vec![causes.concat()];
         }
         for risks in causes {

@@ -1,5 +1,6 @@
 //! Describes the changes that are not risks. Those that repeat each other share an entry.
 
+use super::availability::changes_availability;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::impacts::ChangeDescription;
@@ -20,6 +21,7 @@ enum GroupKey<'a> {
     Siblings(SiblingKey<'a>),
     /// The same effect on different combinations of machine types and images.
     Similar(ImpactKind, &'a [ImpactCause]),
+    Availability,
     Alone(usize),
 }
 
@@ -37,6 +39,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         }
         let key = match (SiblingKey::new(change), change.kind()) {
             _ if context.expand || object.is_shoot() => GroupKey::Alone(index),
+            _ if changes_availability(change) => GroupKey::Availability,
             (Some(key), _) => GroupKey::Siblings(key),
             (None, ImpactKind::Default) if repeats_default_image(object, change) => return None,
             (None, ImpactKind::Default | ImpactKind::Changed) => GroupKey::Alone(index),
@@ -52,6 +55,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let limit = if count_edits(object) > MAX_SEPARATE_EDITS { 1 } else { MAX_UNGROUPED };
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
+            GroupKey::Availability => entries.push(describe(&changes)),
             GroupKey::Siblings(_) if is_update || changes.len() > limit => {
                 entries.push(describe(&changes));
             }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::availability::{changes_availability, describe_availability};
 use super::messages::MAX_NAMES;
 use crate::analysis::impact::{
     ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind,
@@ -70,6 +71,8 @@ impl<'a> SiblingKey<'a> {
 pub(super) struct CombinedChange<'a> {
     pub change: Change<'a>,
     pub entries: usize,
+    /// Replaces the description of `change`, if that cannot stand for the others.
+    pub summary: Option<String>,
 }
 
 impl<'a> CombinedChange<'a> {
@@ -77,7 +80,7 @@ impl<'a> CombinedChange<'a> {
     pub(crate) fn new(siblings: &[&Change<'a>]) -> Self {
         let mut change = siblings[0].clone();
         if siblings.len() == 1 {
-            return Self { change, entries: 1 };
+            return Self { change, entries: 1, summary: None };
         }
         let entries = siblings.iter().filter_map(|other| other.entry.as_ref());
         let names = collect_distinct(entries.map(|entry| &*entry.name));
@@ -97,7 +100,8 @@ impl<'a> CombinedChange<'a> {
         {
             *replacements = moves;
         }
-        Self { change, entries: names.len() }
+        let summary = changes_availability(&change).then(|| describe_availability(siblings));
+        Self { change, entries: names.len(), summary }
     }
 }
 

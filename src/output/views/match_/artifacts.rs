@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::{artifacts, group_by_key};
 use crate::base::sort::StableSort as _;
+use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::matching::PairVerdict;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
@@ -168,8 +169,10 @@ pub(super) fn find_fallback<'t>(
     regional: &InRegions<'_, 't>,
 ) -> Option<FlavorFallback> {
     let matcher = view.matcher;
-    let result = matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]);
-    FlavorFallback::find(matcher, version, &result.selected, regional.found.as_ref().ok()?)
+    let selector = ImageSelector { matcher, catalog: Some(view.decoded_artifacts()?.catalog) };
+    let region = regional.regions.first().copied().unwrap_or_default();
+    let machine = &matcher.machines()[machine];
+    FlavorFallback::new(&selector.select_in_region(machine, &matcher.versions()[version], region))
 }
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.

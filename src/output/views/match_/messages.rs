@@ -67,6 +67,10 @@ pub(super) fn describe_incompatibility(
     comparison: &CapabilityComparison<'_>,
     legacy: bool,
 ) -> String {
+    if comparison.flavors.is_empty() && comparison.worker.is_some() {
+        return "the version has no flavors, so it has only the default worker capabilities"
+            .to_owned();
+    }
     let everywhere = |index: &usize| comparison.flavors.iter().all(|flavor| flavor.clashes[*index]);
     let common: Vec<String> = (0..comparison.capabilities.len())
         .filter(everywhere)

@@ -1,6 +1,7 @@
 //! Renders the result of `cpcap migrate`.
 
 mod pools;
+mod report;
 mod suggestions;
 
 use schemars::JsonSchema;
@@ -13,6 +14,7 @@ use crate::ops::migrate::{
 };
 
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
+pub(crate) use report::MigrationReport;
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
 
 /// The version of the JSON format.
@@ -294,22 +296,7 @@ fn add_verification(
     ));
     let listed = if changed.is_empty() { gained } else { changed };
     for difference in listed.iter().take(MAX_LISTED) {
-        let region = if difference.region.is_empty() {
-            String::new()
-        } else {
-            format!(" in {}", difference.region)
-        };
-        let text =
-            |artifact: &Option<String>| artifact.clone().unwrap_or_else(|| "none".to_owned());
-        lines.push(format!(
-            "  {} with {} {}{region}: {} before, {} now; {}",
-            difference.machine_type,
-            difference.image,
-            difference.version,
-            text(&difference.before),
-            text(&difference.after),
-            difference.cause.words()
-        ));
+        lines.push(format!("  {}; {}", describe_difference(difference), difference.cause.words()));
     }
     lines.extend(describe_omitted(listed.len()));
     let (update, create) = match &migration.stage {
@@ -318,10 +305,13 @@ fn add_verification(
         }
         None => ("as an update of the original", "as a new object"),
     };
-    for (operation, errors) in [(update, &proof.update), (create, &proof.create)] {
-        if errors.is_empty() {
-            lines.push(format!("{operation}: no errors"));
-        } else {
+    let results = if proof.update == proof.create {
+        vec![("as an update or as a new object", &proof.update)]
+    } else {
+        vec![(update, &proof.update), (create, &proof.create)]
+    };
+    for (operation, errors) in results {
+        if !errors.is_empty() {
             lines.push(format!("{operation}: {}", pluralize(errors.len(), "error")));
             lines.extend(errors.iter().take(MAX_LISTED).map(|error| format!("  {error}")));
             lines.extend(describe_omitted(errors.len()));
@@ -333,4 +323,12 @@ fn add_verification(
         "size: {before} → {after} bytes (limits: etcd 1.5 MiB, API request 3 MiB, \
          client-side apply 256 KiB)"
     ));
+}
+
+fn describe_difference(difference: &ArtifactDifference) -> String {
+    let ArtifactDifference { machine_type, image, version, region, .. } = difference;
+    let region = if region.is_empty() { String::new() } else { format!(" in {region}") };
+    let before = difference.before.as_deref().unwrap_or("none");
+    let after = difference.after.as_deref().unwrap_or("none");
+    format!("{machine_type} with {image} {version}{region}: {before} before, {after} now")
 }

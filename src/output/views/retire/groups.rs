@@ -58,7 +58,7 @@ impl PlanGroups {
         };
         let subject = match report.list {
             EntryKind::KubernetesVersion => "Kubernetes".to_owned(),
-            EntryKind::MachineType => "Machine type".to_owned(),
+            EntryKind::MachineType => "Machine types".to_owned(),
             _ => format!("Image {}", report.image),
         };
         let outline = PlanOutline {

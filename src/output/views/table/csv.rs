@@ -20,7 +20,8 @@ pub fn write(tables: &[ProfileTable<'_>], out: &mut dyn Write) -> io::Result<()>
     let Some(first) = tables.first() else {
         return Ok(());
     };
-    writeln!(out, "{}", csv_header(first.kind))?;
+    let region = if first.region.is_some() { ",region" } else { "" };
+    writeln!(out, "{}{region}", csv_header(first.kind))?;
     for table in tables {
         write_records(table, &mut out)?;
     }
@@ -59,6 +60,10 @@ fn write_records(table: &ProfileTable<'_>, out: &mut impl Write) -> io::Result<(
         if let Some(machine) = table.machine_types.get(index) {
             end.push(',');
             csv::write_fields(&mut end, &machine.sizes().map(Option::unwrap_or_default));
+        }
+        if let Some(region) = &table.region {
+            end.push(',');
+            csv::write_fields(&mut end, &[region.name]);
         }
         end.push('\n');
         for (column, middle) in table.columns.iter().zip(&columns) {

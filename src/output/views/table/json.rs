@@ -43,6 +43,10 @@ struct JsonTable<'a> {
     parent: Option<&'a str>,
     /// Whether the profile has no `machineCapabilities`, so that only architectures are compared.
     legacy: bool,
+    /// The region of a compatibility table with `--region`. A version that has no provider image
+    /// there is not compatible, and machine types that no zone offers are left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    region: Option<&'a str>,
     /// Rows and columns.
     table: Content<'a>,
 }
@@ -333,6 +337,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
         namespace: Some(subject.name.namespace).filter(|namespace| !namespace.is_empty()),
         parent: subject.name.parent,
         legacy: table.legacy,
+        region: table.region.as_ref().map(|region| region.name),
         table: content,
     }
 }

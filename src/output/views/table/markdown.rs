@@ -1,10 +1,10 @@
 //! The Markdown format of `table`: one table per profile, with no width limit.
 
 use crate::ops::table::{ProfileTable, TableColumn, TableKind};
-use crate::output::views::machine_types::write_machine_types;
-use crate::output::views::table::kubernetes_versions::write_kubernetes_versions;
-use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
-use crate::output::views::table::notation::TableNotation;
+use crate::output::views::table::availability;
+use crate::output::views::table::labels::TableTexts;
+use crate::output::views::table::names::column_group;
+use crate::output::views::table::notation::{NAMES, TableNotation};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
@@ -17,27 +17,31 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
     let notation = TableNotation::new(ascii);
     out.heading(TableNotation::title(profile_table));
     out.paragraph(0, notation.subtitle(profile_table));
-    let before = [
-        Some(TableNotation::row_heading(profile_table)),
-        TableNotation::second_row_heading(profile_table),
-    ]
-    .into_iter()
-    .flatten()
-    .map(str::to_owned);
+    if availability::is_list(profile_table) {
+        availability::write_list(profile_table, &notation, out);
+    } else {
+        write_matrix(profile_table, &notation, out);
+    }
+    availability::write_details(profile_table, out);
+}
+
+fn write_matrix(profile_table: &ProfileTable<'_>, notation: &TableNotation, out: &mut Document) {
+    let texts = TableTexts::new(profile_table, notation);
+    let (heading, labels) = texts.row_labels.unzip();
+    let before = std::iter::once(TableNotation::row_heading(profile_table))
+        .chain(heading)
+        .map(str::to_owned);
     let columns =
-        profile_table.columns.iter().map(|column| format_heading(&notation, profile_table, column));
+        profile_table.columns.iter().map(|column| format_heading(notation, profile_table, column));
     let mut table = DocumentTable {
         aligned: true,
         ..DocumentTable::new(before.chain(columns), ColumnWidths::Natural)
     };
-    let cells: Vec<TableCell> = profile_table
-        .cells
-        .iter()
-        .map(|cell| TableCell::lines(notation.cell(cell), TextStyle::PLAIN))
-        .collect();
-    let mut listed = list_flavor_labels(profile_table).into_iter();
+    let cells: Vec<TableCell> =
+        texts.cells.iter().map(|cell| TableCell::lines(cell, TextStyle::PLAIN)).collect();
+    let mut listed = labels.into_iter().flatten();
     for row in &profile_table.rows {
-        let before = std::iter::once(notation.row(row)).chain(listed.next());
+        let before = std::iter::once(notation.short_row(row, NAMES)).chain(listed.next());
         table.row(
             before.map(TableCell::from).chain(
                 profile_table
@@ -48,11 +52,8 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
         );
     }
     out.push(DocumentBlock::Table(table));
-    out.remark(|out| {
-        out.list(notation.legend(profile_table).into_iter().chain(list_footnotes(profile_table)));
-    });
-    write_machine_types(&profile_table.machine_types, false, out);
-    write_kubernetes_versions(&profile_table.kubernetes_versions, out);
+    out.list(texts.exceptions);
+    out.remark(|out| out.list(texts.legend.into_iter().chain(texts.footnotes)));
 }
 
 /// `gardenlinux 1.0.0 … 1.4.0 (5 deprecated)`

@@ -1,8 +1,10 @@
 //! Renders the tables that [`crate::ops::table`] builds as text, Markdown, CSV and JSON.
 
+mod availability;
 mod csv;
 mod json;
 mod kubernetes_versions;
+mod labels;
 mod markdown;
 mod names;
 mod notation;

@@ -1,19 +1,21 @@
 //! Symbols, titles and legends for the text, Markdown and HTML tables.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write as _;
 
-use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
+use crate::analysis::messages::{
+    format_document, join_with_and, numbered_name, pluralize, truncate_list,
+};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellLabel, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
 };
 use crate::output::DefinitionEntry;
 use crate::output::views::table::names::{column_names, flavor_text, format_letter, lists_all};
 
 /// The number of names shown in an abbreviated row label.
-const NAMES: usize = 3;
+pub(super) const NAMES: usize = 3;
 /// The maximum number of ambiguous flavors listed in a cell.
 const FLAVORS: usize = 4;
 
@@ -80,8 +82,19 @@ impl TableNotation {
         Self { flavors: usize::MAX, ..Self::new(ascii) }
     }
 
-    /// Formats a cell as one or more lines.
-    pub(crate) fn cell(&self, cell: &CellValue<'_>) -> Vec<String> {
+    /// Formats a cell. A `label` names its flavor, or says why it is incompatible.
+    pub(crate) fn cell(&self, cell: &CellValue<'_>, label: Option<&str>) -> Vec<String> {
+        match (cell, label) {
+            (CellValue::Unfit, Some(label)) => return vec![format!("{} {label}", self.no)],
+            (CellValue::Flavor { documented, .. }, Some(label)) => {
+                let mut text = format!("{} {label}", self.yes);
+                if !documented.is_empty() {
+                    text += &format!(" {}", self.instead_of);
+                }
+                return vec![text];
+            }
+            _ => {}
+        }
         match cell {
             CellValue::Fits
             | CellValue::Available
@@ -104,7 +117,7 @@ impl TableNotation {
             CellValue::Tied => vec!["?".to_owned()],
             CellValue::Default { version, classification, fit } => {
                 let mut lines =
-                    vec![format!("{} {}", escape_name(version), self.cell(fit).concat())];
+                    vec![format!("{} {}", escape_name(version), self.cell(fit, label).concat())];
                 if *classification != Classification::Supported {
                     lines.push(escape_name(classification.as_str()).into_owned());
                 }
@@ -143,13 +156,13 @@ impl TableNotation {
         }
     }
 
-    /// Formats a row label with its note.
-    pub(crate) fn row(&self, row: &TableRow<'_>) -> String {
+    /// Formats a row label with its note. A long list is cut after `limit` names.
+    pub(super) fn short_row(&self, row: &TableRow<'_>, limit: usize) -> String {
         if let Some(listed) = &row.listed {
-            let names = self.row_names(row);
+            let names = self.list_names(row, limit);
             return format!("{} {names} ({})", escape_name(listed.image), Self::note(row));
         }
-        let mut text = self.row_names(row);
+        let mut text = self.list_names(row, limit);
         if !row.usable {
             let _ = write!(text, " ({})", Self::note(row));
         }
@@ -167,6 +180,10 @@ impl TableNotation {
 
     /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
+        self.list_names(row, NAMES)
+    }
+
+    fn list_names(&self, row: &TableRow<'_>, limit: usize) -> String {
         let name = |index: usize| {
             escape_name(&numbered_name(row.names[index], row.nth[index])).into_owned()
         };
@@ -174,13 +191,22 @@ impl TableNotation {
             return format!("{} {} {}", name(lowest), self.to, name(highest));
         }
         // "and 1 more" is not shorter than the name.
-        let shown = if row.names.len() <= NAMES + 1 { row.names.len() } else { NAMES };
-        let mut text = (0..shown).map(name).collect::<Vec<_>>().join(", ");
-        if shown < row.names.len() {
-            let _ = write!(text, ", {}", self.ellipsis);
-            if row.listed.is_none() {
-                let _ = write!(text, " ({})", row.names.len());
+        if row.names.len() <= NAMES + 1 {
+            return (0..row.names.len()).map(name).collect::<Vec<_>>().join(", ");
+        }
+        let mut families = HashSet::new();
+        let mut names = (0..row.names.len()).filter_map(|index| match row.families.get(index) {
+            Some(Some(prefix)) => {
+                families.insert(prefix).then(|| format!("{}*", escape_name(prefix)))
             }
+            _ => Some(name(index)),
+        });
+        let mut text = names.by_ref().take(limit).collect::<Vec<_>>().join(", ");
+        if names.next().is_some() {
+            let _ = write!(text, ", {}", self.ellipsis);
+        }
+        if row.listed.is_none() {
+            let _ = write!(text, " ({})", row.names.len());
         }
         text
     }
@@ -278,16 +304,22 @@ impl TableNotation {
                 return format!("{rows} {by} {} in {regions}", pluralize(columns, "zone"));
             }
         };
-        format!("{rows} {by} {columns}, classifications as of {}", table.now)
+        let region = table
+            .region
+            .as_ref()
+            .map_or_else(String::new, |region| format!(" in {}", escape_name(region.name)));
+        format!("{rows} {by} {columns}{region}, classifications as of {}", table.now)
     }
 
     /// Explains the symbols that appear in the table.
     pub(crate) fn legend(&self, table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
         let mut meanings = BTreeSet::new();
-        for cell in table.visible_cells() {
-            meanings.insert(LegendItem::for_cell(cell));
+        for index in table.visible_cells() {
+            let cell = &table.cells[index];
+            let label = table.details.get(index).map(|details| &details.label);
+            meanings.extend(LegendItem::for_labelled_cell(cell, label));
             if let CellValue::Default { fit, classification, .. } = cell {
-                meanings.insert(LegendItem::for_cell(fit));
+                meanings.extend(LegendItem::for_labelled_cell(fit, label));
                 if *classification == Classification::Expired {
                     meanings.insert(LegendItem::Expired);
                 }
@@ -317,11 +349,25 @@ impl TableNotation {
         let no = self.no;
         let taken = self.selected;
         let selected = format!("{yes} flavor n");
+        let no_image = format!("{no} no image");
         let differs = format!("{selected}{}m", self.instead_of);
         let differs_tied = format!("{differs},k");
         let (symbol, text): (&str, _) = match meaning {
             LegendItem::Default => {
                 ("version", "the default for a pool that specifies only the image name")
+            }
+            LegendItem::NamedFlavor => {
+                return DefinitionEntry::symbol(
+                    format!("{yes} {}", self.ellipsis),
+                    explain_flavor_names(table),
+                );
+            }
+            LegendItem::NamedFlavorDiffers => (
+                self.instead_of,
+                "the operator guide predicts a different selection; see `cpcap match`",
+            ),
+            LegendItem::NoImage => {
+                (&no_image, "compatible, but `providerConfig` has no image for it")
             }
             LegendItem::Flavor => {
                 (&selected, "compatible; Gardener selects `capabilityFlavors[n]`")
@@ -371,6 +417,20 @@ impl TableNotation {
     }
 }
 
+/// Names the capabilities whose values label the flavors.
+fn explain_flavor_names(table: &ProfileTable<'_>) -> String {
+    let mut names = BTreeSet::new();
+    for index in table.visible_cells() {
+        if let CellLabel::Flavor(capabilities) = &table.details[index].label {
+            names.extend(capabilities.iter().map(|(name, _)| escape_name(name)));
+        }
+    }
+    format!(
+        "compatible; the selected flavor has these values of {}",
+        join_with_and(&Vec::from_iter(names))
+    )
+}
+
 /// `5 deprecated`, `deprecated`
 fn format_classification(classification: CurrentClassification<'_>, names: usize) -> String {
     let classification = escape_name(classification.as_str());
@@ -381,6 +441,8 @@ fn format_classification(classification: CurrentClassification<'_>, names: usize
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum LegendItem {
     Default,
+    NamedFlavor,
+    NamedFlavorDiffers,
     Flavor,
     Differs,
     DiffersTied,
@@ -391,6 +453,7 @@ enum LegendItem {
     Tied,
     NoDefault,
     Incompatible,
+    NoImage,
     Available,
     Unavailable,
     Expired,
@@ -401,6 +464,17 @@ enum LegendItem {
 }
 
 impl LegendItem {
+    fn for_labelled_cell(cell: &CellValue<'_>, label: Option<&CellLabel<'_>>) -> Vec<Self> {
+        match (Self::for_cell(cell), label) {
+            (Self::Flavor, Some(CellLabel::Flavor(_))) => vec![Self::NamedFlavor],
+            (Self::Differs | Self::DiffersTied, Some(CellLabel::Flavor(_))) => {
+                vec![Self::NamedFlavor, Self::NamedFlavorDiffers]
+            }
+            (Self::Incompatible, Some(CellLabel::NoImage)) => vec![Self::NoImage],
+            (item, _) => vec![item],
+        }
+    }
+
     fn for_cell(cell: &CellValue<'_>) -> Self {
         match cell {
             CellValue::Unfit => Self::Incompatible,

@@ -5,21 +5,21 @@ use std::ops::Range;
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
-use crate::ops::table::{CellValue, ProfileTable, TableColumn, TableKind};
-use crate::output::views::machine_types::write_machine_types;
+use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::views::table::TableDisplayOptions;
-use crate::output::views::table::kubernetes_versions::write_kubernetes_versions;
-use crate::output::views::table::names::{column_group, list_flavor_labels, list_footnotes};
-use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
+use crate::output::views::table::availability;
+use crate::output::views::table::labels::TableTexts;
+use crate::output::views::table::names::column_group;
+use crate::output::views::table::notation::{CellTone, NAMES, TableNotation, cell_tone_at};
 use crate::output::wrap::{LongWordPolicy, display_width};
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
 };
 
-/// Longer headings wrap, unless all columns fit.
+/// Longer headings and cells wrap between words.
 const HEADING: usize = 16;
-/// The minimum width available for row names.
-const NAMES: usize = 16;
+/// The same for the cells of a table that does not fit otherwise.
+const NARROW: usize = 12;
 /// The total horizontal padding of a cell.
 const PADDING: usize = 2;
 
@@ -38,12 +38,31 @@ fn write_table(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut
     let notation = TableNotation::new(options.ascii);
     out.heading(TableNotation::title(table));
     out.wrapped(0, notation.subtitle(table));
-    let layout = TableLayout::new(table, &notation, options);
+    if availability::is_list(table) {
+        availability::write_list(table, &notation, out);
+    } else {
+        write_matrix(table, &notation, options.width, out);
+    }
+    availability::write_details(table, out);
+}
+
+fn write_matrix(
+    table: &ProfileTable<'_>,
+    notation: &TableNotation,
+    width: usize,
+    out: &mut Document,
+) {
+    let texts = TableTexts::new(table, notation);
+    let layout = TableLayout::new(table, notation, &texts, width);
     for block in layout.blocks() {
         out.blank();
         layout.write_block(block, out);
     }
-    for entries in [notation.legend(table), list_footnotes(table)] {
+    if !texts.exceptions.is_empty() {
+        out.blank();
+        out.list(texts.exceptions);
+    }
+    for entries in [texts.legend, texts.footnotes] {
         if !entries.is_empty() {
             out.remark(|out| {
                 out.blank();
@@ -51,12 +70,27 @@ fn write_table(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut
             });
         }
     }
-    write_machine_types(&table.machine_types, false, out);
-    write_kubernetes_versions(&table.kubernetes_versions, out);
 }
 
 fn wrap_text(text: &str, limit: usize) -> Vec<String> {
     crate::output::wrap::wrap_text(text, limit, limit, LongWordPolicy::Split)
+}
+
+/// The widths at which the parts of a table wrap.
+#[derive(Clone, Copy)]
+struct WrapLimits {
+    names: usize,
+    labels: usize,
+    cells: usize,
+    /// Words up to this width are never split, even if they exceed another limit.
+    word: usize,
+}
+
+impl WrapLimits {
+    fn wrap(self, text: &str, limit: usize) -> Vec<String> {
+        let longest = text.split(' ').map(display_width).max().unwrap_or(0);
+        wrap_text(text, limit.max(longest.min(self.word)))
+    }
 }
 
 /// The layout that all blocks of a table share.
@@ -85,53 +119,60 @@ struct ColumnHeading {
 }
 
 impl<'p, 't> TableLayout<'p, 't> {
-    /// Tries successively narrower row names and headings until the table fits.
+    /// Takes the most generous limits that need the fewest blocks.
     fn new(
         table: &'p ProfileTable<'t>,
         notation: &'p TableNotation,
-        options: TableDisplayOptions,
+        texts: &TableTexts,
+        width: usize,
     ) -> Self {
-        let headings = table.columns.iter().map(|column| longest_word(notation, column));
-        let versions = table.cells.iter().map(|value| {
-            if let CellValue::Default { version, .. } = value {
-                display_width(&escape_name(version))
-            } else {
-                0
-            }
-        });
-        let longest = headings.chain(versions).max().unwrap_or(0);
-        let lay_out = |names: usize, headings: usize| {
-            Self::with_limits(table, notation, options, names.max(NAMES), headings.max(HEADING))
-        };
-        for (names, heading) in [
-            (options.width * 2 / 5, longest),
-            (options.width * 2 / 5, HEADING),
-            (options.width * 3 / 10, longest),
+        let lay_out = |limits| Self::with_limits(table, notation, texts, width, limits);
+        let wide = width * 2 / 5;
+        let medium = width * 3 / 10;
+        let word = medium;
+        let mut best =
+            lay_out(WrapLimits { names: wide, labels: wide, cells: wide, word: width / 2 });
+        for limits in [
+            WrapLimits { names: medium, labels: medium, cells: wide, word },
+            WrapLimits { names: medium, labels: medium, cells: HEADING, word },
+            WrapLimits { names: medium, labels: NARROW, cells: HEADING, word },
+            WrapLimits { names: HEADING, labels: NARROW, cells: NARROW, word },
         ] {
-            let layout = lay_out(names, heading);
-            if layout.label_width + layout.columns_width(0..layout.columns.len()) <= options.width {
-                return layout;
+            if best.count_blocks() == 1 {
+                break;
+            }
+            let layout = lay_out(limits);
+            if layout.count_blocks() < best.count_blocks() || best.count_blocks() == usize::MAX {
+                best = layout;
             }
         }
-        let mut layout = lay_out(options.width * 3 / 10, HEADING);
-        layout.widen();
-        layout
+        best.widen();
+        best
     }
 
-    /// Lays out the table with the given maximum widths for row names and headings.
+    /// Returns the number of blocks, or `usize::MAX` if a column does not fit even on its own.
+    fn count_blocks(&self) -> usize {
+        let fits =
+            |column: &ColumnHeading| self.label_width + column.width + PADDING <= self.max_width;
+        if self.columns.iter().all(fits) { self.blocks().len() } else { usize::MAX }
+    }
+
     fn with_limits(
         table: &'p ProfileTable<'t>,
         notation: &'p TableNotation,
-        options: TableDisplayOptions,
-        names: usize,
-        headings: usize,
+        texts: &TableTexts,
+        width: usize,
+        limits: WrapLimits,
     ) -> Self {
-        let seconds = second_label_column(table, names);
+        let seconds = texts.row_labels.as_ref().map(|(heading, labels)| {
+            let wrap = |label: &String| wrap_label(label, limits).join("\n");
+            (*heading, labels.iter().map(wrap).collect::<Vec<_>>())
+        });
         let starts =
             |index: usize| index == 0 || !table.rows[index].continues(&table.rows[index - 1]);
         let name = |(index, row)| {
             if starts(index) {
-                wrap_text(&notation.row(row), names).join("\n")
+                wrap_row_names(notation, row, limits).join("\n")
             } else {
                 String::new()
             }
@@ -144,25 +185,27 @@ impl<'p, 't> TableLayout<'p, 't> {
             left += max_line_width(labels.iter().map(String::as_str)).max(display_width(heading))
                 + PADDING;
         }
-        let cell = |value| {
-            notation
-                .cell(value)
+        let cell = |lines: &Vec<String>| {
+            lines
                 .iter()
-                .flat_map(|line| wrap_text(line, headings))
-                .collect::<Vec<String>>()
+                .flat_map(|line| limits.wrap(line, limits.cells))
+                .collect::<Vec<_>>()
                 .join("\n")
         };
-        let cells: Vec<String> = table.cells.iter().map(cell).collect();
+        let cells: Vec<String> = texts.cells.iter().map(cell).collect();
         let widths: Vec<usize> = cells.iter().map(|cell| max_line_width(cell.lines())).collect();
-        let columns = table
-            .columns
-            .iter()
-            .map(|column| lay_out_heading(table, notation, column, &widths, headings))
-            .collect();
+        let mut columns = Vec::new();
+        for group in table.columns.chunk_by(|left, right| left.group == right.group) {
+            let minimum = measure_group(group).min(limits.word);
+            columns.extend(group.iter().map(|column| {
+                let heading = lay_out_heading(table, notation, column, &widths, limits);
+                ColumnHeading { width: heading.width.max(minimum), ..heading }
+            }));
+        }
         Self {
             table,
             notation,
-            max_width: options.width,
+            max_width: width,
             names,
             second_labels: seconds,
             cells,
@@ -176,22 +219,20 @@ impl<'p, 't> TableLayout<'p, 't> {
         self.columns[columns].iter().map(|column| column.width + PADDING).sum()
     }
 
-    /// Uses the spare width of each block to avoid wrapping the names of single-column groups.
+    /// Uses the spare width of each block to keep the names of its groups whole.
     fn widen(&mut self) {
         for block in self.blocks() {
             let used = self.columns_width(block.clone());
             let mut spare = self.max_width.saturating_sub(self.label_width + used);
-            for index in block.clone() {
-                let group = self.table.columns[index].group;
-                let same = |index: usize| {
-                    block.contains(&index) && self.table.columns[index].group == group
-                };
-                if !same(index + 1) && !index.checked_sub(1).is_some_and(same) {
-                    let extra = display_width(&escape_name(group))
-                        .min(HEADING)
-                        .saturating_sub(self.columns[index].width)
-                        .min(spare);
-                    self.columns[index].width += extra;
+            let mut end = block.start;
+            for group in self.table.columns[block].chunk_by(|left, right| left.group == right.group)
+            {
+                end += group.len();
+                let available = self.columns_width(end - group.len()..end) - PADDING;
+                let name = column_group(&group[0]);
+                if !group[0].group.is_empty() {
+                    let extra = display_width(&name).saturating_sub(available).min(spare);
+                    self.columns[end - 1].width += extra;
                     spare -= extra;
                 }
             }
@@ -314,16 +355,25 @@ impl<'p, 't> TableLayout<'p, 't> {
     }
 }
 
-/// Lays out a column heading, wrapping it at `limit`.
+/// Returns the width that each column of a group needs for the group's name. If a block has only
+/// some of the columns, the name may wrap, but not inside a word.
+fn measure_group(columns: &[TableColumn<'_>]) -> usize {
+    let name = escape_name(columns[0].group);
+    let longest_word = name.split_inclusive(['-', '.', '/', '_', ' ']).map(display_width).max();
+    let share = (display_width(&name) + PADDING).div_ceil(columns.len()).saturating_sub(PADDING);
+    share.max(longest_word.unwrap_or(0))
+}
+
+/// Lays out a column heading.
 fn lay_out_heading(
     table: &ProfileTable<'_>,
     notation: &TableNotation,
     column: &TableColumn<'_>,
     widths: &[usize],
-    limit: usize,
+    limits: WrapLimits,
 ) -> ColumnHeading {
     let wrapped = |lines: Vec<String>| {
-        lines.iter().flat_map(|line| wrap_text(line, limit)).collect::<Vec<String>>()
+        lines.iter().flat_map(|line| limits.wrap(line, HEADING)).collect::<Vec<String>>()
     };
     let names = match table.kind {
         TableKind::Images => vec![column_group(column)],
@@ -341,50 +391,24 @@ fn lay_out_heading(
     let headings = max_line_width(names.iter().chain(&rest).map(String::as_str));
     let cells =
         table.rows.iter().map(|row| widths[table.cell_index(row, column)]).max().unwrap_or(0);
-    // A group that has only this column in a block should not break inside a word.
-    let longest_part =
-        column_group(column).split(['-', '.', '/', '_', ' ']).map(display_width).max().unwrap_or(0)
-            + 1;
-    let group = if table.kind == TableKind::Regions {
-        0
-    } else {
-        longest_part.min(display_width(&column_group(column))).min(HEADING)
-    };
-    ColumnHeading { names, details: rest, width: headings.max(cells).max(group) }
+    ColumnHeading { names, details: rest, width: headings.max(cells) }
 }
 
-/// Returns the heading and cells of the second label column.
-fn second_label_column(
-    table: &ProfileTable<'_>,
-    limit: usize,
-) -> Option<(&'static str, Vec<String>)> {
-    if let Some(heading) = TableNotation::second_row_heading(table) {
-        let text = |name: String| wrap_text(&name, limit).join("\n");
-        return Some((heading, list_flavor_labels(table).into_iter().map(text).collect()));
+/// Shows as many names as fit on two lines.
+fn wrap_row_names(notation: &TableNotation, row: &TableRow<'_>, limits: WrapLimits) -> Vec<String> {
+    let wrap = |count| limits.wrap(&notation.short_row(row, count), limits.names);
+    (2..=2 * NAMES).rev().map(wrap).find(|lines| lines.len() <= 2).unwrap_or_else(|| wrap(1))
+}
+
+/// Gives each capability its own line, unless all fit on one.
+fn wrap_label(label: &str, limits: WrapLimits) -> Vec<String> {
+    if display_width(label) <= limits.labels {
+        return vec![label.to_owned()];
     }
-    let first = table.rows.first().and_then(|row| row.architecture);
-    let differ = table.rows.iter().any(|row| row.architecture != first);
-    differ.then(|| {
-        (
-            "Arch",
-            table
-                .rows
-                .iter()
-                .map(|row| escape_name(row.architecture.unwrap_or("unknown")).into_owned())
-                .collect(),
-        )
-    })
-}
-
-fn longest_word(notation: &TableNotation, column: &TableColumn<'_>) -> usize {
-    let longest = |text: &str| text.split(' ').map(display_width).max().unwrap_or(0);
-    let names = notation.names(column);
-    names
-        .iter()
-        .map(|name| longest(name))
-        .chain([longest(&column_group(column))])
-        .max()
-        .unwrap_or(0)
+    label
+        .split_inclusive("; ")
+        .flat_map(|part| limits.wrap(part.trim_end(), limits.labels))
+        .collect()
 }
 
 fn max_line_width<'a>(lines: impl Iterator<Item = &'a str>) -> usize {

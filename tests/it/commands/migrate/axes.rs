@@ -149,7 +149,7 @@ fn rejects_invalid_capability_options() {
     for (args, output) in cases {
         let ran = dir.run(&[&["migrate", "--write", "profile.yaml"], args].concat());
         assert_eq!(code(&ran), 2, "{args:?}: {}", ran.stderr);
-        assert!(ran.stderr.contains(output), "{args:?}: {}", ran.stderr);
+        assert!(super::unwrap_lines(&ran.stderr).contains(output), "{args:?}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), good);
     }
     // Options that conflict with existing definitions.
@@ -161,7 +161,7 @@ fn rejects_invalid_capability_options() {
     ] {
         let ran = dir.run(&[&["migrate", "--write", "profile.yaml"][..], &args].concat());
         assert_eq!(code(&ran), 2, "{}", ran.stderr);
-        assert!(ran.stderr.contains(output), "{}", ran.stderr);
+        assert!(super::unwrap_lines(&ran.stderr).contains(output), "{}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), migrated.stdout);
     }
     // The Azure extension controls its own capability.
@@ -201,7 +201,11 @@ fn advises_against_boolean_capabilities() {
         let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
         let advice = report["profiles"][0]["proof"]["advice"].clone();
         for item in advice.as_array().unwrap() {
-            assert!(ran.stderr.contains(item.as_str().unwrap()), "{}", ran.stderr);
+            assert!(
+                super::unwrap_lines(&ran.stderr).contains(item.as_str().unwrap()),
+                "{}",
+                ran.stderr
+            );
         }
         advice.to_string()
     };

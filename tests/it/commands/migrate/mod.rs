@@ -546,7 +546,11 @@ fn skips_children_of_unmigrated_parents() {
     dir.write("parent.yaml", format!("{parent}---\n{broken}"));
     let ran = dir.run(&["migrate", "--write", "."]);
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
-    assert!(ran.stderr.contains("its parent in parent.yaml was not migrated"), "{}", ran.stderr);
+    assert!(
+        unwrap_lines(&ran.stderr).contains("its parent in parent.yaml was not migrated"),
+        "{}",
+        ran.stderr
+    );
     assert_eq!(text_of(&dir, "child.yaml"), child);
 }
 
@@ -903,15 +907,10 @@ fn rejects_unsupported_profiles() {
         let dir = Dir::with(&[("profile.yaml", text.as_str())]);
         let ran = dir.run(&["migrate", "--write", "profile.yaml"]);
         assert_eq!(code(&ran), 2, "{}\n{text}", ran.stderr);
-        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
+        assert!(unwrap_lines(&ran.stderr).contains(output), "{output}: {}", ran.stderr);
         // Each error has a line of its own.
         assert!(!ran.stderr.contains("\\n"), "{}", ran.stderr);
-        assert_eq!(
-            output == "fix them first",
-            ran.stderr.contains("\ncpcap:   spec."),
-            "{}",
-            ran.stderr
-        );
+        assert_eq!(output == "fix them first", ran.stderr.contains("\n  spec."), "{}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), text);
     }
 }
@@ -957,4 +956,9 @@ fn writes_only_verified_migrations() {
     assert_eq!(text_of(&dir, "half.yaml"), half);
     assert_eq!(code(&dir.run(&["migrate", "--write", "--force", "half.yaml"])), 1);
     assert_ne!(text_of(&dir, "half.yaml"), half);
+}
+
+/// Joins the lines of a wrapped report.
+fn unwrap_lines(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

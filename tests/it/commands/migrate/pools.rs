@@ -124,8 +124,9 @@ fn reports_unverified_shoots() {
     assert!(stderr.contains("1 Shoot could not be verified"), "{stderr}");
     assert!(!stderr.contains("worker pool"), "{stderr}");
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
-    let start = "cpcap: 1 Shoot could not be verified: Shoot `garden-a/s`\n\
-                 cpcap: `cpcap check` would fail: ";
+    let unverified = "\n  1 Shoot could not be verified: Shoot `garden-a/s`\n";
+    assert!(ran.stderr.contains(unverified), "{}", ran.stderr);
+    let start = "! Passed, but `cpcap check` would fail: ";
     assert!(ran.stderr.starts_with(start), "{}", ran.stderr);
 }
 

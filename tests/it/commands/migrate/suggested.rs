@@ -408,7 +408,7 @@ fn ambiguous_suffixes_are_rejected() {
         let dir = Dir::with(&[("p.yaml", &*text)]);
         let ran = dir.run(&[&["migrate", "--now", NOW, "--write", "p.yaml"], args].concat());
         assert_eq!(code(&ran), 2, "{output}: {}", ran.stderr);
-        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
+        assert!(super::unwrap_lines(&ran.stderr).contains(output), "{output}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "p.yaml"), text);
     }
     // A user-defined capability resolves the ambiguity.
@@ -458,7 +458,7 @@ fn suggests_values_from_machine_type_names() {
     let ran = dir.run(&["migrate", "--now", NOW, "p.yaml"]);
     assert!(!ran.stdout.contains("azure-networking"), "{}", ran.stdout);
     let output = "apply it with --suggested=azure-networking";
-    assert!(ran.stderr.contains(output), "{}", ran.stderr);
+    assert!(super::unwrap_lines(&ran.stderr).contains(output), "{}", ran.stderr);
     let ran = dir.run(&["migrate", "--now", NOW, "p.yaml", "--suggested=azure-networking"]);
     assert_eq!(code(&ran), 0, "{}", ran.stderr);
     assert!(ran.stdout.contains("azure-networking: [accelerated, basic]"), "{}", ran.stdout);

@@ -328,6 +328,9 @@ impl Extension {
                 problems.retain(|problem| !HEADER.contains(&problem.field.last_name()));
                 problems
             }
+            Some((node, schema)) if config.collector.preview.worker_capabilities => {
+                shape::check_with_preview(cursor.tree(), node, schema)
+            }
             Some((node, schema)) => shape::check(cursor.tree(), node, schema),
             None => Vec::new(),
         }

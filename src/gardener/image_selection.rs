@@ -1,0 +1,140 @@
+//! Decides which flavor and provider image a machine type gets in a region.
+//!
+//! A provider extension selects only among the flavors that have a provider image in the Shoot's
+//! region, so its result can differ from the flavor that the profile prefers.
+
+use crate::base::model::shoot::{Shoot, Worker};
+use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::{Artifact, Catalog, MissingArtifact};
+
+/// The two parts of a profile that determine an image.
+#[derive(Clone, Copy)]
+pub(crate) struct ImageSelector<'s, 't> {
+    pub matcher: &'s Matcher<'s, 't>,
+    /// `None` if the provider or its `providerConfig` is not known.
+    pub catalog: Option<&'s Catalog<'s, 't>>,
+}
+
+/// The settings of a worker pool that affect its image, apart from the machine type and version.
+#[derive(Clone, Copy)]
+pub(crate) struct PoolPlacement<'r, 't> {
+    pub region: &'r str,
+    pub architecture: &'t str,
+    pub requirements: WorkerRequirements,
+}
+
+/// The image of a worker pool.
+pub(crate) struct RegionalImage<'t> {
+    /// Whether the version is compatible with the machine type, in whichever region.
+    pub is_compatible: bool,
+    /// The flavor that the pool gets, as an index into `spec.machineImages`. Without a provider
+    /// image, it is the preferred flavor.
+    pub flavor: SelectionOutcome,
+    /// Set if that is not the preferred flavor.
+    pub fallback: Option<Fallback>,
+    /// `None` if the provider or its `providerConfig` is not known.
+    pub artifact: Option<Result<Artifact<'t>, MissingArtifact>>,
+}
+
+/// A flavor that is used because the region has no provider image for the preferred one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Fallback {
+    pub preferred: usize,
+    pub used: usize,
+}
+
+impl<'t> PoolPlacement<'t, 't> {
+    /// Describes a pool of a defaulted Shoot.
+    pub(crate) fn for_worker(shoot: &Shoot<'t>, worker: &Worker<'t>) -> Self {
+        Self {
+            region: *shoot.region,
+            architecture: worker.architecture.unwrap_or_default(),
+            requirements: WorkerRequirements::of(worker, *shoot.provider.provider_type),
+        }
+    }
+}
+
+impl<'t> ImageSelector<'_, 't> {
+    /// Selects the image of a worker pool.
+    pub(crate) fn select(
+        self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+        pool: PoolPlacement<'_, 't>,
+    ) -> RegionalImage<'t> {
+        let compatibility = self.matcher.answer_for(machine, version, pool.requirements);
+        let artifact = self.catalog.map(|catalog| {
+            catalog.find_for(
+                (*version.image.name, *version.version.version()),
+                pool.region,
+                *machine.machine_type.name,
+                pool.architecture,
+                pool.requirements,
+            )
+        });
+        let fallback = match (&compatibility.selected, &artifact) {
+            (SelectionOutcome::One(preferred), Some(Ok(artifact))) => self
+                .find_flavor(version, artifact)
+                .filter(|used| used != preferred)
+                .map(|used| Fallback { preferred: *preferred, used }),
+            _ => None,
+        };
+        RegionalImage {
+            is_compatible: compatibility.compatible,
+            flavor: match fallback {
+                Some(fallback) => SelectionOutcome::One(fallback.used),
+                None => compatibility.selected.clone(),
+            },
+            fallback,
+            artifact,
+        }
+    }
+
+    /// Selects the image of a pool that has the architecture of its machine type, and no
+    /// requirements beyond those of the matcher.
+    pub(crate) fn select_in_region(
+        self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+        region: &str,
+    ) -> RegionalImage<'t> {
+        let pool = PoolPlacement {
+            region,
+            architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+            requirements: self.matcher.demand().unwrap_or_default(),
+        };
+        self.select(machine, version, pool)
+    }
+
+    /// Groups the regions in which a version has the same flavors. No group is empty.
+    pub(crate) fn group_regions<'r>(
+        self,
+        version: &IndexedImageVersion<'_, 't>,
+        regions: &[&'r str],
+    ) -> Vec<Vec<&'r str>> {
+        match self.catalog.filter(|catalog| catalog.is_regional()) {
+            Some(catalog) if catalog.is_by_flavor() => catalog
+                .regional_artifacts(*version.image.name, *version.version.version(), regions)
+                .alike()
+                .iter()
+                .map(|group| group.regions.clone())
+                .collect(),
+            Some(_) => regions.iter().map(|region| vec![*region]).collect(),
+            None if regions.is_empty() => Vec::new(),
+            None => vec![regions.to_vec()],
+        }
+    }
+
+    /// `providerConfig` may list its flavors in a different order, so this compares capabilities.
+    fn find_flavor(
+        self,
+        version: &IndexedImageVersion<'_, 't>,
+        artifact: &Artifact<'t>,
+    ) -> Option<usize> {
+        artifact.flavor?;
+        let row = self.matcher.encode_flavor(version, &artifact.capabilities);
+        version.flavors.iter().position(|flavor| *flavor == row)
+    }
+}

@@ -1,0 +1,178 @@
+//! Builds the requested tables of a profile.
+
+use std::borrow::Cow;
+
+use crate::analysis::messages::artifacts;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::image_selection::ImageSelector;
+use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
+use crate::gardener::provider::lookup::Catalog;
+use crate::ops::table::cells::CellBuilder;
+use crate::ops::table::{
+    Distinctions, EmptyTable, ProfileTable, TableError, TableFilters, TableKind, TableOptions,
+    TableRegion, TableStyle, TableSubject, availability, compatibility, filter, images, regions,
+    summary,
+};
+
+/// Everything that determines a table, apart from the profile.
+#[derive(Clone, Copy)]
+pub(crate) struct TableRequest<'r, 't> {
+    pub subject: TableSubject<'t>,
+    pub filters: &'r TableFilters,
+    pub options: TableOptions,
+    pub style: TableStyle,
+}
+
+/// Builds the table for a defaulted profile.
+///
+/// # Errors
+/// Fails if the table would be empty.
+pub fn build_core_table<'t>(
+    profile: &CloudProfile<'t>,
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, EmptyTable> {
+    TableRequest { subject, filters, options, style: TableStyle::Data }.build(profile, None)
+}
+
+/// Builds any kind of table for a resolved profile.
+///
+/// # Errors
+/// Fails if the table would be empty or the provider images are unknown.
+pub fn build_table<'t>(
+    profile: &EffectiveProfile<'t>,
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+) -> Result<ProfileTable<'t>, TableError> {
+    TableRequest { subject, filters, options, style: TableStyle::Data }
+        .build_across_regions(profile, &profile.profile)
+}
+
+impl<'t> TableRequest<'_, 't> {
+    /// Builds the tables for the regions that match a pattern, or for all if there is none. With
+    /// patterns, each region gets its own compatibility table.
+    pub(crate) fn build_all(
+        self,
+        profile: &EffectiveProfile<'t>,
+        patterns: &[NamePattern],
+    ) -> Vec<Result<ProfileTable<'t>, TableError>> {
+        let mut core = Cow::Borrowed(&profile.profile);
+        if !patterns.is_empty() {
+            let regions = &mut core.to_mut().regions.value;
+            regions.retain(|region| filter::matches_any(patterns, *region.name));
+            if regions.is_empty() {
+                let flags = filter::format_flags("--region", patterns);
+                return vec![Err(TableError::Empty(EmptyTable { what: "region", flags }))];
+            }
+        }
+        if patterns.is_empty() || !self.options.kind.is_compatibility() {
+            return vec![self.build_across_regions(profile, &core)];
+        }
+        let core = core.to_mut();
+        let mut tables = Vec::new();
+        for region in std::mem::take(&mut core.regions.value) {
+            core.regions.value = vec![region];
+            tables.push(self.build_for_region(profile, core).map_err(TableError::Empty));
+        }
+        tables
+    }
+
+    fn build_across_regions(
+        self,
+        profile: &EffectiveProfile<'t>,
+        core: &CloudProfile<'t>,
+    ) -> Result<ProfileTable<'t>, TableError> {
+        let catalog = match self.style {
+            _ if self.options.kind == TableKind::Regions => Some(index_images(profile, core)?),
+            TableStyle::Summary => index_images(profile, core).ok(),
+            TableStyle::Data => None,
+        };
+        self.build(core, catalog.as_ref()).map_err(TableError::Empty)
+    }
+
+    /// `core` has exactly one region. Machine types that none of its zones offers are left out.
+    fn build_for_region(
+        self,
+        profile: &EffectiveProfile<'t>,
+        core: &CloudProfile<'t>,
+    ) -> Result<ProfileTable<'t>, EmptyTable> {
+        let name = *core.regions[0].name;
+        let matcher = Matcher::new(core);
+        let selected = self.filters.select_machines(&matcher)?;
+        let is_offered = |name: &str| regions_without_machine_type(core, name).next().is_none();
+        let unavailable_types: Vec<&str> = selected
+            .iter()
+            .map(|machine| *machine.machine_type.name)
+            .filter(|name| !is_offered(name))
+            .collect();
+        if unavailable_types.len() == selected.len() {
+            let mut flags = filter::format_flags("--machine-type", &self.filters.machine_types);
+            flags.push(format!("--region '{name}'"));
+            return Err(EmptyTable { what: "available machine type", flags });
+        }
+        let mut offered = core.clone();
+        offered.machine_types.value.retain(|machine| is_offered(*machine.name));
+        let catalog = index_images(profile, &offered);
+        let mut table = self.build(&offered, catalog.as_ref().ok())?;
+        if self.style == TableStyle::Summary {
+            summary::find_families(&mut table, &matcher);
+        }
+        let unknown_images = catalog.err().map(|error| error.to_string());
+        table.region = Some(TableRegion { name, unavailable_types, unknown_images });
+        Ok(table)
+    }
+
+    fn build(
+        self,
+        profile: &CloudProfile<'t>,
+        catalog: Option<&Catalog<'_, 't>>,
+    ) -> Result<ProfileTable<'t>, EmptyTable> {
+        let Self { subject, filters, options, style } = self;
+        let matcher = &Matcher::new(profile);
+        let builder = CellBuilder::new(ImageSelector { matcher, catalog }, style);
+        let mut table = match options.kind {
+            TableKind::Versions | TableKind::Flavors => {
+                compatibility::build_compatibility_table(&builder, filters, options)?
+            }
+            TableKind::Images => images::build_image_table(&builder, filters, options)?,
+            TableKind::MachineTypes => {
+                availability::build_machine_type_table(matcher, filters, options)?
+            }
+            TableKind::VolumeTypes => {
+                availability::build_volume_type_table(matcher, filters, options)?
+            }
+            TableKind::Regions => {
+                let catalog = catalog.ok_or_else(|| EmptyTable::new("provider image"))?;
+                return regions(catalog, subject, filters, options);
+            }
+        };
+        table.subject = subject;
+        if options.kind.is_compatibility() {
+            match style {
+                TableStyle::Data => table.distinctions = Distinctions::new(matcher, &table),
+                TableStyle::Summary => summary::merge_equivalent_rows(&mut table, &builder),
+            }
+        }
+        if style == TableStyle::Summary && options.kind != TableKind::VolumeTypes {
+            summary::find_families(&mut table, matcher);
+            table.shared_values = summary::find_shared_values(matcher);
+        }
+        Ok(table)
+    }
+}
+
+/// Indexes the provider images of `profile` for `core`, which may have fewer entries.
+fn index_images<'c, 't>(
+    profile: &'c EffectiveProfile<'t>,
+    core: &'c CloudProfile<'t>,
+) -> Result<Catalog<'c, 't>, TableError> {
+    if let Some(reason) = artifacts::describe_unavailable_lookup(profile) {
+        return Err(TableError::UnknownArtifacts(reason));
+    }
+    let references = profile.artifacts.as_ref().filter(|references| references.is_there);
+    let catalog = profile.catalog().and(references).map(|references| references.catalog(core));
+    catalog.ok_or(TableError::NoProviderConfig)
+}

@@ -1,0 +1,50 @@
+//! Describes the changes of availability in several zones as one edit.
+
+use std::collections::BTreeSet;
+
+use super::messages::MAX_NAMES;
+use crate::analysis::impact::{Change, ImpactCause, ImpactEntryKind, ImpactKind};
+use crate::analysis::messages::{join_truncated, pluralize};
+
+/// Whether a change to a profile makes types available or unavailable in a zone.
+pub(super) fn changes_availability(change: &Change<'_>) -> bool {
+    change.list() == Some(ImpactEntryKind::Zone)
+        && (change.kind() == ImpactKind::Changed || is_withdrawal(change))
+}
+
+fn is_withdrawal(change: &Change<'_>) -> bool {
+    change.causes.first() == Some(&ImpactCause::UnavailableInZone)
+}
+
+/// Returns `now available in 36 zones of 12 regions: m7i.large`, and the same for withdrawn types.
+pub(super) fn describe_availability(changes: &[&Change<'_>]) -> String {
+    let (withdrawn, added): (Vec<_>, Vec<_>) =
+        changes.iter().copied().partition(|change| is_withdrawal(change));
+    let clauses: Vec<String> = [("no longer available", withdrawn), ("now available", added)]
+        .into_iter()
+        .filter(|(_, changes)| !changes.is_empty())
+        .map(|(state, changes)| format!("{state} in {}", describe_scope(&changes)))
+        .collect();
+    clauses.join("; ")
+}
+
+fn describe_scope(changes: &[&Change<'_>]) -> String {
+    let entries = changes.iter().filter_map(|change| change.entry.as_ref());
+    let zones = BTreeSet::from_iter(entries.map(|entry| (entry.of, &*entry.name)));
+    let regions = BTreeSet::from_iter(zones.iter().map(|(region, _)| *region));
+    let types = BTreeSet::from_iter(
+        changes.iter().flat_map(|change| change.machine_types.iter().chain(&change.volume_types)),
+    );
+    let pairs: usize =
+        changes.iter().map(|change| change.machine_types.len() + change.volume_types.len()).sum();
+    let qualifier = if pairs < types.len() * zones.len() { "some of " } else { "" };
+    let zones = match zones.first() {
+        Some((_, zone)) if zones.len() == 1 => format!("zone {zone}"),
+        _ => pluralize(zones.len(), "zone"),
+    };
+    let regions = match regions.first() {
+        Some(&region) if regions.len() == 1 => region.to_owned(),
+        _ => pluralize(regions.len(), "region"),
+    };
+    format!("{qualifier}{zones} of {regions}: {}", join_truncated(types, MAX_NAMES - 1, MAX_NAMES))
+}

@@ -1,0 +1,171 @@
+//! The text report of `cpcap migrate`: one verdict, then the details.
+
+use super::{describe_difference, lines, pool_lines, unjudged_line};
+use crate::analysis::messages::pluralize;
+use crate::ops::migrate::{MigrationPlan, ProfileMigration};
+use crate::output::views::edit_review::EditReview;
+use crate::output::{Color, Document, StyledText, TextStyle};
+
+/// The result of verifying a migration, which the review of its edits completes.
+pub(crate) struct MigrationReport {
+    /// What was verified.
+    success: String,
+    failure: Option<String>,
+    /// What could not be verified.
+    caveat: Option<String>,
+    /// The errors that `details` lists.
+    errors: Vec<String>,
+    details: Document,
+    quiet: bool,
+}
+
+impl MigrationReport {
+    /// `file` returns the name of an input. With `quiet`, only problems are described.
+    pub(crate) fn new<'a>(
+        plan: &MigrationPlan,
+        file: impl Fn(usize) -> &'a str,
+        is_input_complete: bool,
+        quiet: bool,
+    ) -> Self {
+        let mut details = Document::default();
+        for (index, (input, rejection)) in plan.refused.iter().enumerate() {
+            // The verdict states the first reason.
+            let reason = (index > 0).then(|| rejection.why.clone());
+            let lines = reason.into_iter().chain(rejection.details.iter().cloned()).collect();
+            write_section(file(*input), lines, &mut details);
+        }
+        for profile in plan.profiles.iter().filter(|profile| !quiet || !profile.holds()) {
+            let title = format!("{} ({})", profile.title, file(profile.input));
+            write_section(&title, lines(profile), &mut details);
+        }
+        let caveat = describe_caveat(plan);
+        if let Some(pools) = &plan.pools {
+            let lines = if quiet && pools.holds() {
+                Vec::from_iter(unjudged_line(pools))
+            } else {
+                pool_lines(pools)
+            };
+            write_section("Shoots", lines, &mut details);
+        } else {
+            write_section("Shoots", Vec::from_iter(caveat.clone()), &mut details);
+        }
+        let failure = plan
+            .refused
+            .first()
+            .map(|(input, rejection)| {
+                format!("{}: {}", file(*input), rejection.why.trim_end_matches(':'))
+            })
+            .or_else(|| plan.profiles.iter().find_map(describe_failure))
+            .or_else(|| describe_changed_pools(plan))
+            .or_else(|| {
+                (!is_input_complete).then(|| "part of the input cannot be read".to_owned())
+            });
+        let verifications = plan.profiles.iter().filter_map(|profile| profile.proof.as_ref());
+        Self {
+            success: describe_success(plan),
+            failure,
+            caveat,
+            errors: verifications.flat_map(|proof| proof.update.iter().cloned()).collect(),
+            details,
+            quiet,
+        }
+    }
+
+    /// Renders the report. There is no `review` if nothing is edited.
+    pub(crate) fn render(self, review: Option<EditReview>, hints: &[String]) -> Document {
+        let mut out = Document::default();
+        let review = review.filter(|review| review.is_notable() || review.is_unsafe);
+        let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);
+        let passed_but = |text: &str| (Color::Yellow, format!("! Passed, but {text}"));
+        let (color, verdict) = match (&self.failure, &review, &self.caveat) {
+            (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
+            (_, Some(review), _) if review.is_unsafe && review.fails => {
+                (Color::Red, format!("✗ {}", review.verdict))
+            }
+            (_, Some(review), _) if review.is_unsafe => {
+                (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
+            }
+            _ if needs_server_side => {
+                passed_but("the migrated profile is so large that it needs server-side apply")
+            }
+            (_, Some(review), _) if review.fails => passed_but(&review.headline),
+            (_, Some(review), _) => (Color::Yellow, format!("! {}", review.verdict)),
+            (.., Some(caveat)) => passed_but(caveat),
+            _ if self.quiet => return out,
+            _ => (Color::Green, format!("✓ Passed: {}", self.success)),
+        };
+        out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
+        out.append(self.details);
+        out.blank();
+        if let Some(mut review) = review {
+            // The profile's advice covers server-side apply.
+            review.omit_errors(|text| {
+                needs_server_side && !self.quiet || self.errors.iter().any(|error| error == text)
+            });
+            out.append(review.details(false));
+        }
+        for hint in hints {
+            out.line([hint.as_str()]);
+        }
+        out
+    }
+}
+
+fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
+    if lines.is_empty() {
+        return;
+    }
+    out.blank();
+    out.heading(title);
+    for line in lines {
+        out.line([format!("  {line}")]);
+    }
+}
+
+fn describe_success(plan: &MigrationPlan) -> String {
+    let changed: Vec<_> =
+        plan.profiles.iter().filter(|profile| profile.migrated.text.is_some()).collect();
+    let subject = match changed[..] {
+        [] => return "nothing to change".to_owned(),
+        [only] => only.title.clone(),
+        _ => pluralize(changed.len(), "profile"),
+    };
+    format!("the migration of {subject} is valid, and no machine type loses an image")
+}
+
+fn describe_failure(profile: &ProfileMigration) -> Option<String> {
+    let proof = profile.proof.as_ref().filter(|_| !profile.holds())?;
+    let title = &profile.title;
+    let changed = proof.differences.iter().find(|difference| !difference.is_harmless());
+    if let Some(difference) = changed.filter(|_| proof.update.is_empty()) {
+        let change = describe_difference(difference);
+        return Some(format!("migrating {title} changes the image of {change}"));
+    }
+    let error = proof.update.first().or(proof.create.first())?;
+    let sentence = error.split(". ").next()?;
+    Some(format!("the API server would reject the migrated {title}: {sentence}"))
+}
+
+fn describe_changed_pools(plan: &MigrationPlan) -> Option<String> {
+    let pools = plan.pools.as_ref().filter(|pools| !pools.holds())?;
+    let count = pluralize(pools.changes.len(), "worker pool");
+    Some(format!("the migration changes the image of {count}"))
+}
+
+fn describe_caveat(plan: &MigrationPlan) -> Option<String> {
+    if let Some(pools) = &plan.pools {
+        let count = pools.unjudged.len();
+        return (count > 0).then(|| format!("{} could not be verified", pluralize(count, "Shoot")));
+    }
+    let merges = plan
+        .profiles
+        .iter()
+        .flat_map(|profile| &profile.suggestions)
+        .any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
+    let changes = plan.profiles.iter().any(|profile| profile.migrated.text.is_some());
+    (merges && changes).then(|| {
+        "the input has no Shoots, so suffixed versions are removed even if they are in use; pass \
+         an export with --stored"
+            .to_owned()
+    })
+}
