@@ -182,7 +182,8 @@ fn rejects_invalid_capability_options() {
     let ran = dir.run(&[&args[..], &["--capability", "a=b,c"]].concat());
     assert_eq!(code(&ran), 2, "{}", ran.stderr);
     assert!(
-        ran.stderr.contains("its parent CloudProfile `made` does not define the capability `a`"),
+        super::unwrap_lines(&ran.stderr)
+            .contains("its parent CloudProfile `made` does not define the capability `a`"),
         "{}",
         ran.stderr
     );
