@@ -3,16 +3,40 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+/// The name of a finding that has no rule, and the gap that it stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct GapCode {
+    pub name: &'static str,
+    /// With a gap, even a note rules out a green verdict.
+    pub gap: Option<CoverageGap>,
+}
+
+impl GapCode {
+    const fn new(name: &'static str, gap: CoverageGap) -> Self {
+        Self { name, gap: Some(gap) }
+    }
+
+    /// Declares a code that affects the verdict only if its finding leaves the result unknown.
+    pub(crate) const fn remark(name: &'static str) -> Self {
+        Self { name, gap: None }
+    }
+}
+
+/// The code of a finding about a file that was not rendered.
+pub(crate) const UNRENDERED: GapCode = GapCode::remark("input/not-rendered");
 /// The code of a finding about edited lines that reach no rendered object.
-pub(crate) const UNRENDERED_EDIT: &str = "input/unrendered-edit";
+pub(crate) const UNRENDERED_EDIT: GapCode =
+    GapCode::new("input/unrendered-edit", CoverageGap::UnrenderedEdit);
 /// The code of a finding about a changed file that a template may read, which cpcap cannot evaluate.
-pub(crate) const UNTRACED_EDIT: &str = "input/untraced-edit";
+pub(crate) const UNTRACED_EDIT: GapCode =
+    GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
 /// The code of a finding about a changed file that cannot be read or parsed.
-pub(crate) const UNREAD_EDIT: &str = "input/unread-edit";
+pub(crate) const UNREAD_EDIT: GapCode = GapCode::new("input/unread-edit", CoverageGap::UnreadFile);
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
-pub(crate) const PARTIAL_FLEET: &str = "input/partial-fleet";
+pub(crate) const PARTIAL_FLEET: GapCode =
+    GapCode::new("input/partial-fleet", CoverageGap::PartialFleet);
 /// The code of a finding about a change that undoes an edit which the stored Shoot does not have.
 pub(crate) const UNDEPLOYED_EDIT: &str = "input/undeployed-edit";
 /// The code of a finding about a stored Shoot that differs from the base for an unknown reason.
@@ -26,9 +50,10 @@ pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
 /// The code of a finding about a changed object that `--server-dry-run` has no answer for.
 pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
 /// The code of a finding about an edit or a removal that the deployer does not carry out.
-pub(crate) const NOT_APPLIED: &str = "check/not-applied";
+pub(crate) const NOT_APPLIED: GapCode = GapCode::new("check/not-applied", CoverageGap::NotApplied);
 /// The code of a finding about objects whose unit is renamed, removed, left or resumed.
-pub(crate) const UNIT_CHANGED: &str = "check/unit-changed";
+pub(crate) const UNIT_CHANGED: GapCode =
+    GapCode::new("check/unit-changed", CoverageGap::ChangedUnit);
 /// The code of a finding about a promotion whose previous stage is not in the input.
 pub(crate) const UNCHECKED_PROMOTION: &str = "check/unchecked-promotion";
 
@@ -76,25 +101,6 @@ pub(crate) enum CoverageGap {
 }
 
 impl CoverageGap {
-    /// Returns the gap that a finding with one of the codes above stands for. As a note, such a
-    /// finding only rules out a green verdict. As an unknown, it fails the check.
-    pub(crate) fn from_code(code: &str) -> Option<Self> {
-        match code {
-            UNRENDERED_EDIT => Some(Self::UnrenderedEdit),
-            UNTRACED_EDIT => Some(Self::UntracedEdit),
-            UNREAD_EDIT => Some(Self::UnreadFile),
-            NOT_APPLIED => Some(Self::NotApplied),
-            UNIT_CHANGED => Some(Self::ChangedUnit),
-            SHOOT_NOT_STORED => Some(Self::ShootNotStored),
-            PARTIAL_FLEET => Some(Self::PartialFleet),
-            UNDEPLOYED_EDIT | EXPORT_DIFFERS => Some(Self::UnknownStoredState),
-            MISSING_NAMESPACE => Some(Self::UndeterminedValue),
-            PLACEHOLDER => Some(Self::Placeholder),
-            NO_DRY_RUN => Some(Self::NoDryRun),
-            _ => None,
-        }
-    }
-
     pub(crate) fn question(self) -> CoverageQuestion {
         match self {
             Self::NotApplied

@@ -4,6 +4,7 @@ mod calendar;
 pub mod config;
 pub(crate) mod coverage;
 pub mod deployment;
+pub(crate) mod diagnostic;
 pub(crate) mod encoding;
 pub(crate) mod field_evidence;
 pub mod finding;

@@ -4,13 +4,15 @@ use super::impact_risks::label_changes;
 use crate::analysis::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
-use crate::base::coverage::CoverageGap;
+use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
 use crate::check::apply::Decisions;
+use crate::check::rules;
+use crate::check::rules::change::version_drift;
 use crate::ops::diff::{
     ChangedObject, Comparison, Diagnostic, DiagnosticKind, Diagnostics, Diff, FieldEdit, NO_SHOOTS,
-    NodePlan, ObjectDetails,
+    NodePlan, ObjectDetails, SideEffect,
 };
 
 impl<'a> Comparison<'a> {
@@ -44,27 +46,51 @@ impl<'a> Comparison<'a> {
     }
 }
 
+/// A released [`Diff`] has no kinds, so they are recovered from the names of its findings.
+fn rebuild_kind(finding: &Finding) -> DiagnosticKind {
+    let codes = [
+        coverage::UNRENDERED_EDIT,
+        coverage::UNTRACED_EDIT,
+        coverage::UNREAD_EDIT,
+        coverage::NOT_APPLIED,
+        coverage::UNIT_CHANGED,
+        coverage::PARTIAL_FLEET,
+    ];
+    let gap = match finding.rule {
+        coverage::SHOOT_NOT_STORED => Some(CoverageGap::ShootNotStored),
+        coverage::UNDEPLOYED_EDIT | coverage::EXPORT_DIFFERS => {
+            Some(CoverageGap::UnknownStoredState)
+        }
+        coverage::MISSING_NAMESPACE => Some(CoverageGap::UndeterminedValue),
+        coverage::PLACEHOLDER => Some(CoverageGap::Placeholder),
+        coverage::NO_DRY_RUN => Some(CoverageGap::NoDryRun),
+        name => codes.iter().find(|code| code.name == name).and_then(|code| code.gap),
+    };
+    gap.map_or_else(|| rules::find_diagnostic_kind(finding), DiagnosticKind::Gap)
+}
+
 fn rebuild_unknown(finding: &Finding) -> Diagnostic {
-    let diagnostic = Diagnostic::from_rule(finding.clone());
-    let gap = match diagnostic.kind {
+    let gap = match rebuild_kind(finding) {
         DiagnosticKind::Gap(gap) => gap,
         _ if finding.rule.starts_with("input/") => CoverageGap::UnreadFile,
         _ => CoverageGap::UnreadDocument,
     };
-    Diagnostic::gap(gap, diagnostic.finding)
+    Diagnostic::gap(gap, finding.clone())
 }
 
 fn rebuild_note(finding: &Finding) -> Diagnostic {
-    let mut note = Diagnostic::from_rule(finding.clone());
-    if finding.rule == NO_SHOOTS {
-        note.kind = DiagnosticKind::NoShoots;
-    } else if note.is_gap(CoverageGap::MissingProfile) {
-        note.kind = DiagnosticKind::Remark;
-    } else if !finding.related.is_empty() {
+    let is_drift = finding.rule == version_drift::RULE.name && finding.value.is_some();
+    let kind = match rebuild_kind(finding) {
+        _ if finding.rule == NO_SHOOTS => DiagnosticKind::NoShoots,
         // Drift that is only likely has no stored version to point to.
-        note.confirm_drift();
-    }
-    note
+        _ if is_drift && finding.related.is_empty() => {
+            DiagnosticKind::SideEffect(SideEffect::LikelyDrift)
+        }
+        _ if is_drift => DiagnosticKind::SideEffect(SideEffect::VersionDrift),
+        DiagnosticKind::Gap(CoverageGap::MissingProfile) => DiagnosticKind::Remark,
+        kind => kind,
+    };
+    Diagnostic { finding: finding.clone(), kind }
 }
 
 fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> ObjectDetails<'a> {

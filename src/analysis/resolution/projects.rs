@@ -1,6 +1,6 @@
 //! Finds the name of the project that owns a namespace.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::analysis::neighbors::object::{InputObject, PROJECT, SHOOT, list_objects, literal};
@@ -31,11 +31,6 @@ impl<'a> ProjectNames<'a> {
 
     pub(crate) fn find(&self, namespace: &str) -> Option<&'a str> {
         self.0.get(namespace).copied()
-    }
-
-    /// The namespaces whose project is known.
-    pub(crate) fn list_namespaces(&self) -> HashSet<String> {
-        self.0.keys().map(|&namespace| namespace.to_owned()).collect()
     }
 }
 

@@ -10,6 +10,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
+use crate::base::coverage::GapCode;
 use crate::base::deployment::{Deployment, OwnedObjectKey};
 use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
@@ -508,7 +509,7 @@ pub(crate) struct InputGap {
     /// The first line concerned, counted from 1.
     pub line: usize,
     /// Identifies the kind of gap in reports, like a rule name.
-    pub code: &'static str,
+    pub code: GapCode,
     pub message: String,
     pub help: String,
     pub effect: GapEffect,
@@ -525,7 +526,7 @@ impl InputGap {
     pub(crate) fn note(
         file: FileId,
         line: usize,
-        code: &'static str,
+        code: GapCode,
         message: String,
         help: &str,
     ) -> Self {

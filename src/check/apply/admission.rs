@@ -8,22 +8,13 @@ use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::check::apply::object::MergedRequest;
 use crate::check::lint;
+pub use crate::check::lint::decisions::is_rejection;
 use crate::check::rules::provider::uncertain_rejection;
 use crate::check::rules::{self, RuleRole};
-
-/// Whether a finding means that the object is not stored.
-#[must_use]
-pub fn is_rejection(finding: &Finding) -> bool {
-    finding.severity == Severity::Error
-        && matches!(
-            finding.origin,
-            Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider | Origin::Size
-        )
-}
 
 pub(super) fn find_rejection(findings: &[Finding]) -> Option<&Finding> {
     findings.iter().find(|finding| is_rejection(finding))

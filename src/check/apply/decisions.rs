@@ -9,6 +9,7 @@ use crate::base::source::FileId;
 use crate::check::apply::object::{ApplyRequest, object_name};
 use crate::check::apply::simulation::{ObjectChange, Simulation};
 use crate::check::apply::store::ApplyStatus;
+use crate::check::lint::Decision;
 use crate::check::rules::change::removed_in_use;
 
 /// Identifies a manifest without borrowing it.
@@ -20,19 +21,6 @@ impl ManifestId {
         let (file, document, item) = manifest.object_id();
         Self(file, document, item.clone())
     }
-}
-
-/// How the simulation has decided about a manifest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Decision {
-    /// It was validated as a new object.
-    Create,
-    /// It was validated as an update.
-    Update,
-    /// It equals the stored Shoot, so nothing is validated.
-    NoRequest,
-    /// It is untouched, and keeps its stored parent, because a removal from that is rejected.
-    ParentKept,
 }
 
 pub(crate) type Decisions = HashMap<ManifestId, Decision>;

@@ -1,10 +1,12 @@
 //! Reports Shoot versions that change, or may change, although the manifest does not change them.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
+use crate::base::diagnostic::SideEffect;
+use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::check::apply::admission::find_rejection;
@@ -12,7 +14,28 @@ use crate::check::apply::kept::KeptFields;
 use crate::check::apply::passes::AppliedObject;
 use crate::check::apply::store::{ApplyStatus, Store};
 use crate::check::rules::change::{implicit_update, rejected_on_reapply, version_drift};
-use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
+use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
+
+/// The versions in manifests that have drifted, and how certain that is.
+#[derive(Debug, Default)]
+pub(crate) struct DriftedVersions(HashMap<(&'static str, Place), SideEffect>);
+
+impl DriftedVersions {
+    fn insert(
+        &mut self,
+        manifest: &DecodedObject<'_>,
+        field: &VersionField<'_>,
+        effect: SideEffect,
+    ) {
+        let place = Place { file: manifest.file, span: field.version.span };
+        self.0.insert((version_drift::RULE.name, place), effect);
+    }
+
+    /// Returns the drift that a finding of the simulation reports.
+    pub(crate) fn get(&self, finding: &Finding) -> Option<SideEffect> {
+        self.0.get(&(finding.rule, finding.place)).copied()
+    }
+}
 
 /// An unreadable value may decide whether an apply changes the Shoot, and whether it is admitted.
 fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
@@ -25,8 +48,8 @@ pub(super) fn report_version_changes<'a>(
     results: &mut [AppliedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
-) -> HashSet<Place> {
-    let mut drifted = HashSet::new();
+) -> DriftedVersions {
+    let mut drifted = DriftedVersions::default();
     for result in results.iter_mut().filter(|result| result.is_shoot()) {
         let id = result.request.id;
         let manifest = result.request.manifest;
@@ -58,6 +81,9 @@ pub(super) fn report_version_changes<'a>(
                 continue;
             }
             if export.is_some() && has_placeholder(manifest.source, field.version.span) {
+                if version_drift::has_outdated_default(field, stored) {
+                    drifted.insert(manifest, field, SideEffect::LikelyDrift);
+                }
                 version_drift::report_placeholder(manifest, field, stored, &mut result.findings);
             } else if field.is_partial() {
                 implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
@@ -75,7 +101,7 @@ pub(super) fn report_version_changes<'a>(
             } else if let Some(export) =
                 export.filter(|_| field.is_complete() && *field.version != *stored.version)
             {
-                drifted.insert(Place { file: manifest.file, span: field.version.span });
+                drifted.insert(manifest, field, SideEffect::VersionDrift);
                 version_drift::report_actual(
                     manifest,
                     field,
@@ -89,7 +115,11 @@ pub(super) fn report_version_changes<'a>(
 }
 
 /// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.
-pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+pub(super) fn report_likely_drift<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    drifted: &mut DriftedVersions,
+) {
     let mut shoots = HashMap::new();
     let mut ids = Vec::new();
     for result in results {
@@ -117,6 +147,7 @@ pub(super) fn report_likely_drift<'a>(results: &mut [AppliedObject<'a>], before:
         });
         let kept = KeptFields::for_object(manifest, before.sources);
         for (field, target) in outdated.filter(|(field, _)| !kept.contains(field.path().steps())) {
+            drifted.insert(manifest, field, SideEffect::LikelyDrift);
             version_drift::report_likely(
                 manifest,
                 field,

@@ -30,7 +30,8 @@ mod uncompared;
 mod update;
 
 pub use admission::is_rejection;
-pub(crate) use decisions::{Decision, Decisions, ManifestId, list_decisions};
+pub(crate) use decisions::{Decisions, ManifestId, list_decisions};
+pub(crate) use drift::DriftedVersions;
 pub(crate) use existing::simulate_over_base;
 pub(crate) use kept::KeptFields;
 pub use object::ApplyRequest;

@@ -7,7 +7,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Place;
 use crate::check::apply::assumptions::{self, AppliedRevision};
 use crate::check::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
@@ -54,8 +53,7 @@ pub(crate) struct Simulation<'a> {
     pub existing: Vec<Finding>,
     /// The untouched objects that have such findings.
     pub(super) drifted: HashSet<usize>,
-    /// The versions in manifests that differ from an export, as opposed to a forecast.
-    pub drifted_versions: HashSet<Place>,
+    pub drifted_versions: drift::DriftedVersions,
     pub(super) before: Store<'a>,
     after: Store<'a>,
 }
@@ -168,12 +166,12 @@ pub(super) fn simulate<'a>(
     let AppliedRevision { results: mut objects, store: after, possible_users } =
         assumptions::apply_without_guessing(&mut before, &requests);
     let edited = (0..changes.len()).filter(|id| changes[*id].is_changed).collect();
-    let mut drifted_versions = HashSet::new();
+    let mut drifted_versions = drift::DriftedVersions::default();
     if is_merging {
         explain_results(&mut objects, &before, &after, &edited, is_existing, &mut findings);
         let settled = drift::reapply_shoots(&mut objects, &after);
         drifted_versions = drift::report_version_changes(&mut objects, &before, &settled);
-        drift::report_likely_drift(&mut objects, &before);
+        drift::report_likely_drift(&mut objects, &before, &mut drifted_versions);
         assumptions::add_findings(&mut objects, assumed);
         for object in objects.iter_mut().filter(|object| before.export(object.request.id).is_none())
         {

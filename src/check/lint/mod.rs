@@ -2,6 +2,7 @@
 
 mod conflicts;
 mod cross_object;
+pub(crate) mod decisions;
 mod decoding;
 pub mod namespaced;
 mod outcome;
@@ -23,6 +24,7 @@ mod upgrade;
 mod verdicts;
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::LazyLock;
 
@@ -38,7 +40,7 @@ use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
@@ -59,6 +61,7 @@ use crate::gardener::effective;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge::DroppedVersions;
 
+pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
 pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub use outcome::{
     FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
@@ -92,7 +95,7 @@ pub(crate) fn lint_snapshot<'a>(
     revise: impl FnOnce(&mut Vec<Finding>),
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, settings, progress);
+    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, progress);
     revise(&mut checked.findings);
     let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
@@ -107,7 +110,7 @@ pub(crate) fn validate_objects<'a>(
     projects: &ProjectNames<'_>,
     settings: &Settings,
 ) -> Vec<Finding> {
-    check_snapshot(snapshot, stored, pairs, projects, settings, &mut |_, _| {}).findings
+    check_snapshot(snapshot, stored, pairs, projects, None, settings, &mut |_, _| {}).findings
 }
 
 fn check_snapshot<'a>(
@@ -115,6 +118,7 @@ fn check_snapshot<'a>(
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     projects: &ProjectNames<'_>,
+    decisions: Option<DecisionLookup<'_>>,
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> BatchResult {
@@ -133,6 +137,8 @@ fn check_snapshot<'a>(
 
     let referred = snapshot.referred_including(&stored.items);
     let matchers = referred.matchers(settings.preview);
+    let creation_settings =
+        decisions.map(|_| Settings { operation: Operation::Create, ..settings.clone() });
     let run = LintContext {
         sources,
         parents: snapshot.parents(),
@@ -150,6 +156,7 @@ fn check_snapshot<'a>(
         patches: &ShootPatches::new(&landscape.patches),
         hides_stored: stored.hides_objects,
         settings,
+        creation_settings: creation_settings.as_ref().unwrap_or(settings),
     };
     let mut items = landscape.all();
     items.retain(|item| is_rendered(item.file, item.document));
@@ -160,8 +167,24 @@ fn check_snapshot<'a>(
         |items| {
             let mut out = BatchResult::default();
             for item in items {
+                let start = out.findings.len();
                 if !lint_object(item, pairs.of(item), run, &mut out.findings) {
                     out.partial.push((item.file, item.document.index));
+                }
+                if let Some(decision) = decisions.map(|decide| decide(item)) {
+                    add_conditions(
+                        item,
+                        decision,
+                        &out.findings[start..],
+                        run,
+                        &mut out.conditions,
+                    );
+                    if decision.is_new_shoot {
+                        for warning in find_creation_warnings(item, &out.findings[start..], run) {
+                            out.conditions.insert(&warning, Condition::NewShoot);
+                            out.findings.push(warning);
+                        }
+                    }
                 }
             }
             out
@@ -170,13 +193,20 @@ fn check_snapshot<'a>(
     );
     let mut partial = Vec::from_iter(templates);
     partial.extend(partly_checked_documents(landscape));
+    let mut conditions = Conditions::default();
     for mut batch in batches {
+        conditions.append(batch.conditions);
         findings.append(&mut batch.findings);
         partial.extend(batch.partial);
     }
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
-    BatchResult { findings, partial, possible_users: run.conflicts.possible_users.clone() }
+    BatchResult {
+        findings,
+        conditions,
+        partial,
+        possible_users: run.conflicts.possible_users.clone(),
+    }
 }
 
 /// Filters, sorts and counts the findings.
@@ -240,6 +270,7 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
 #[derive(Default)]
 struct BatchResult {
     findings: Vec<Finding>,
+    conditions: Conditions,
     /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
     possible_users: Vec<UnreadableUser>,
@@ -257,6 +288,8 @@ struct LintContext<'a> {
     /// Whether an unreadable document may contain a stored object.
     hides_stored: bool,
     settings: &'a Settings,
+    /// The settings for a Shoot that a change creates.
+    creation_settings: &'a Settings,
 }
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
@@ -360,6 +393,46 @@ fn lint_object<'a>(
     rules::change::repeated_merge_key::report(item, view.apply_mode, &mut findings);
     stages::defer_later_stages(findings, out);
     is_complete && unreadable.is_empty()
+}
+
+/// Records which of an object's `findings` do not apply to the change.
+fn add_conditions<'a>(
+    item: &'a DecodedObject<'a>,
+    decision: ObjectDecision,
+    findings: &[Finding],
+    run: LintContext<'a>,
+    conditions: &mut Conditions,
+) {
+    let on_update = LazyCell::new(|| {
+        let mut findings = Vec::new();
+        lint_object(item, Some(item), run, &mut findings);
+        findings.retain(decisions::is_rejection);
+        findings
+    });
+    for rejection in findings.iter().filter(|finding| decisions::is_rejection(finding)) {
+        let is_same =
+            |other: &Finding| other.rule == rejection.rule && other.place == rejection.place;
+        if let Some(condition) =
+            decision.find_condition(item, rejection, || on_update.iter().any(is_same))
+        {
+            conditions.insert(rejection, condition);
+        }
+    }
+}
+
+/// Returns the warnings that a Shoot gets in addition to the `known` ones if it is created.
+fn find_creation_warnings<'a>(
+    item: &'a DecodedObject<'a>,
+    known: &[Finding],
+    run: LintContext<'a>,
+) -> Vec<Finding> {
+    let mut warnings = Vec::new();
+    lint_object(item, None, LintContext { settings: run.creation_settings, ..run }, &mut warnings);
+    warnings.retain(|warning| {
+        warning.severity == Severity::Warning
+            && !known.iter().any(|other| other.rule == warning.rule && other.place == warning.place)
+    });
+    warnings
 }
 
 /// Runs the rules that apply to every kind, and returns the fields that could not be decoded.

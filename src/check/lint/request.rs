@@ -1,8 +1,9 @@
 //! The input of a lint run.
 
+use std::cell::LazyCell;
 use std::collections::HashSet;
 
-use super::{LintOutcome, check_snapshot, summarize_findings};
+use super::{Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_findings};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
@@ -28,6 +29,8 @@ pub(crate) struct LintRequest<'a> {
     pub settings: &'a Settings,
     /// What Shoots are checked against, if that is more than the files above.
     pub neighbors: Option<&'a Neighbors<'a>>,
+    /// The names of the projects, if other files show more of them.
+    pub projects: Option<&'a ProjectNames<'a>>,
 }
 
 /// The objects of a lint run, paired with their old revisions.
@@ -48,7 +51,16 @@ impl<'a> LintRequest<'a> {
         context: &'a [&'a ParsedFile<'a>],
         settings: &'a Settings,
     ) -> Self {
-        Self { sources, input, context, old: &[], pairing: None, settings, neighbors: None }
+        Self {
+            sources,
+            input,
+            context,
+            old: &[],
+            pairing: None,
+            settings,
+            neighbors: None,
+            projects: None,
+        }
     }
 
     /// Validates the objects that also appear in `old` as updates.
@@ -67,6 +79,24 @@ impl<'a> LintRequest<'a> {
         progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
     ) -> LintOutcome {
+        let (outcome, _) = self.execute(None, progress, revise);
+        outcome
+    }
+
+    /// Lints the new revision of a change that has been simulated.
+    pub(crate) fn run_with_decisions(
+        self,
+        decisions: DecisionLookup<'_>,
+    ) -> (LintOutcome, Conditions) {
+        self.execute(Some(decisions), &mut |_, _| {}, &|_, _| {})
+    }
+
+    fn execute(
+        self,
+        decisions: Option<DecisionLookup<'_>>,
+        progress: &mut dyn FnMut(usize, usize),
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
+    ) -> (LintOutcome, Conditions) {
         let sources = self.sources;
         let settings = self.settings;
         let known = self.pairing;
@@ -99,8 +129,10 @@ impl<'a> LintRequest<'a> {
             None => StoredObjects::new(&manifests.input, &stored),
         };
         let snapshot = manifests.snapshot(sources, &settings.provider_rules);
-        let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-        let mut checked = check_snapshot(&snapshot, &stored, &pairs, &projects, settings, progress);
+        let own_projects = LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
+        let projects = self.projects.unwrap_or_else(|| &own_projects);
+        let mut checked =
+            check_snapshot(&snapshot, &stored, &pairs, projects, decisions, settings, progress);
         let update = LintedUpdate {
             input: &manifests.input,
             context: &manifests.context,
@@ -110,7 +142,8 @@ impl<'a> LintRequest<'a> {
         };
         revise(&update, &mut checked.findings);
         checked.findings.extend(self.check_neighbors(&manifests.input));
-        summarize_findings(checked, &snapshot, &stored, &pairs, settings)
+        let conditions = std::mem::take(&mut checked.conditions);
+        (summarize_findings(checked, &snapshot, &stored, &pairs, settings), conditions)
     }
 
     fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Finding> {

@@ -81,6 +81,7 @@ use crate::analysis::uses::in_use::UsageConflict;
 use crate::base::config::Settings;
 use crate::base::config::baseline::BaselineEntry;
 use crate::base::deployment::ApplyMode;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::{FieldPath, Path};
@@ -459,6 +460,15 @@ pub fn role(name: &str) -> Option<RuleRole> {
     role_table()
         .find(|(_, rules)| rules.iter().any(|rule| rule.name == name))
         .map(|(role, _)| *role)
+}
+
+/// Returns the kind that the rule of a warning or note declares.
+pub(crate) fn find_diagnostic_kind(finding: &Finding) -> DiagnosticKind {
+    [change::KINDS, namespaced::KINDS, provider::KINDS, shoot::KINDS]
+        .into_iter()
+        .flatten()
+        .find(|(rule, _)| rule.name == finding.rule)
+        .map_or(DiagnosticKind::Remark, |(_, kind)| *kind)
 }
 
 /// Looks up a rule by name.

@@ -18,7 +18,7 @@ fn name_object(subject: &Subject) -> String {
 pub(super) fn mark_existing(
     findings: &[Finding],
     base: &[Finding],
-    changed: &[ParsedFile<'_>],
+    changed: &[&ParsedFile<'_>],
     unchanged: &HashSet<FileId>,
     sources: &Sources,
 ) -> Vec<bool> {
@@ -27,7 +27,7 @@ pub(super) fn mark_existing(
         return marks;
     }
     let path = |finding: &Finding| sources.get(finding.place.file).path();
-    let landscape = Landscape::with_preview(changed, Preview::default());
+    let landscape = Landscape::with_preview(changed.iter().copied(), Preview::default());
     let objects: HashSet<_> = landscape
         .items
         .iter()

@@ -1,7 +1,7 @@
-//! Drops the lint errors that a dry run has refuted, and says where the server has overruled cpcap.
+//! Reports where the dry run of the API server has overruled cpcap.
 
+use super::UnreadFile;
 use super::neighbors::NeighborChange;
-use super::{LintComparison, UnreadFile};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
@@ -10,27 +10,21 @@ use crate::base::source::Sources;
 use crate::ops::assessment::{Assessment, Category};
 use crate::ops::diff::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
 
-impl LintComparison {
-    /// Moves the errors of each accepted object to its result.
-    pub(super) fn overrule(&mut self, results: &mut [DryRunResult]) {
-        for result in results {
-            // The errors of a binding involve its Shoots, whose changes its dry run does not see.
-            let is_binding = ObjectKind::from_name(result.subject.kind()).is_none();
-            if result.outcome != DryRunOutcome::Accepted || is_binding {
-                continue;
-            }
-            let subject = &result.subject;
-            let overruled = &mut result.overruled;
-            let is_refuted = |error: &mut Finding| error.subject == *subject && is_refutable(error);
-            for errors in [&mut self.errors, &mut self.blockers, &mut self.existing] {
-                for error in errors.extract_if(.., is_refuted) {
-                    let is_known =
-                        |known: &Finding| (known.rule, &known.field) == (error.rule, &error.field);
-                    if !overruled.iter().any(is_known) {
-                        overruled.push(error);
-                    }
-                }
-            }
+impl DryRunResult {
+    /// Whether the API server has accepted the object that a lint error is about.
+    pub(super) fn refutes(&self, error: &Finding) -> bool {
+        // The errors of a binding involve its Shoots, whose changes its dry run does not see.
+        let is_binding = ObjectKind::from_name(self.subject.kind()).is_none();
+        self.outcome == DryRunOutcome::Accepted
+            && !is_binding
+            && error.subject == self.subject
+            && is_refutable(error)
+    }
+
+    pub(super) fn add_overruled(&mut self, error: Finding) {
+        let is_known = |known: &Finding| known.rule == error.rule && known.field == error.field;
+        if !self.overruled.iter().any(is_known) {
+            self.overruled.push(error);
         }
     }
 }

@@ -214,12 +214,14 @@ fn simulate_change<'a>(
     findings.extend(shadowed);
     let by_neighbors = neighbors::find_rejections(paired, settings);
     findings.extend_from_slice(&by_neighbors);
+    let mut dry_run_notes = Vec::new();
     if let Some(dry_run) = dry_run {
         let isolated = IsolatedSimulation::new(paired, &changes, exports, settings);
-        dry_run.review(paired, &isolated, &by_neighbors, &mut findings);
+        dry_run.review(paired, &isolated, &by_neighbors, &mut findings, &mut dry_run_notes);
     }
-    let (rejections, diagnostics) =
+    let (rejections, mut diagnostics) =
         findings::partition_findings(findings, &prediction.drifted_versions);
+    diagnostics.notes.append(&mut dry_run_notes);
     SimulatedChange {
         rejections,
         diagnostics,

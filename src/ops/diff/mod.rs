@@ -15,9 +15,11 @@ mod rejections;
 mod results;
 mod units;
 
+use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 
+pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 pub(crate) use dry_run::{
     DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
     DryRunVerb, ServerDryRun, is_refutable,
@@ -27,7 +29,7 @@ pub(crate) use hazards::read_purpose;
 pub(crate) use rejections::repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
 pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
-pub(crate) use results::diagnostics::{Diagnostic, DiagnosticKind, Diagnostics, SideEffect};
+pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
 pub(crate) use results::edited_value::FieldEdit;
 pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
 pub(crate) use results::nodes::{
@@ -63,17 +65,29 @@ pub(crate) fn compare_revisions<'a>(
     comparison
 }
 
-/// Like [`compare_revisions`], but takes the old revision as deployed. The problems that it already
-/// has in untouched objects are returned separately. A `dry_run` corrects the simulation.
+/// The result of [`compare_with_base`].
+pub(crate) struct BaseComparison<'a> {
+    pub comparison: Comparison<'a>,
+    /// The problems that the base already has in untouched objects.
+    pub existing: Vec<Finding>,
+    /// The files of both revisions and the context, without their unreadable documents.
+    pub files: Vec<&'a ParsedFile<'a>>,
+}
+
+/// Like [`compare_revisions`], but takes the old revision as deployed. A `dry_run` corrects the
+/// simulation.
 pub(crate) fn compare_with_base<'a>(
     revisions: ParsedRevisions<'a>,
     settings: &'a Settings,
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut ComparisonStorage<'a>,
-) -> (Comparison<'a>, Vec<Finding>) {
+) -> BaseComparison<'a> {
     let extent = ComparisonExtent::Change;
     let paired = pair_revisions(revisions, extent, &mut storage.pairing);
-    analyze_pairs(paired, settings, extent, dry_run, &mut storage.analysis)
+    let files = paired.old.files.iter().chain(paired.new.all_files()).collect();
+    let (comparison, existing) =
+        analyze_pairs(paired, settings, extent, dry_run, &mut storage.analysis);
+    BaseComparison { comparison, existing, files }
 }
 
 // Names from earlier releases.

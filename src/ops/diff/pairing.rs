@@ -7,7 +7,7 @@ use super::pairs::selection::FileSelection;
 use super::pairs::shadows::RevisionFiles;
 use super::pairs::unreadable::UnreadableDocuments;
 use super::rejections::findings::ComparisonExtent;
-use super::results::diagnostics::{Diagnostic, Diagnostics};
+use super::results::diagnostics::Diagnostics;
 use super::units::{RevisionObjects, UnitEffects};
 use crate::analysis::landscape::context_overlap::HomeFiles;
 use crate::analysis::landscape::pairing::AmbiguousGroup;
@@ -67,7 +67,7 @@ pub(super) fn pair_revisions<'a>(
         let unplaced = namespaces::find_unplaced_shoots(&pairs, new, shared, sources);
         pairing_gaps.notes.extend(unplaced);
     }
-    pairing_gaps.notes.extend(effects.notes.iter().cloned().map(Diagnostic::from_rule));
+    pairing_gaps.notes.extend(effects.notes.iter().cloned());
     let with_context =
         |files, objects| RevisionFiles { files, objects, context_files: context, context: shared };
     PairedRevisions {

@@ -20,7 +20,9 @@ use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::check::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Comparison, ComparisonStorage, ParsedRevisions, compare_with_base};
+use crate::ops::diff::{
+    BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,
+};
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {
@@ -88,7 +90,7 @@ impl EditedFiles {
     ) -> Assessment<'a> {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
         let revisions = self.parse_revisions(inputs);
-        let (comparison, _) =
+        let BaseComparison { comparison, .. } =
             compare_with_base(revisions, settings, None, &mut storage.intermediate);
         let comparison = storage.comparison.insert(comparison);
         Assessment::new(comparison, &self.sources, policy, ExitPolicy::Edit)

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::pluralize;
 use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
+use crate::base::coverage::GapCode;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::host::paths::normalize_path;
@@ -43,7 +44,8 @@ use crate::sources::repository::{
 };
 use crate::sources::settings;
 
-const EMPTY_LANDSCAPE: &str = "input/empty-landscape";
+const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
+const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -499,7 +501,7 @@ impl<'a> Workspace<'a> {
                 pluralize(count, "commit")
             );
             let help = format!("rebase on {branch} or merge it, and run the check again");
-            self.loader.add_note("", "check/target-moved", message, &help);
+            self.loader.add_note("", TARGET_MOVED, message, &help);
         }
     }
 

@@ -28,6 +28,8 @@ pub(crate) mod unknown_stored_state;
 mod users;
 pub(crate) mod version_drift;
 
+use crate::base::coverage::CoverageGap;
+use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -95,4 +97,21 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
         ],
     ),
     (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),
+];
+
+/// What the warnings of these rules mean for the verdict of a change.
+pub(super) static KINDS: &[(&Rule, DiagnosticKind)] = &[
+    (&apply_order::RULE, DiagnosticKind::ApplyOrder),
+    (&assumed_default::RULE, DiagnosticKind::Advice),
+    (&circular_dependency::RULE, DiagnosticKind::Advice),
+    (&dry_run_order::RULE, DiagnosticKind::Advice),
+    (&exported_metadata::RULE, DiagnosticKind::Advice),
+    (&field_conflict::RULE, DiagnosticKind::Advice),
+    (&implicit_update::RULE, DiagnosticKind::SideEffect(SideEffect::ImplicitUpdate)),
+    (&landscape_mismatch::RULE, DiagnosticKind::Advice),
+    (&rejected_on_reapply::RULE, DiagnosticKind::SideEffect(SideEffect::RejectedOnReapply)),
+    (&repeated_merge_key::RULE, DiagnosticKind::Advice),
+    (&resized_machine_type::RULE, DiagnosticKind::Advice),
+    (&unknown_stored_state::RULE, DiagnosticKind::Gap(CoverageGap::UnknownStoredState)),
+    (&version_drift::RULE, DiagnosticKind::Advice),
 ];

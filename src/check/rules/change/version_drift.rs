@@ -79,11 +79,15 @@ pub(crate) fn report_placeholder(
     );
     let mut report = FindingBuilder::new(field.version.span, field.path(), message)
         .help("give the placeholder a value in the `variables` of a landscape in .cpcap.yaml");
-    // A finding with a value counts as likely drift.
-    if find_default(*field.version).is_some_and(|default| default != *stored.version) {
+    if has_outdated_default(field, stored) {
         report = report.value(*stored.version);
     }
     RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Whether a placeholder has a default that differs from the `stored` version.
+pub(crate) fn has_outdated_default(field: &VersionField<'_>, stored: &VersionField<'_>) -> bool {
+    find_default(*field.version).is_some_and(|default| default != *stored.version)
 }
 
 /// Returns the default in `${NAME:=default}` or `${NAME:-default}`.

@@ -31,6 +31,8 @@ pub(super) mod unknown_kubernetes_version;
 mod unknown_parent;
 pub(super) mod unsupported_parent_kind;
 
+use crate::base::coverage::CoverageGap;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -76,6 +78,10 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Shadow, &[&shadowed_entry::RULE]),
     (RuleRole::Unused, &[&override_without_effect::RULE]),
 ];
+
+/// What the warnings of these rules mean for the verdict of a change.
+pub(super) static KINDS: &[(&Rule, DiagnosticKind)] =
+    &[(&unknown_parent::RULE, DiagnosticKind::Gap(CoverageGap::MissingProfile))];
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {

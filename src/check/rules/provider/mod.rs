@@ -1,6 +1,6 @@
 //! Rules for `providerConfig` and the provider extensions' webhooks.
 
-mod already_in_parent;
+pub(crate) mod already_in_parent;
 pub(super) mod ambiguous_artifacts;
 mod both_formats;
 mod changed_setting;
@@ -58,6 +58,8 @@ pub(super) mod unwrapped_flavor;
 pub mod view;
 mod wrong_kind;
 
+use crate::base::coverage::CoverageGap;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::model::path::FieldPath;
 use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
@@ -66,6 +68,10 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Update, &[&changed_setting::RULE]),
     (RuleRole::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
 ];
+
+/// What the warnings of these rules mean for the verdict of a change.
+pub(super) static KINDS: &[(&Rule, DiagnosticKind)] =
+    &[(&uncertain_rejection::RULE, DiagnosticKind::Gap(CoverageGap::UndeterminedValue))];
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[

@@ -90,6 +90,8 @@ pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
 pub(super) mod zone_without_subnet;
 
+use crate::base::coverage::CoverageGap;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::check::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
@@ -197,3 +199,7 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     ),
     (RuleRole::Unchecked, &[&unknown_profile::RULE]),
 ];
+
+/// What the warnings of these rules mean for the verdict of a change.
+pub(super) static KINDS: &[(&Rule, DiagnosticKind)] =
+    &[(&unknown_profile::RULE, DiagnosticKind::Gap(CoverageGap::MissingProfile))];

@@ -26,6 +26,7 @@ use super::{ChangedObject, ObjectDetails};
 use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
+use crate::ops::diff::results::diagnostics::Diagnostic;
 
 pub(super) use isolation::IsolatedSimulation;
 pub(crate) use request::{DryRunRequest, DryRunVerb};
@@ -149,6 +150,7 @@ impl<'s> ServerDryRun<'s> {
         isolated: &IsolatedSimulation<'_, 'a>,
         by_neighbors: &[Finding],
         findings: &mut Vec<Finding>,
+        notes: &mut Vec<Diagnostic>,
     ) {
         let edits = list_edits(paired);
         let stored = StoredObjects::new(self.server);
@@ -163,7 +165,7 @@ impl<'s> ServerDryRun<'s> {
             planned.iter().filter_map(|(_, request)| request.as_ref().ok()).collect();
         let mut answers = self.server.send(&requests).into_iter();
         for (edit, request) in planned {
-            let review = ObjectReview::new(&context, edit, findings);
+            let review = ObjectReview::new(&context, edit, findings, notes);
             let result =
                 match request.and_then(|_| answers.next().ok_or(SkipReason::EarlierFailure)) {
                     Ok(answer) => review.evaluate(answer),

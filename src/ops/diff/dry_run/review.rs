@@ -10,12 +10,13 @@ use super::quotas::Quotas;
 use super::request::SkipReason;
 use super::{DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunResult};
 use crate::analysis::neighbors::object::SHOOT;
-use crate::base::coverage::NO_DRY_RUN;
+use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::source::{Place, Span};
 use crate::check::apply::is_rejection;
 use crate::check::rules::change::dry_run_order;
 use crate::ops::diff::pairing::PairedRevisions;
+use crate::ops::diff::results::diagnostics::Diagnostic;
 
 const REJECTED: &str = "check/dry-run-rejected";
 /// How many reasons are shown for one object.
@@ -49,6 +50,7 @@ pub(super) struct ObjectReview<'r, 'a> {
     context: &'r ReviewContext<'r, 'a>,
     edit: &'r ObjectEdit<'a>,
     findings: &'r mut Vec<Finding>,
+    notes: &'r mut Vec<Diagnostic>,
     result: DryRunResult,
 }
 
@@ -57,6 +59,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         context: &'r ReviewContext<'r, 'a>,
         edit: &'r ObjectEdit<'a>,
         findings: &'r mut Vec<Finding>,
+        notes: &'r mut Vec<Diagnostic>,
     ) -> Self {
         let result = DryRunResult {
             subject: Arc::clone(&edit.subject),
@@ -67,12 +70,12 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             warnings: Vec::new(),
             failure: None,
         };
-        Self { context, edit, findings, result }
+        Self { context, edit, findings, notes, result }
     }
 
     pub(super) fn skip(mut self, reason: SkipReason) -> DryRunResult {
         let message = format!("not sent to the API server, because {}", reason.describe());
-        self.add_note(NO_DRY_RUN, message);
+        self.add_gap(message);
         self.result
     }
 
@@ -110,7 +113,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         let message = format!("a dry run requires permission to write this object: {answer}");
         // Credentials for profiles and Shoots are enough to run the check.
         if self.edit.is_binding() {
-            self.add_note(NO_DRY_RUN, message);
+            self.add_gap(message);
             return DryRunOutcome::NotSent;
         }
         self.fail(message)
@@ -145,12 +148,13 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
                 "the dry run succeeds, but the error still counts: applying the manifest merges \
                  list entries of the same name, so one of them may be lost"
             };
-            self.add_note(DRY_RUN_ACCEPTED, message.to_owned());
+            self.notes
+                .push(Diagnostic::remark(self.build_finding(DRY_RUN_ACCEPTED, message.to_owned())));
             return DryRunOutcome::Inconclusive;
         }
         if let Some(sharing) = self.context.quotas.describe_sharing(self.edit) {
             let message = format!("the API server accepts this Shoot alone, but {sharing}");
-            self.add_note(NO_DRY_RUN, message);
+            self.add_gap(message);
         }
         DryRunOutcome::Accepted
     }
@@ -219,7 +223,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             "the dry run does not see the change to {dependency}, so the simulation decides. The \
              API server answered: {answer}"
         );
-        self.add_note(NO_DRY_RUN, message);
+        self.add_gap(message);
         DryRunOutcome::Inconclusive
     }
 
@@ -288,9 +292,9 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         }
     }
 
-    fn add_note(&mut self, code: &'static str, message: String) {
-        let note = self.build_finding(code, message);
-        self.findings.push(note);
+    fn add_gap(&mut self, message: String) {
+        let note = self.build_finding(NO_DRY_RUN, message);
+        self.notes.push(Diagnostic::gap(CoverageGap::NoDryRun, note));
     }
 
     fn add_error(&mut self, code: &'static str, span: Span, message: String, help: Option<String>) {

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::impact::{Change, ReleaseImpact, ShootRisk, find_potential_risk, merge_risks};
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::ops::diff::results::diagnostics::{Diagnostic, DiagnosticKind};
+use crate::ops::diff::results::diagnostics::Diagnostic;
 use crate::ops::diff::{ChangedObject, ObjectDetails};
 
 /// The code of the note.

@@ -127,7 +127,10 @@ pub(crate) fn select_release_impacts<'a>(
 }
 
 fn report_partial_fleet(profile: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
-    Diagnostic::gap(CoverageGap::PartialFleet, report_gap(PARTIAL_FLEET, profile, message, help))
+    Diagnostic::gap(
+        CoverageGap::PartialFleet,
+        report_gap(PARTIAL_FLEET.name, profile, message, help),
+    )
 }
 
 /// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced

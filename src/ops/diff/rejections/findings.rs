@@ -6,12 +6,13 @@ use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::Settings;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Sources};
+use crate::base::source::Sources;
 use crate::check::apply::{
-    Decisions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection, list_decisions,
-    simulate_changes, simulate_over_base,
+    Decisions, DriftedVersions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection,
+    list_decisions, simulate_changes, simulate_over_base,
 };
 use crate::check::lint;
 use crate::check::rules::{self, RuleRole};
@@ -39,8 +40,7 @@ pub(crate) struct ApplyPrediction<'a> {
     /// The findings that the change has no part in.
     pub existing: Vec<Finding>,
     pub decisions: Decisions,
-    /// See [`Simulation::drifted_versions`].
-    pub drifted_versions: HashSet<Place>,
+    pub drifted_versions: DriftedVersions,
     /// The Shoots for impact analysis.
     pub shoots: SimulatedShoots<MaterializedObjects<'a>>,
 }
@@ -155,7 +155,7 @@ fn collect_findings<'a>(
 /// Splits findings into rejections, skipped checks and notes.
 pub(crate) fn partition_findings(
     findings: Vec<Finding>,
-    drifted_versions: &HashSet<Place>,
+    drifted_versions: &DriftedVersions,
 ) -> (Vec<Finding>, Diagnostics) {
     let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) =
@@ -167,10 +167,14 @@ pub(crate) fn partition_findings(
         finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)
     });
     rejections.extend(others);
-    let unknown = unchecked.into_iter().map(Diagnostic::from_rule).collect();
-    let mut notes: Vec<_> = notes.into_iter().map(Diagnostic::from_rule).collect();
-    for note in notes.iter_mut().filter(|note| drifted_versions.contains(&note.finding.place)) {
-        note.confirm_drift();
-    }
+    let classify = |finding: Finding| {
+        let kind = match drifted_versions.get(&finding) {
+            Some(drift) => DiagnosticKind::SideEffect(drift),
+            None => rules::find_diagnostic_kind(&finding),
+        };
+        Diagnostic { finding, kind }
+    };
+    let unknown = unchecked.into_iter().map(classify).collect();
+    let notes = notes.into_iter().map(classify).collect();
     (rejections, Diagnostics { unknown, notes })
 }

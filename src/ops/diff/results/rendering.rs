@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
-use crate::base::coverage::CoverageGap;
+use crate::base::coverage::{CoverageGap, UNRENDERED};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{GapEffect, Place, Sources};
 use crate::ops::diff::results::diagnostics::{Diagnostic, Diagnostics};
@@ -14,12 +14,12 @@ use crate::ops::diff::{Diff, ObjectDetails};
 /// More unchanged files than this share one note, because every pull request repeats them.
 const MAX_LISTED_GAPS: usize = 3;
 
-fn summarize_gaps(mut notes: Vec<Finding>, sources: &Sources) -> Vec<Finding> {
+fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnostic> {
     if notes.len() > MAX_LISTED_GAPS {
-        let names = notes.iter().map(|note| sources.get(note.place.file).name());
+        let names = notes.iter().map(|note| sources.get(note.finding.place.file).name());
         let names: Vec<&str> = names.collect();
         notes.truncate(1);
-        notes[0].message = format!(
+        notes[0].finding.message = format!(
             "{} files were not rendered or read: {}. The verdict does not take them into account",
             names.len(),
             join_truncated(&names, MAX_LISTED_GAPS, MAX_LISTED_GAPS)
@@ -60,33 +60,34 @@ impl Diff<'_> {
             let finding = Finding {
                 help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
                 ..Finding::without_rule(
-                    gap.code,
+                    gap.code.name,
                     Severity::Warning,
                     Origin::Input,
                     place,
                     gap.message.clone(),
                 )
             };
-            let kind = CoverageGap::from_code(gap.code).unwrap_or(CoverageGap::UnreadFile);
+            let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
             match gap.effect {
                 GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
                 GapEffect::MayHideUsers if affects_users || may_harm_users => {
                     diagnostics.unknown.push(Diagnostic::gap(kind, finding));
                 }
                 _ if gap.is_repeated => {}
-                GapEffect::MayHideUsers => ignored.push(Finding {
-                    message: format!(
-                        "{}. The verdict does not take this file into account",
-                        gap.message
-                    ),
-                    ..finding
-                }),
-                GapEffect::Note => diagnostics.notes.push(Diagnostic::from_rule(finding)),
+                GapEffect::MayHideUsers => ignored.push(Diagnostic::with_code(
+                    gap.code,
+                    Finding {
+                        message: format!(
+                            "{}. The verdict does not take this file into account",
+                            gap.message
+                        ),
+                        ..finding
+                    },
+                )),
+                GapEffect::Note => diagnostics.notes.push(Diagnostic::with_code(gap.code, finding)),
             }
         }
-        diagnostics
-            .notes
-            .extend(summarize_gaps(ignored, sources).into_iter().map(Diagnostic::from_rule));
+        diagnostics.notes.extend(summarize_gaps(ignored, sources));
         // An unrendered patch may add the very entry that a Shoot was rejected for.
         let unreliable: HashSet<&str> =
             sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
@@ -96,7 +97,7 @@ impl Diff<'_> {
                 && unreliable.contains(sources.get(finding.place.file).path())
         });
         let doubtful = doubtful.map(|finding| Finding {
-            rule: "input/not-rendered",
+            rule: UNRENDERED.name,
             message: format!(
                 "{}: {}. This error may disappear once the Kustomize patches are applied",
                 sources.place_of(finding.place),

@@ -15,8 +15,9 @@ use super::pairs::selection::FileSelection;
 use super::pairs::unreadable::HiddenObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::coverage::NOT_APPLIED;
+use crate::base::coverage::{CoverageGap, GapCode, NOT_APPLIED, UNIT_CHANGED};
 use crate::base::deployment::OwnedObjectKey;
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
@@ -24,6 +25,7 @@ use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, Revision
 use crate::base::yaml::YamlDocument;
 use crate::check::apply::KeptFields;
 use crate::gardener::apply::FieldOverlay;
+use crate::ops::diff::results::diagnostics::Diagnostic;
 
 pub(super) use handovers::find_endangered_shoots;
 
@@ -102,7 +104,7 @@ pub(super) struct UnitEffects<'a> {
     untouched: HashMap<OwnedObjectKey, bool>,
     /// The new manifests without their edits to kept fields.
     reduced: HashMap<OwnedObjectKey, YamlDocument<'a>>,
-    pub notes: Vec<Finding>,
+    pub notes: Vec<Diagnostic>,
 }
 
 impl<'a> UnitEffects<'a> {
@@ -142,14 +144,20 @@ impl<'a> UnitEffects<'a> {
                 }
             }
         }
-        effects.notes.extend(unwatched_edits::report_waiting_edits(&index, units));
-        effects.notes.extend(handovers::report_changes(&index, units));
-        effects.notes.extend(self_healing::report_pinned_versions(&index, units));
-        effects.notes.extend(undeployed::report_added_shoots(objects, &index, sources));
+        effects.add_notes(NOT_APPLIED, unwatched_edits::report_waiting_edits(&index, units));
+        effects.add_notes(UNIT_CHANGED, handovers::report_changes(&index, units));
+        for finding in self_healing::report_pinned_versions(&index, units) {
+            effects.notes.push(Diagnostic { finding, kind: DiagnosticKind::Advice });
+        }
+        effects.add_notes(NOT_APPLIED, undeployed::report_added_shoots(objects, &index, sources));
+        effects.notes.retain(|note| {
+            selection.contains(note.finding.place.file) || !note.is_gap(CoverageGap::NotApplied)
+        });
         effects
-            .notes
-            .retain(|note| selection.contains(note.place.file) || note.rule != NOT_APPLIED);
-        effects
+    }
+
+    fn add_notes(&mut self, code: GapCode, notes: impl IntoIterator<Item = Finding>) {
+        self.notes.extend(notes.into_iter().map(|note| Diagnostic::with_code(code, note)));
     }
 
     fn add_manifest(
@@ -183,7 +191,7 @@ impl<'a> UnitEffects<'a> {
                 "the manifest is not applied, because {} {reason}. Its effect was not checked",
                 unit.id
             );
-            self.notes.push(report(NOT_APPLIED, new, unit, message));
+            self.add_notes(NOT_APPLIED, [report(NOT_APPLIED, new, unit, message)]);
         }
     }
 
@@ -202,7 +210,7 @@ impl<'a> UnitEffects<'a> {
                 "the manifest is not applied for now, because {} waits for the suspended {}",
                 unit.id, suspended.id
             );
-            self.notes.push(report(NOT_APPLIED, new, suspended, message));
+            self.add_notes(NOT_APPLIED, [report(NOT_APPLIED, new, suspended, message)]);
         }
         let kept = KeptFields::new(&member.kept_fields);
         let is_readable = |old: &&DecodedObject<'a>| old.is_decoded() && new.is_decoded();
@@ -236,7 +244,7 @@ impl<'a> UnitEffects<'a> {
                     note.help = Some(help.to_owned());
                 }
             }
-            self.notes.push(note);
+            self.add_notes(NOT_APPLIED, [note]);
         }
     }
 
@@ -264,7 +272,7 @@ impl<'a> UnitEffects<'a> {
             owner.unit.id
         );
         let unit = successor.unwrap_or(owner.unit);
-        self.notes.push(report(NOT_APPLIED, old, unit, message));
+        self.add_notes(NOT_APPLIED, [report(NOT_APPLIED, old, unit, message)]);
         self.untouched.insert(key, forms.export.is_some());
     }
 
@@ -304,16 +312,17 @@ fn find_scope<'l>(item: &'l DecodedObject<'_>) -> (&'static str, &'l str) {
 }
 
 /// Returns a note about `item` that points to the deployer's object.
-fn report(
-    code: &'static str,
-    item: &DecodedObject<'_>,
-    unit: &ApplyUnit,
-    message: String,
-) -> Finding {
+fn report(code: GapCode, item: &DecodedObject<'_>, unit: &ApplyUnit, message: String) -> Finding {
     let label = |place| Label { place, text: format!("the {}", unit.id.kind) };
     Finding {
         subject: Arc::clone(item.subject()),
         related: unit.definition.into_iter().map(label).collect(),
-        ..Finding::without_rule(code, Severity::Warning, Origin::Change, item.name_at(), message)
+        ..Finding::without_rule(
+            code.name,
+            Severity::Warning,
+            Origin::Change,
+            item.name_at(),
+            message,
+        )
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn report_added_shoots(
         let message =
             "nothing in the repository deploys this manifest, unlike those of the existing Shoots";
         let help = "unless you apply it by other means, move it into a path that a deployer reads";
-        report_gap(NOT_APPLIED, item, message.to_owned(), help)
+        report_gap(NOT_APPLIED.name, item, message.to_owned(), help)
     };
     added.map(report).collect()
 }

@@ -13,7 +13,7 @@ use super::{
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
-use crate::base::coverage::{CoverageGap, UNRENDERED_EDIT};
+use crate::base::coverage::{UNRENDERED, UNRENDERED_EDIT};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
@@ -154,9 +154,7 @@ pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> V
 /// Whether a finding concerns a whole file or the repository. It then has no position and no
 /// landscape, and its message names its subject.
 fn is_about_repository(finding: &Finding) -> bool {
-    let is_about_object =
-        finding.subject.kind.is_some() && CoverageGap::from_code(finding.rule).is_some();
-    finding.rule.starts_with("input/") && !is_about_object
+    finding.rule == UNRENDERED.name
         || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }
 
@@ -186,7 +184,7 @@ impl<'a> ReportContext<'a> {
             let describe = |finding| self.finding_entry(category, finding);
             let (unrendered, findings): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| {
-                    finding.rule == UNRENDERED_EDIT && finding.help.is_some() && !self.expand
+                    finding.rule == UNRENDERED_EDIT.name && finding.help.is_some() && !self.expand
                 });
             let by_help = unrendered.into_iter().map(|finding| (&finding.help, finding));
             for (_, group) in group_by_key(by_help) {

@@ -1,7 +1,7 @@
 //! Records what the loader could not read or render.
 
 use crate::base::config::file::NAME;
-use crate::base::coverage::NOT_APPLIED;
+use crate::base::coverage::{GapCode, NOT_APPLIED};
 use crate::base::source::{GapEffect, InputGap};
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
@@ -22,7 +22,7 @@ impl ManifestLoader<'_> {
     pub(crate) fn add_gap_with_code(
         &mut self,
         path: &str,
-        code: &'static str,
+        code: GapCode,
         problem: &str,
         help: &str,
         is_blocking: bool,
@@ -52,7 +52,7 @@ impl ManifestLoader<'_> {
     }
 
     /// Records a remark about `path` that does not affect the verdict.
-    pub(crate) fn add_note(&mut self, path: &str, code: &'static str, message: String, help: &str) {
+    pub(crate) fn add_note(&mut self, path: &str, code: GapCode, message: String, help: &str) {
         self.add_note_at(path, 1, code, message, help);
     }
 
@@ -61,7 +61,7 @@ impl ManifestLoader<'_> {
         &mut self,
         path: &str,
         line: usize,
-        code: &'static str,
+        code: GapCode,
         message: String,
         help: &str,
     ) {
@@ -75,7 +75,7 @@ impl ManifestLoader<'_> {
         &mut self,
         path: &str,
         line: usize,
-        code: &'static str,
+        code: GapCode,
         problem: &str,
         help: &str,
     ) {

@@ -16,6 +16,8 @@ use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::config::file::NAME;
+use crate::base::coverage::GapCode;
+pub(crate) use crate::base::coverage::UNRENDERED;
 use crate::base::revisions::Side;
 use crate::base::source::{Source, Sources};
 use crate::host::paths::matches_patterns;
@@ -37,8 +39,7 @@ use crate::sources::repository::{
 };
 use crate::sources::settings::relative_path;
 
-pub(crate) const UNRENDERED: &str = "input/not-rendered";
-pub(crate) const SKIPPED: &str = "input/not-read";
+pub(crate) const SKIPPED: GapCode = GapCode::remark("input/not-read");
 
 /// The tree of the head or of the base, or one that a deployer reads in its place.
 #[derive(Clone, Copy)]

@@ -1,0 +1,48 @@
+//! Tells the linter what the simulated change does to each object.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::coverage::CoverageGap;
+use crate::base::deployment::OwnedObjectKey;
+use crate::base::source::{FileId, Sources};
+use crate::check::apply::ManifestId;
+use crate::check::lint::{Decision, ObjectDecision};
+use crate::ops::diff::{ChangeState, Comparison};
+
+pub(super) fn index_decisions(
+    comparison: &Comparison<'_>,
+    sources: &Sources,
+) -> impl Fn(&DecodedObject<'_>) -> ObjectDecision + Sync {
+    let states: HashMap<_, _> = comparison
+        .diff
+        .objects
+        .iter()
+        .filter(|object| object.state != ChangeState::Same)
+        .map(|object| (identify(object.item), object.state))
+        .collect();
+    let withheld: HashSet<_> = comparison
+        .diagnostics
+        .list_notes(CoverageGap::NotApplied)
+        .map(|note| note.subject.qualified())
+        .collect();
+    let decisions = &comparison.decisions;
+    move |item| {
+        let simulated = decisions.get(&ManifestId::new(item)).copied();
+        let state = states.get(&identify(item));
+        // An added manifest may describe a stored Shoot.
+        let is_stored = matches!(simulated, Some(Decision::Update | Decision::NoRequest));
+        let is_created = |state: &ChangeState| {
+            *state == ChangeState::Added && !is_stored || item.is_create_only(sources)
+        };
+        ObjectDecision {
+            simulated,
+            is_sent: state.is_some() || withheld.contains(&item.object.qualified()),
+            is_new_shoot: item.is_shoot() && state.is_some_and(is_created),
+        }
+    }
+}
+
+fn identify(item: &DecodedObject<'_>) -> (FileId, OwnedObjectKey) {
+    (item.file, item.object.owned_key())
+}

@@ -1,0 +1,80 @@
+//! Indexes what a comparison reports, so that no lint finding repeats it.
+
+use std::collections::HashSet;
+
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::{Finding, Origin};
+use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::source::{FileId, Place};
+use crate::check::rules::yaml::unrendered_template;
+use crate::check::rules::{self, RuleRole};
+use crate::ops::diff::{ChangeState, Comparison};
+
+pub(super) struct ReportedFindings {
+    /// The Shoots whose update was validated, or that have a risk which the policy may accept.
+    assessed_shoots: HashSet<(FileId, String)>,
+    problems: HashSet<(&'static str, Place)>,
+    notes: HashSet<(&'static str, Place)>,
+    files_with_placeholders: HashSet<FileId>,
+}
+
+impl ReportedFindings {
+    /// `existing` are the findings of deploying the base.
+    pub(super) fn new(comparison: &Comparison<'_>, existing: &[Finding]) -> Self {
+        let diff = &comparison.diff;
+        let problems = [&diff.refused, &diff.unreadable, &diff.unchecked, existing];
+        let placeholders = comparison.diagnostics.list_notes(CoverageGap::Placeholder);
+        Self {
+            assessed_shoots: list_assessed_shoots(comparison),
+            problems: problems.into_iter().flatten().map(identify).collect(),
+            notes: diff.notes.iter().map(identify).collect(),
+            files_with_placeholders: placeholders.map(|note| note.place.file).collect(),
+        }
+    }
+
+    /// Whether a finding in a manifest is about the admission of a Shoot that has been assessed.
+    pub(super) fn covers_admission(&self, finding: &Finding) -> bool {
+        (matches!(finding.origin, Origin::Admission | Origin::Provider)
+            || rules::role(finding.rule) == Some(RuleRole::Unchecked))
+            && finding.subject.kind() == ObjectKind::Shoot.as_str()
+            && self.assessed_shoots.contains(&(finding.place.file, finding.subject.qualified()))
+    }
+
+    /// `finding` must have been traced to its source.
+    pub(super) fn has_problem(&self, finding: &Finding) -> bool {
+        self.problems.contains(&identify(finding))
+    }
+
+    /// `finding` must have been traced to its source.
+    pub(super) fn has_note(&self, finding: &Finding) -> bool {
+        self.notes.contains(&identify(finding))
+            || finding.rule == unrendered_template::RULE.name
+                && self.files_with_placeholders.contains(&finding.place.file)
+    }
+}
+
+fn identify(finding: &Finding) -> (&'static str, Place) {
+    (finding.rule, finding.place)
+}
+
+fn list_assessed_shoots(comparison: &Comparison<'_>) -> HashSet<(FileId, String)> {
+    let mut shoots = HashSet::new();
+    for object in comparison.objects() {
+        if object.item.object.kind == ObjectKind::Shoot && object.state == ChangeState::Changed {
+            shoots.insert((object.item.file, object.item.object.qualified()));
+        }
+        if object.is_removed_in_use() {
+            shoots.extend(
+                object.lost.shoots.iter().map(|shoot| (shoot.file, shoot.object.qualified())),
+            );
+        }
+        let pools = object
+            .details
+            .risks
+            .iter()
+            .filter(|risk| risk.date.is_none())
+            .flat_map(|risk| &risk.pools);
+        shoots.extend(pools.map(|pool| (pool.at.file, qualified_name(pool.namespace, pool.shoot))));
+    }
+    shoots
+}
