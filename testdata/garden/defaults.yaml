@@ -91,6 +91,7 @@ shared:
   spec:
     resources:
     - {kind: ControlPlane, type: demo}
+    - {kind: DNSRecord, type: demo}
     - {kind: Infrastructure, type: demo}
     - {kind: Worker, type: demo}
     - {kind: Network, type: calico}

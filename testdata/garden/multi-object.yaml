@@ -217,7 +217,6 @@
     CredentialsBinding/account: {credentialsRef.name: account}
     Shoot/api: {spec.credentialsBindingName: account}
   apply: fails
-  needsDryRun: true
   report: 'change/dry-run-order'
   answers:
     Shoot/api: 'Error from server (Forbidden): credentialsbinding.security.gardener.cloud "account" not found'
@@ -283,8 +282,6 @@
     Secret/extra: null
     Shoot/api: {spec.resources: [{name: extra, resourceRef: {apiVersion: v1, kind: Secret, name: extra}}]}
   apply: fails
-  unconfirmed: true
-  needsDryRun: true
   answers: {}
 
 - title: An ExposureClass and its use

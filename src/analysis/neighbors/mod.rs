@@ -10,8 +10,11 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 
-use object::{CONFIG_MAP, InputObject, SHOOT, has_placeholder, list_objects, literal};
-use references::ShootReference;
+use object::{
+    CONFIG_MAP, InputObject, SECRET, SHOOT, generates_secret, has_placeholder, list_objects,
+    literal,
+};
+use references::{ReferenceTarget, ShootReference, list_targets};
 
 /// Objects, sorted by kind, name and namespace.
 #[derive(Debug, Default)]
@@ -56,43 +59,29 @@ impl<'a> ObjectIndex<'a> {
 
     /// Lists the definitions that a Shoot may refer to. A manifest without a namespace gets that of
     /// the Shoots that it is deployed with.
-    pub(crate) fn candidates(
-        &self,
-        shoot: InputObject<'_>,
-        reference: ShootReference,
-    ) -> Vec<InputObject<'a>> {
-        let kind = reference.kind();
-        if self.of_kind(kind).is_empty() {
-            return Vec::new();
-        }
-        let Some(name) = literal(shoot.get(reference.path())) else {
-            return Vec::new();
-        };
-        let mut found = self.find(kind, shoot.namespace, name).to_vec();
-        if !shoot.namespace.is_empty() {
+    pub(crate) fn candidates(&self, target: ReferenceTarget<'_>) -> Vec<InputObject<'a>> {
+        let ReferenceTarget { owner, kind, namespace, name, .. } = target;
+        let mut found = self.find(kind, namespace, name).to_vec();
+        if !namespace.is_empty() {
             let unplaced = self.find(kind, "", name).iter();
-            found.extend(unplaced.clone().filter(|object| object.is_deployed_with(shoot)));
+            found.extend(unplaced.clone().filter(|object| object.is_deployed_with(owner)));
             // A wrong guess would blame a valid binding, but an invalid ConfigMap is invalid anywhere.
-            if found.is_empty() && kind == CONFIG_MAP && !shoot.source.is_stored() {
-                found.extend(unplaced.filter(|object| object.shares_directory(shoot)));
+            if found.is_empty() && kind == CONFIG_MAP && !owner.source.is_stored() {
+                found.extend(unplaced.filter(|object| object.shares_directory(owner)));
             }
         }
         found
     }
 
     /// Returns the nearest definition that a Shoot refers to, unless a different one is as near.
-    pub(crate) fn resolve(
-        &self,
-        shoot: InputObject<'_>,
-        reference: ShootReference,
-    ) -> Option<InputObject<'a>> {
-        let candidates = self.candidates(shoot, reference);
+    pub(crate) fn resolve(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
+        let candidates = self.candidates(target);
         if let [] | [_] = candidates[..] {
             return candidates.first().copied();
         }
         let rank = |object: &InputObject<'a>| {
-            let nearness = object.source.nearness(shoot.source);
-            (object.is_deployed_with(shoot), nearness)
+            let nearness = object.source.nearness(target.owner.source);
+            (object.is_deployed_with(target.owner), nearness)
         };
         let nearest = candidates.iter().copied().max_by_key(rank)?;
         let is_competitor = |other: &InputObject<'a>| {
@@ -101,6 +90,18 @@ impl<'a> ObjectIndex<'a> {
                 && !other.has_same_content(nearest)
         };
         (!candidates.iter().any(is_competitor)).then_some(nearest)
+    }
+
+    /// Finds an object from which a controller may create the Secret that `target` names.
+    pub(crate) fn find_generator(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
+        if target.kind != SECRET {
+            return None;
+        }
+        self.0.iter().copied().find(|object| {
+            generates_secret(object.kind)
+                && ["", target.namespace].contains(&object.namespace)
+                && literal(object.get("spec.target.name")).unwrap_or(object.name) == target.name
+        })
     }
 
     /// Whether a placeholder hides the identity of an object of this kind.
@@ -187,10 +188,22 @@ impl<'a> Neighbors<'a> {
         shoot: InputObject<'_>,
         reference: ShootReference,
     ) -> Option<InputObject<'a>> {
-        let object = if self.manifests.candidates(shoot, reference).is_empty() {
-            self.stored.candidates(shoot, reference).first().copied()
+        self.resolve_target(reference.list_targets(shoot).pop()?)
+    }
+
+    /// Lists the objects that a Shoot names, and those that its binding names.
+    pub(crate) fn list_dependencies(&self, shoot: InputObject<'a>) -> Vec<ReferenceTarget<'a>> {
+        let direct: Vec<_> = list_targets(shoot).collect();
+        let indirect =
+            direct.iter().filter_map(|target| self.resolve_target(*target)).flat_map(list_targets);
+        direct.iter().copied().chain(indirect).collect()
+    }
+
+    fn resolve_target(&self, target: ReferenceTarget<'_>) -> Option<InputObject<'a>> {
+        let object = if self.manifests.candidates(target).is_empty() {
+            self.stored.candidates(target).first().copied()
         } else {
-            self.manifests.resolve(shoot, reference)
+            self.manifests.resolve(target)
         };
         object.filter(|object| object.is_readable)
     }

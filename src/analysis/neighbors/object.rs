@@ -15,6 +15,8 @@ use crate::base::yaml::{NodeId, YamlDocument, template};
 
 pub(crate) const SHOOT: &str = "Shoot";
 pub(crate) const CONFIG_MAP: &str = "ConfigMap";
+pub(crate) const SECRET: &str = "Secret";
+pub(crate) const WORKLOAD_IDENTITY: &str = "WorkloadIdentity";
 pub(crate) const CREDENTIALS_BINDING: &str = "CredentialsBinding";
 pub(crate) const SECRET_BINDING: &str = "SecretBinding";
 pub(crate) const PROJECT: &str = "Project";
@@ -23,9 +25,11 @@ pub(crate) const CONTROLLER_REGISTRATION: &str = "ControllerRegistration";
 pub(crate) const OPERATOR_EXTENSION: &str = "Extension";
 
 /// The API group of each kind that says something about a Shoot.
-const GROUPS: [(&str, &str); 7] = [
+const GROUPS: [(&str, &str); 9] = [
     (SHOOT, "core.gardener.cloud"),
     (CONFIG_MAP, ""),
+    (SECRET, ""),
+    (WORKLOAD_IDENTITY, "security.gardener.cloud"),
     (CREDENTIALS_BINDING, "security.gardener.cloud"),
     (SECRET_BINDING, "core.gardener.cloud"),
     (PROJECT, "core.gardener.cloud"),
@@ -81,7 +85,7 @@ pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item =
                 source: file.source,
                 document,
                 node,
-                is_neighbor: GROUPS.contains(&(kind, group)),
+                is_neighbor: GROUPS.contains(&(kind, group)) || generates_secret(kind),
                 is_readable: document.readable()
                     && !document.incomplete
                     && !file.strangers.contains(&document.index),
@@ -89,6 +93,11 @@ pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item =
             (!object.is_superseded()).then_some(object)
         })
     })
+}
+
+/// Whether a controller probably creates a Secret from such an object, as from a SealedSecret.
+pub(crate) fn generates_secret(kind: &str) -> bool {
+    kind != SECRET && kind.ends_with(SECRET)
 }
 
 /// Whether a text from the document of `context` is not known yet.
@@ -172,6 +181,16 @@ impl<'a> InputObject<'a> {
         (self.file, self.document.tree.span(self.node).start)
     }
 
+    /// Identifies a Shoot, or an object that one can refer to, among the members of a unit.
+    pub(crate) fn member_key(self) -> Option<OwnedObjectKey> {
+        let (kind, _) = GROUPS.iter().find(|(kind, _)| *kind == self.kind)?;
+        Some(OwnedObjectKey {
+            kind,
+            namespace: self.namespace.to_owned(),
+            name: self.name.to_owned(),
+        })
+    }
+
     pub(crate) fn has_same_content(self, other: InputObject<'_>) -> bool {
         self.is_readable == other.is_readable && self.cursor().same_as(other.cursor())
     }
@@ -184,7 +203,7 @@ impl<'a> InputObject<'a> {
         };
         let mut paths = Vec::new();
         for key in list_changed(old.cursor(), self.cursor()) {
-            if matches!(key, "data" | "spec") {
+            if matches!(key, "data" | "stringData" | "spec") {
                 let names = list_changed(old.get(key), self.get(key));
                 paths.extend(names.iter().map(|name| format!("{key}.{name}")));
             } else {

@@ -2,52 +2,221 @@
 
 use super::object::{
     CONFIG_MAP, CONTROLLER_REGISTRATION, CREDENTIALS_BINDING, InputObject, OPERATOR_EXTENSION,
-    SECRET_BINDING, literal,
+    SECRET, SECRET_BINDING, SHOOT, WORKLOAD_IDENTITY, literal,
 };
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 
-/// A field in which a Shoot names an object of its namespace.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ShootReference {
-    CredentialsBinding,
-    SecretBinding,
-    AuditPolicy,
-    Authentication,
+/// A field in which a Shoot, or its binding, names another object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ShootReference {
+    /// The kind of the object that has the field.
+    owner: &'static str,
+    /// The path of the name. `[]` stands for each item of a list.
+    pub path: &'static str,
+    /// If there are several, the field `kind` beside the name selects one.
+    pub kinds: &'static [&'static str],
+    /// What the object is to the Shoot.
+    pub role: &'static str,
+    /// Text that identifies such an object in a file that was not rendered.
+    pub marker: Option<&'static str>,
 }
 
 impl ShootReference {
-    pub(crate) const ALL: [Self; 4] =
-        [Self::CredentialsBinding, Self::SecretBinding, Self::AuditPolicy, Self::Authentication];
+    pub(crate) const CREDENTIALS_BINDING: Self = Self {
+        owner: SHOOT,
+        path: "spec.credentialsBindingName",
+        kinds: &[CREDENTIALS_BINDING],
+        role: "binding",
+        marker: Some("kind: CredentialsBinding"),
+    };
+    pub(crate) const SECRET_BINDING: Self = Self {
+        owner: SHOOT,
+        path: "spec.secretBindingName",
+        kinds: &[SECRET_BINDING],
+        role: "binding",
+        marker: Some("kind: SecretBinding"),
+    };
+    pub(crate) const AUDIT_POLICY: Self = Self {
+        owner: SHOOT,
+        path: "spec.kubernetes.kubeAPIServer.auditConfig.auditPolicy.configMapRef.name",
+        kinds: &[CONFIG_MAP],
+        role: "audit policy",
+        marker: Some("apiVersion: audit.k8s.io/"),
+    };
+    pub(crate) const AUTHENTICATION: Self = Self {
+        owner: SHOOT,
+        path: "spec.kubernetes.kubeAPIServer.structuredAuthentication.configMapName",
+        kinds: &[CONFIG_MAP],
+        role: "authentication configuration",
+        marker: Some("kind: AuthenticationConfiguration"),
+    };
 
-    pub(crate) fn path(self) -> &'static str {
-        match self {
-            Self::CredentialsBinding => "spec.credentialsBindingName",
-            Self::SecretBinding => "spec.secretBindingName",
-            Self::AuditPolicy => {
-                "spec.kubernetes.kubeAPIServer.auditConfig.auditPolicy.configMapRef.name"
-            }
-            Self::Authentication => {
-                "spec.kubernetes.kubeAPIServer.structuredAuthentication.configMapName"
-            }
+    /// Every reference. Gardener rejects a request that adds one to an object which does not exist.
+    pub(crate) const ALL: &[Self] = &[
+        Self::CREDENTIALS_BINDING,
+        Self::SECRET_BINDING,
+        Self::AUDIT_POLICY,
+        Self::AUTHENTICATION,
+        Self {
+            owner: SHOOT,
+            path: "spec.kubernetes.kubeAPIServer.structuredAuthorization.configMapName",
+            kinds: &[CONFIG_MAP],
+            role: "authorization configuration",
+            marker: Some("kind: AuthorizationConfiguration"),
+        },
+        Self {
+            owner: SHOOT,
+            path: "spec.kubernetes.kubeAPIServer.structuredAuthorization.kubeconfigs[].secretName",
+            kinds: &[SECRET],
+            role: "authorizer kubeconfig",
+            marker: None,
+        },
+        Self {
+            owner: SHOOT,
+            path: "spec.kubernetes.kubeAPIServer.admissionPlugins[].kubeconfigSecretName",
+            kinds: &[SECRET],
+            role: "admission plugin kubeconfig",
+            marker: None,
+        },
+        Self {
+            owner: SHOOT,
+            path: "spec.dns.providers[].secretName",
+            kinds: &[SECRET],
+            role: "DNS credential",
+            marker: None,
+        },
+        Self {
+            owner: SHOOT,
+            path: "spec.dns.providers[].credentialsRef.name",
+            kinds: &[SECRET, WORKLOAD_IDENTITY],
+            role: "DNS credential",
+            marker: None,
+        },
+        Self {
+            owner: SHOOT,
+            path: "spec.resources[].resourceRef.name",
+            kinds: &[CONFIG_MAP, SECRET, WORKLOAD_IDENTITY],
+            role: "referenced resource",
+            marker: None,
+        },
+        Self {
+            owner: CREDENTIALS_BINDING,
+            path: "credentialsRef.name",
+            kinds: &[SECRET, WORKLOAD_IDENTITY],
+            role: "infrastructure credential",
+            marker: None,
+        },
+        Self {
+            owner: SECRET_BINDING,
+            path: "secretRef.name",
+            kinds: &[SECRET],
+            role: "infrastructure credential",
+            marker: None,
+        },
+    ];
+
+    /// Lists the objects that `owner` names in this field, except those that a placeholder hides.
+    pub(crate) fn list_targets(self, owner: InputObject<'_>) -> Vec<ReferenceTarget<'_>> {
+        if owner.kind != self.owner {
+            return Vec::new();
+        }
+        match self.path.split_once("[].") {
+            None => Vec::from_iter(self.read_target(owner, owner.cursor(), self.path, 0)),
+            Some((list, path)) => owner
+                .get(list)
+                .list(|item| item)
+                .iter()
+                .enumerate()
+                .filter_map(|(index, item)| self.read_target(owner, *item, path, index))
+                .collect(),
         }
     }
 
-    pub(crate) fn kind(self) -> &'static str {
-        match self {
-            Self::CredentialsBinding => CREDENTIALS_BINDING,
-            Self::SecretBinding => SECRET_BINDING,
-            Self::AuditPolicy | Self::Authentication => CONFIG_MAP,
-        }
+    fn read_target<'a>(
+        self,
+        owner: InputObject<'a>,
+        root: Cursor<'a>,
+        path: &str,
+        index: usize,
+    ) -> Option<ReferenceTarget<'a>> {
+        let mut keys = path.split('.');
+        let last = keys.next_back()?;
+        let parent = keys.fold(root, Cursor::field);
+        let field = parent.field(last);
+        let name = literal(field)?;
+        let kind = match self.kinds {
+            [only] => only,
+            kinds => kinds.iter().find(|kind| **kind == *parent.field("kind").string())?,
+        };
+        // Only a binding can refer to another namespace.
+        let namespace = literal(parent.field("namespace"))
+            .filter(|_| owner.kind != SHOOT)
+            .unwrap_or(owner.namespace);
+        Some(ReferenceTarget {
+            owner,
+            reference: self,
+            kind,
+            namespace,
+            name,
+            span: field.span(),
+            index,
+        })
+    }
+}
+
+/// An object that a Shoot or a binding names. It need not be in the input.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReferenceTarget<'a> {
+    pub owner: InputObject<'a>,
+    pub reference: ShootReference,
+    pub kind: &'static str,
+    pub namespace: &'a str,
+    pub name: &'a str,
+    /// The location of the name in `owner`.
+    pub span: Span,
+    /// The position of the item, if the reference is in a list.
+    index: usize,
+}
+
+impl<'a> ReferenceTarget<'a> {
+    pub(crate) fn key(self) -> (&'static str, &'a str, &'a str) {
+        (self.kind, self.namespace, self.name)
     }
 
-    /// What the object is to the Shoot.
-    pub(crate) fn role(self) -> &'static str {
-        match self {
-            Self::CredentialsBinding | Self::SecretBinding => "binding",
-            Self::AuditPolicy => "audit policy",
-            Self::Authentication => "authentication configuration",
+    /// The path of the name in its owner.
+    pub(crate) fn path(self) -> FieldPath {
+        match self.reference.path.split_once("[].") {
+            None => self.reference.path.into(),
+            Some((list, path)) => FieldPath::from(list).index(self.index).join(&path.into()),
+        }
+    }
+}
+
+/// Lists all objects that a Shoot or a binding names.
+pub(crate) fn list_targets(owner: InputObject<'_>) -> impl Iterator<Item = ReferenceTarget<'_>> {
+    ShootReference::ALL.iter().flat_map(move |reference| reference.list_targets(owner))
+}
+
+/// Returns `kind` if a reference can lead to an object of that kind.
+pub(crate) fn find_referenced_kind(kind: &str) -> Option<&'static str> {
+    ShootReference::ALL
+        .iter()
+        .flat_map(|reference| reference.kinds)
+        .copied()
+        .find(|known| *known == kind)
+}
+
+/// Whether an object that is `written` with one name may be `deployed` with another. Kustomize can
+/// add a prefix and a suffix, and a deployer can substitute variables.
+pub(crate) fn may_be_deployed_as(written: &str, deployed: &str) -> bool {
+    match written.split_once("${").zip(written.rsplit_once('}')) {
+        Some(((prefix, _), (_, suffix))) => {
+            deployed.starts_with(prefix) && deployed.ends_with(suffix)
+        }
+        None => {
+            deployed.contains(written) && format!("-{deployed}-").contains(&format!("-{written}-"))
         }
     }
 }

@@ -73,6 +73,8 @@ pub(crate) struct ApplyUnit {
     pub heals_drift: bool,
     /// The CloudProfiles, NamespacedCloudProfiles and Shoots.
     pub members: Vec<UnitMember>,
+    /// The objects that a Shoot can refer to, such as ConfigMaps.
+    pub neighbors: Vec<UnitMember>,
 }
 
 impl ApplyUnit {
@@ -101,6 +103,7 @@ impl ApplyUnit {
             deletes_on_removal: true,
             heals_drift: false,
             members: Vec::new(),
+            neighbors: Vec::new(),
         }
     }
 }
@@ -180,8 +183,10 @@ impl Membership<'_> {
 pub(crate) struct RevisionUnits {
     units: Vec<ApplyUnit>,
     by_id: HashMap<UnitId, usize>,
-    /// The positions of the units that have an object, each with that of the member.
+    /// The positions of the units that have an object, each with its position among their members
+    /// and neighbors.
     by_object: HashMap<OwnedObjectKey, Vec<(usize, usize)>>,
+    has_members: bool,
 }
 
 impl RevisionUnits {
@@ -189,7 +194,8 @@ impl RevisionUnits {
         let mut index = Self::default();
         for (position, unit) in units.iter().enumerate() {
             index.by_id.insert(unit.id.clone(), position);
-            for (number, member) in unit.members.iter().enumerate() {
+            index.has_members |= !unit.members.is_empty();
+            for (number, member) in unit.members.iter().chain(&unit.neighbors).enumerate() {
                 let places = index.by_object.entry(member.key.clone()).or_default();
                 places.push((position, number));
             }
@@ -198,7 +204,7 @@ impl RevisionUnits {
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.by_object.is_empty()
+        !self.has_members
     }
 
     pub(crate) fn get(&self, id: &UnitId) -> Option<&ApplyUnit> {
@@ -216,7 +222,10 @@ impl RevisionUnits {
         let places = self.by_object.get(key).into_iter().flatten();
         let to_membership = |&(position, number): &(usize, usize)| {
             let unit: &ApplyUnit = &self.units[position];
-            let member = &unit.members[number];
+            let member = unit
+                .members
+                .get(number)
+                .unwrap_or_else(|| &unit.neighbors[number - unit.members.len()]);
             Membership { unit, member }
         };
         places.map(to_membership).collect()

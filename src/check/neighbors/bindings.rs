@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use super::{NeighborCheck, report_in};
 use crate::analysis::messages::quoted;
+use crate::analysis::neighbors::ObjectIndex;
 use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::analysis::neighbors::references::ShootReference;
 use crate::base::finding::{Finding, Origin};
@@ -37,7 +38,7 @@ fn find_mismatch<'a>(
     let keeps = |path| neighbors.keeps(shoot, path);
     let is_in_binding = check.is_editable(binding)
         && (check.is_stored(shoot)
-            || keeps(reference.path())
+            || keeps(reference.path)
                 && keeps(SHOOT_TYPE)
                 && !neighbors.keeps(binding, BINDING_TYPE));
     Some(Mismatch { binding, binding_type, shoot_type, is_in_binding })
@@ -45,24 +46,25 @@ fn find_mismatch<'a>(
 
 pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
     let neighbors = check.neighbors;
-    for reference in [ShootReference::CredentialsBinding, ShootReference::SecretBinding] {
-        if neighbors.manifests.of_kind(reference.kind()).is_empty()
-            && neighbors.stored.of_kind(reference.kind()).is_empty()
-        {
+    for reference in [ShootReference::CREDENTIALS_BINDING, ShootReference::SECRET_BINDING] {
+        let has_bindings = |index: &ObjectIndex<'_>| {
+            reference.kinds.iter().any(|kind| !index.of_kind(kind).is_empty())
+        };
+        if !has_bindings(&neighbors.manifests) && !has_bindings(&neighbors.stored) {
             continue;
         }
         for item in check.shoots {
             let shoot = InputObject::from(*item);
             if let Some(mismatch) = find_mismatch(check, shoot, reference)
                 && !mismatch.is_in_binding
-                && check.covers(!neighbors.keeps(shoot, reference.path()))
+                && check.covers(!neighbors.keeps(shoot, reference.path))
             {
                 let report = describe_in_shoot(shoot, reference, &mismatch);
                 RULE.reporter_of(item, out).report(report);
             }
         }
         // The API server does not compare a binding with the Shoots that use it.
-        if !check.covers(false) || neighbors.manifests.of_kind(reference.kind()).is_empty() {
+        if !check.covers(false) || !has_bindings(&neighbors.manifests) {
             continue;
         }
         let mut reported = HashSet::new();
@@ -84,7 +86,7 @@ fn describe_in_shoot(
     mismatch: &Mismatch<'_>,
 ) -> FindingBuilder {
     let binding = mismatch.binding;
-    let path = reference.path();
+    let path = reference.path;
     let message = format!(
         "the Shoot has provider type {}, but {} {} has type {}",
         quoted(mismatch.shoot_type),

@@ -32,7 +32,7 @@ impl DryRunResult {
 impl Assessment<'_> {
     /// Names the changed bindings and ConfigMaps that a dry run misses, because no landscape has them.
     pub(crate) fn add_unsent_files(&mut self, files: &[UnreadFile]) {
-        for file in files {
+        for file in files.iter().filter(|file| file.is_validated_by_gardener()) {
             self.summary.record_gap(CoverageGap::NoDryRun, file.name.clone());
         }
     }

@@ -30,7 +30,7 @@ use crate::ops::diff::{
 use decisions::index_decisions;
 use linting::lint_change;
 pub(crate) use new_findings::LintComparison;
-pub(crate) use unread_neighbors::UnreadFile;
+pub(crate) use unread_neighbors::{UnreadContent, UnreadFile};
 
 /// Two revisions of one landscape. A file that did not change has the same ID in both.
 #[derive(Clone, Copy)]

@@ -8,14 +8,16 @@ use super::logins::find_lost_logins;
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
-    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SHOOT, has_placeholder, literal,
+    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, has_placeholder,
+    literal,
 };
 use crate::analysis::neighbors::references::{
-    ExtensionType, ShootReference, is_registration, list_registered_types, list_required_types,
+    ExtensionType, ReferenceTarget, ShootReference, is_registration, list_registered_types,
+    list_required_types,
 };
 use crate::analysis::neighbors::{Neighbors, ObjectIndex};
 use crate::analysis::source_map::{Reach, SourceMap};
-use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
+use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE, NOT_APPLIED};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::revisions::Revisions;
@@ -32,10 +34,14 @@ const MAX_NAMES: usize = 3;
 /// How a change affects an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum NeighborEdit<'a> {
-    /// It is added or modified, but has no namespace, so the Shoot may mean a namesake.
+    /// It changes, but has no namespace, so the Shoot may mean another object of that name.
     Unplaced,
     Added,
     Modified,
+    /// A Secret is replaced with an object of this kind, from which a controller may create it.
+    Generated(&'a str),
+    /// Its manifest is removed, but its deployer does not delete it.
+    Orphaned,
     /// A Project no longer has the Shoot's namespace.
     Moved,
     Removed,
@@ -110,7 +116,7 @@ pub(super) fn list_changed_neighbors(
         if let Some(review) = &mut change.review {
             review.place = map.locate_edit(review.place, &[], Reach::Entry);
             let logins =
-                users.iter().filter(|user| user.role == ShootReference::Authentication.role());
+                users.iter().filter(|user| user.role == ShootReference::AUTHENTICATION.role);
             if let Some(old) = users[0].old {
                 let config_maps = Revisions::new(old, users[0].object);
                 change.hazards =
@@ -125,7 +131,7 @@ pub(super) fn list_changed_neighbors(
     group_by_key(by_object).into_iter().filter_map(describe).collect()
 }
 
-/// Finds the changed bindings and ConfigMaps.
+/// Finds the changed objects that Shoots refer to.
 fn find_references<'a>(
     neighbors: &Neighbors<'a>,
     base: &ObjectIndex<'a>,
@@ -133,58 +139,75 @@ fn find_references<'a>(
 ) -> Vec<Dependency<'a>> {
     let manifests = &neighbors.manifests;
     let mut found = Vec::new();
-    let is_one_landscape = neighbors.sources.deployment().is_one_landscape;
-    for reference in ShootReference::ALL {
-        let kind = reference.kind();
-        let may_be_hidden = manifests.hides_names(kind);
-        for shoot in neighbors.shoots() {
-            let old = base.resolve(shoot, reference);
-            let (object, edit) = match (old, manifests.resolve(shoot, reference)) {
-                (Some(old), Some(new)) if old.has_same_content(new) => continue,
-                (Some(_), Some(new)) => (new, NeighborEdit::Modified),
-                (None, Some(new)) if base.namesakes(new).is_empty() => (new, NeighborEdit::Added),
-                (Some(old), None) => {
-                    let remains = [shoot.namespace, ""]
-                        .iter()
-                        .any(|namespace| !manifests.find(kind, namespace, old.name).is_empty());
-                    // The object may have belonged to a namesake in another landscape.
-                    let is_shared = !is_one_landscape && base.namesakes(shoot).len() > 1;
-                    let may_have_moved =
-                        unread_files.iter().any(|file| file.may_define(shoot, reference));
-                    if remains
-                        || may_have_moved
-                        || may_be_hidden
-                        || is_shared && !old.source.is_beside(shoot.source)
-                    {
-                        continue;
-                    }
-                    (old, NeighborEdit::Removed)
+    for shoot in neighbors.shoots() {
+        for target in neighbors.list_dependencies(shoot) {
+            let old = base.resolve(target);
+            let change = match (old, manifests.resolve(target)) {
+                (Some(old), Some(new)) => {
+                    (!old.has_same_content(new)).then_some((new, NeighborEdit::Modified))
                 }
-                (None, None) => match find_unplaced(manifests, base, shoot, reference) {
-                    Some(new) => (new, NeighborEdit::Unplaced),
-                    None => continue,
-                },
-                (None, Some(_)) => continue,
+                (None, Some(new)) => {
+                    base.namesakes(new).is_empty().then_some((new, NeighborEdit::Added))
+                }
+                (Some(_), None) if unread_files.iter().any(|file| file.may_define(target)) => None,
+                (Some(old), None) => {
+                    classify_removal(neighbors, base, old, target).map(|edit| (old, edit))
+                }
+                (None, None) => {
+                    find_unplaced(manifests, base, target).map(|new| (new, NeighborEdit::Unplaced))
+                }
             };
-            found.push(Dependency { object, old, edit, role: reference.role(), shoot });
+            if let Some((object, edit)) = change {
+                found.push(Dependency { object, old, edit, role: target.reference.role, shoot });
+            }
         }
     }
     found
 }
 
-/// Finds a changed object without a namespace that has the name which a Shoot refers to.
+/// Tells what becomes of an object whose manifest is gone. Returns `None` if it may have another.
+fn classify_removal<'a>(
+    neighbors: &Neighbors<'a>,
+    base: &ObjectIndex<'a>,
+    old: InputObject<'a>,
+    target: ReferenceTarget<'a>,
+) -> Option<NeighborEdit<'a>> {
+    let manifests = &neighbors.manifests;
+    let remains = [target.namespace, ""]
+        .iter()
+        .any(|namespace| !manifests.find(target.kind, namespace, target.name).is_empty());
+    // The object may have belonged to a Shoot of the same name in another landscape.
+    let is_shared =
+        !neighbors.sources.deployment().is_one_landscape && base.namesakes(target.owner).len() > 1;
+    if remains
+        || manifests.hides_names(target.kind)
+        || is_shared && !old.source.is_beside(target.owner.source)
+    {
+        return None;
+    }
+    if let Some(generator) = manifests.find_generator(target) {
+        return Some(NeighborEdit::Generated(generator.kind));
+    }
+    let units = &neighbors.sources.units;
+    let key = old.member_key()?;
+    let owners = units.old.as_ref().map(|units| units.find_all(&key)).unwrap_or_default();
+    let is_deleted = owners.is_empty() || owners.into_iter().any(|owner| units.deletes(owner));
+    Some(if is_deleted { NeighborEdit::Removed } else { NeighborEdit::Orphaned })
+}
+
+/// Finds a changed or removed object without a namespace that has the name of `target`.
 fn find_unplaced<'a>(
     manifests: &ObjectIndex<'a>,
     base: &ObjectIndex<'a>,
-    shoot: InputObject<'a>,
-    reference: ShootReference,
+    target: ReferenceTarget<'a>,
 ) -> Option<InputObject<'a>> {
-    let name = literal(shoot.get(reference.path()))?;
-    let mut unplaced = manifests.find(reference.kind(), "", name).iter().copied();
-    let changed = unplaced.find(|new| {
-        base.counterpart(*new).is_none_or(|old| !new.list_effective_edits(old).is_empty())
-    });
-    changed.filter(|_| manifests.candidates(shoot, reference).is_empty())
+    let changed = match manifests.find(target.kind, "", target.name) {
+        [] => base.find(target.kind, "", target.name).first().copied(),
+        unplaced => unplaced.iter().copied().find(|new| {
+            base.counterpart(*new).is_none_or(|old| !new.list_effective_edits(old).is_empty())
+        }),
+    };
+    changed.filter(|_| manifests.candidates(target).is_empty())
 }
 
 /// Finds the changed Projects and registrations.
@@ -310,6 +333,20 @@ fn describe_edit(
             CHANGED_OBJECT,
             format!("`spec.namespace` changes, but the old namespace still has {shoots}"),
         ),
+        NeighborEdit::Orphaned => {
+            gap = NOT_APPLIED.gap;
+            let message = format!(
+                "its manifest is removed, but it is not pruned, and remains the {role} of {shoots}"
+            );
+            (Category::Gap, NOT_APPLIED.name, message)
+        }
+        NeighborEdit::Generated(kind) => {
+            gap = Some(CoverageGap::UndeterminedValue);
+            let message = format!(
+                "the {role} of {shoots} is removed, and the {kind} that replaces it was not checked"
+            );
+            (Category::Gap, UNREAD_OBJECT, message)
+        }
         NeighborEdit::Unplaced => {
             gap = Some(CoverageGap::UndeterminedValue);
             let message = format!(
@@ -352,7 +389,8 @@ fn describe_edit(
             Some("keep the namespace, and create another Project for the new one")
         }
         NeighborEdit::Unplaced => Some("set `metadata.namespace`"),
-        NeighborEdit::Added | NeighborEdit::Modified => None,
+        NeighborEdit::Orphaned => Some("restore the manifest, or change the Shoots first"),
+        NeighborEdit::Added | NeighborEdit::Modified | NeighborEdit::Generated(_) => None,
     };
     let finding = Finding {
         subject: object.subject(),
@@ -370,12 +408,19 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
     // The key of a ConfigMap can contain dots.
     let first = paths.first()?.splitn(2, '.').fold(objects.new.cursor(), Cursor::field);
     let is_public = objects.iter().all(|object| {
-        !object.source.is_confidential && !matches!(object.source.embedding, Some(Embedding::Text))
+        object.kind != SECRET
+            && !object.source.is_confidential
+            && !matches!(object.source.embedding, Some(Embedding::Text))
     });
     Some(EditedNeighbor {
         subject: objects.new.subject(),
         gap: format!("the change to {} {}", objects.new.kind, objects.new.qualified()),
-        place: objects.new.place(first.span()),
+        // No report may quote a line with a secret value.
+        place: if objects.new.kind == SECRET {
+            objects.new.name_place()
+        } else {
+            objects.new.place(first.span())
+        },
         role: dependency.role,
         shoots,
         content: is_public.then(|| objects.map(|object| select_fields(object, &paths))),

@@ -1,64 +1,81 @@
-//! Finds the changed files that no landscape includes, although a Shoot may depend on them. A chart
-//! or kustomization is rendered only if it has a profile or a Shoot.
+//! Finds the changed files that no landscape includes, although a Shoot may depend on them.
 
 use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::{InputObject, literal};
-use crate::analysis::neighbors::references::ShootReference;
+use crate::analysis::neighbors::references::{ReferenceTarget, ShootReference, may_be_deployed_as};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::revisions::Revisions;
+
+/// One revision of an [`UnreadFile`]. It is empty if the file does not exist.
+pub(crate) struct UnreadContent {
+    /// Empty unless the file is YAML or JSON.
+    pub text: String,
+    /// The kind and name of each object that the file defines, or whose data it supplies.
+    pub objects: Vec<(&'static str, String)>,
+}
+
+impl UnreadContent {
+    fn has_marker(&self, reference: ShootReference) -> bool {
+        reference.marker.is_some_and(|marker| self.text.contains(marker))
+    }
+
+    fn has_any_marker(&self) -> bool {
+        ShootReference::ALL.iter().any(|reference| self.has_marker(*reference))
+    }
+
+    fn may_define(&self, target: ReferenceTarget<'_>) -> bool {
+        // The name of a generated ConfigMap is in another file.
+        let is_manifest = || self.text.contains(&format!("kind: {}", target.kind));
+        self.objects
+            .iter()
+            .any(|(kind, name)| *kind == target.kind && may_be_deployed_as(name, target.name))
+            || self.has_marker(target.reference)
+                && (!is_manifest() || self.text.contains(target.name))
+    }
+}
 
 /// A changed file that is not part of the input, and looks like something that Shoots refer to.
 pub(crate) struct UnreadFile {
     pub name: String,
-    text: String,
+    contents: Revisions<UnreadContent>,
 }
 
 impl UnreadFile {
     /// Returns `None` for any other file.
-    pub(crate) fn new(name: &str, text: String) -> Option<Self> {
-        let file = Self { name: name.to_owned(), text };
-        ShootReference::ALL.into_iter().any(|reference| file.has_kind(reference)).then_some(file)
+    pub(crate) fn new(name: &str, contents: Revisions<UnreadContent>) -> Option<Self> {
+        let is_candidate =
+            contents.iter().any(|content| !content.objects.is_empty() || content.has_any_marker());
+        is_candidate.then(|| Self { name: name.to_owned(), contents })
     }
 
-    fn has_kind(&self, reference: ShootReference) -> bool {
-        self.text.contains(match reference {
-            ShootReference::CredentialsBinding => "kind: CredentialsBinding",
-            ShootReference::SecretBinding => "kind: SecretBinding",
-            ShootReference::AuditPolicy => "apiVersion: audit.k8s.io/",
-            ShootReference::Authentication => "kind: AuthenticationConfiguration",
-        })
+    /// Whether it has an object that Gardener validates, such as a binding or an audit policy.
+    pub(super) fn is_validated_by_gardener(&self) -> bool {
+        self.contents.new.has_any_marker()
     }
 
-    /// Whether the file may define the object that a Shoot refers to.
-    pub(super) fn may_define(&self, shoot: InputObject<'_>, reference: ShootReference) -> bool {
-        let Some(name) = literal(shoot.get(reference.path())) else {
-            return false;
-        };
-        // The name of a generated ConfigMap is in another file.
-        let is_manifest = self.text.contains(&format!("kind: {}", reference.kind()));
-        self.has_kind(reference) && (!is_manifest || self.text.contains(name))
+    /// Whether the new revision of the file may define `target`.
+    pub(super) fn may_define(&self, target: ReferenceTarget<'_>) -> bool {
+        self.contents.new.may_define(target)
     }
 
-    /// Returns a finding if a Shoot refers to an object that only this file may define.
+    /// Returns a finding if a Shoot refers to an object that only this file defines, or did define.
     pub(super) fn find_user(&self, neighbors: &Neighbors<'_>) -> Option<Finding> {
-        let mut references =
-            ShootReference::ALL.into_iter().filter(|reference| self.has_kind(*reference));
-        let (shoot, reference) = references.find_map(|reference| {
-            let shoot = neighbors.shoots().find(|shoot| {
-                neighbors.manifests.candidates(*shoot, reference).is_empty()
-                    && self.may_define(*shoot, reference)
-            })?;
-            Some((shoot, reference))
+        let mut targets = neighbors.shoots().flat_map(|shoot| neighbors.list_dependencies(shoot));
+        let target = targets.find(|target| {
+            // The removal of an object that the base has loaded is reported on its own.
+            let was_loaded =
+                || neighbors.base.iter().any(|base| !base.candidates(*target).is_empty());
+            (self.may_define(*target) || self.contents.old.may_define(*target) && !was_loaded())
+                && neighbors.manifests.candidates(*target).is_empty()
         })?;
         let message = format!(
-            "{} may be the {} of this Shoot, but is not part of its landscape, and was not checked",
-            self.name,
-            reference.role()
+            "{} may be the {} of this {}, but is not part of its landscape, and was not checked",
+            self.name, target.reference.role, target.owner.kind
         );
         let help = "add its chart or kustomization to the `sources` of the landscape in \
                     .cpcap.yaml, or add the file to `exclude`";
-        let place = shoot.place(shoot.get(reference.path()).span());
+        let place = target.owner.place(target.span);
         Some(Finding {
-            subject: shoot.subject(),
+            subject: target.owner.subject(),
             help: Some(help.to_owned()),
             ..Finding::without_rule(
                 "check/unknown",

@@ -212,7 +212,7 @@ fn simulate_change<'a>(
     let shadowed =
         shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
     findings.extend(shadowed);
-    let by_neighbors = neighbors::find_rejections(paired, settings);
+    let by_neighbors = neighbors::find_rejections(paired, settings, dry_run.is_some());
     findings.extend_from_slice(&by_neighbors);
     let mut dry_run_notes = Vec::new();
     if let Some(dry_run) = dry_run {

@@ -4,17 +4,26 @@ use super::pairing::PairedRevisions;
 use crate::analysis::neighbors::Neighbors;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
-use crate::check::apply::is_rejection;
+use crate::check::apply::{check_reference_order, is_rejection};
 use crate::check::neighbors::{NeighborScope, check_neighbors};
 use crate::check::suppress::set_anchors;
 
-pub(super) fn find_rejections(paired: &PairedRevisions<'_>, settings: &Settings) -> Vec<Finding> {
+pub(super) fn find_rejections(
+    paired: &PairedRevisions<'_>,
+    settings: &Settings,
+    has_server_dry_run: bool,
+) -> Vec<Finding> {
     let base: Vec<_> = paired.old.all_files().collect();
     let current: Vec<_> = paired.new.all_files().collect();
     let neighbors = Neighbors::new(paired.sources, &current, Some(&base));
     let changed = paired.pairs.iter().filter(|pair| pair.is_selected_change());
     let objects = changed.filter_map(|pair| pair.new);
     let mut findings = check_neighbors(objects, &neighbors, NeighborScope::Change);
+    findings.extend(
+        check_reference_order(&neighbors, has_server_dry_run)
+            .into_iter()
+            .filter(|finding| paired.selection.contains(finding.place.file)),
+    );
     findings.retain(|finding| {
         is_rejection(finding) && settings.choice.shows(finding.rule, finding.place.file)
     });

@@ -12,6 +12,7 @@ use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::{ChangeReview, PolicyChange};
+use crate::ops::check::UnreadContent;
 use crate::sources::flags::InputArgs;
 use crate::sources::landscapes::assembly::discovery::discover;
 use crate::sources::landscapes::assembly::removed::{RemainingLandscape, load_removed};
@@ -40,7 +41,7 @@ use crate::sources::landscapes::unit_changes::undeployed_sources::find_unlisted_
 use crate::sources::landscapes::unit_changes::unit_gaps::note_undeployed_edits;
 use crate::sources::reader::InputReader;
 use crate::sources::repository::{
-    FileTree, Repository, is_hidden, is_within, join_path, split_path,
+    FileTree, Repository, is_hidden, is_manifest_name, is_within, join_path, split_path,
 };
 use crate::sources::settings;
 
@@ -130,11 +131,28 @@ impl<'a> Workspace<'a> {
         }
     }
 
-    /// Loads the configured landscapes or, without any, what it finds in `directories`.
+    /// Loads the configured landscapes or, without any, what it finds in `directories`. That
+    /// includes the units which deploy the objects that their Shoots refer to.
     pub(crate) fn load_rendered(
         &mut self,
         directories: &[String],
     ) -> CliResult<Vec<LandscapeManifests>> {
+        loop {
+            let checkpoint = self.loader.cache.checkpoint();
+            let landscapes = self.load_known_sources(directories)?;
+            let manifests =
+                landscapes.iter().flat_map(|landscape| landscape.new.iter().chain(&landscape.old));
+            let Some(referenced) =
+                self.loader.find_unfollowed_references(manifests.copied().collect())
+            else {
+                return Ok(landscapes);
+            };
+            self.loader.cache.restart(checkpoint, referenced);
+            self.deployed = Revisions::default();
+        }
+    }
+
+    fn load_known_sources(&mut self, directories: &[String]) -> CliResult<Vec<LandscapeManifests>> {
         let selected = self.args.landscapes.landscape.as_ref();
         let directory = self.config_directory.clone();
         let mut loaded = Vec::new();
@@ -281,6 +299,28 @@ impl<'a> Workspace<'a> {
             );
             self.loader.add_note("", EMPTY_LANDSCAPE, message.to_owned(), &help);
         }
+    }
+
+    /// Reads both revisions of a file that no landscape has loaded. Returns `None` without a base.
+    pub(crate) fn read_contents(&mut self, path: &str) -> Option<Revisions<UnreadContent>> {
+        let revisions = Revisions::new(self.loader.base_revision()?, self.loader.head_revision());
+        Some(revisions.map(|revision| {
+            UnreadContent {
+                text: if is_manifest_name(path) {
+                    revision.tree.read_lossy(path)
+                } else {
+                    String::new()
+                },
+                objects: self
+                    .loader
+                    .inventory(revision, "")
+                    .neighbors
+                    .iter()
+                    .filter(|object| object.file == path)
+                    .map(|object| (object.kind, object.name.clone()))
+                    .collect(),
+            }
+        }))
     }
 
     /// Returns the directory of the base's configuration file.

@@ -27,6 +27,12 @@ fn agrees_on_batches() {
     compare_with_apply("batches.yaml");
 }
 
+#[test]
+#[ignore = "needs gardener-apiserver, kube-apiserver, etcd, kubectl and openssl"]
+fn agrees_on_new_references() {
+    compare_with_apply("references.yaml");
+}
+
 /// Each change has its own project and CloudProfile, so that all can share a server.
 fn compare_with_apply(file: &str) {
     let changes = GardenChange::read_all(file, |position| format!("p{position}"));

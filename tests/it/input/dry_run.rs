@@ -398,12 +398,25 @@ fn flux_waits_only_for_an_object_of_another_unit() {
 }
 
 #[test]
-fn a_binding_in_a_unit_without_profiles_and_shoots_is_unconfirmed() {
-    let dir = flux_repository();
-    dir.write("accounts/other.yaml", cpcap::base::yaml::write(&binding("other")).unwrap());
-    let (ran, _) = run_with_answer(&dir, "true", &["--format=json"]);
-    let gap = "the API server has not confirmed accounts/other.yaml";
-    assert!(ran.stdout.contains(gap), "{}{}", ran.stdout, ran.stderr);
+fn a_binding_is_unconfirmed_only_in_a_unit_that_no_shoot_depends_on() {
+    for (unit, is_sent) in [("accounts", true), ("spare", false)] {
+        let dir = flux_repository();
+        dir.write(
+            &format!("flux/{unit}.yaml"),
+            cpcap::base::yaml::write(&flux_unit(unit)).unwrap(),
+        );
+        dir.write(
+            &format!("{unit}/other.yaml"),
+            cpcap::base::yaml::write(&binding("other")).unwrap(),
+        );
+        let (ran, _) = run_with_answer(&dir, "true", &[]);
+        let expected = if is_sent {
+            "Server dry run: 1 accepted"
+        } else {
+            "the API server has not confirmed spare/other.yaml"
+        };
+        assert!(ran.stdout.contains(expected), "{}{}", ran.stdout, ran.stderr);
+    }
 }
 
 fn flux_repository() -> Dir {

@@ -38,7 +38,7 @@ pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Find
     if indexes.iter().all(|index| index.of_kind(CONFIG_MAP).is_empty()) {
         return;
     }
-    for reference in [ShootReference::AuditPolicy, ShootReference::Authentication] {
+    for reference in [ShootReference::AUDIT_POLICY, ShootReference::AUTHENTICATION] {
         let uses = neighbors.shoots().filter_map(|shoot| {
             let object = neighbors.resolve(shoot, reference)?;
             check.is_editable(object).then_some((object.id(), (object, shoot)))
@@ -50,7 +50,7 @@ pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Find
                 users: uses.iter().map(|(_, shoot)| *shoot).collect(),
             };
             let label = format!("used by Shoot {}", used.users[0].qualified());
-            let user = used.users[0].place(used.users[0].get(reference.path()).span());
+            let user = used.users[0].place(used.users[0].get(reference.path).span());
             for problem in used.find_problems(check) {
                 let path = FieldPath::from("data").field(used.key());
                 let report = FindingBuilder::new(problem.span, path, problem.message.clone());
@@ -79,7 +79,7 @@ fn report_in_shoots(
             used.find_problems(check).into_iter().find(|problem| problem.is_rejected)
         {
             let message = format!("in ConfigMap {}, {}", quoted(object.name), problem.message);
-            let path = reference.path();
+            let path = reference.path;
             let report = FindingBuilder::new(shoot.get(path).span(), path, message)
                 .also_in(object.place(problem.span), "in the ConfigMap");
             RULE.reporter_of(item, out).report(problem.complete(report));
@@ -103,7 +103,7 @@ impl ConfigProblem {
 impl<'a> UsedConfigMap<'a> {
     fn key(&self) -> &'static str {
         match self.reference {
-            ShootReference::AuditPolicy => "policy",
+            ShootReference::AUDIT_POLICY => "policy",
             _ => "config.yaml",
         }
     }
@@ -118,10 +118,10 @@ impl<'a> UsedConfigMap<'a> {
         let old = neighbors.in_base(self.object);
         let is_edited = old.is_none_or(|old| !self.data_in(old).same_as(self.data_in(self.object)));
         let settings: &[&str] = match self.reference {
-            ShootReference::AuditPolicy => &[],
+            ShootReference::AUDIT_POLICY => &[],
             _ => &authentication::SHOOT_FIELDS,
         };
-        let paths = [&[self.reference.path(), KUBERNETES_VERSION][..], settings].concat();
+        let paths = [&[self.reference.path, KUBERNETES_VERSION][..], settings].concat();
         let is_updated =
             |shoot: &InputObject<'a>| !paths.iter().all(|path| neighbors.keeps(*shoot, path));
         is_edited && !check.is_stored(self.object) || self.users.iter().any(is_updated)
@@ -157,7 +157,7 @@ impl<'a> UsedConfigMap<'a> {
 
     fn describe_missing_key(&self) -> ConfigProblem {
         let key = self.key();
-        let role = self.reference.role();
+        let role = self.reference.role;
         let keys = self.list_keys();
         let data = self.object.get("data");
         let first = keys.first();
@@ -178,7 +178,7 @@ impl<'a> UsedConfigMap<'a> {
     /// The spans of the problems are in the text of `data`.
     fn validate(&self, check: NeighborCheck<'_, 'a>, data: Cursor<'_>) -> Vec<ConfigProblem> {
         let text = data.string().value;
-        let role = self.reference.role();
+        let role = self.reference.role;
         let documents = yaml::read(text);
         let document = documents.first();
         let mut syntax = document.iter().flat_map(|document| &document.problems);
@@ -203,7 +203,7 @@ impl<'a> UsedConfigMap<'a> {
                 let message = format!("the {role} must be a YAML mapping");
                 problems.push(ConfigProblem::error(Span::at(0), message));
             }
-            (None, Some(root)) if self.reference == ShootReference::AuditPolicy => {
+            (None, Some(root)) if self.reference == ShootReference::AUDIT_POLICY => {
                 audit::validate_policy(&ConfigField::root(root, data), &mut problems);
                 let gates = &check.neighbors.sources.deployment().other_gates;
                 if gates.contains(STRICT_AUDIT_GATE) {
@@ -224,7 +224,7 @@ impl<'a> UsedConfigMap<'a> {
     fn read_settings(&self, check: NeighborCheck<'_, 'a>) -> ShootSettings<'a> {
         let neighbors = check.neighbors;
         // A version that running Shoots already use is one that the garden accepts.
-        let is_in_use = |shoot: &InputObject<'a>| neighbors.keeps(*shoot, self.reference.path());
+        let is_in_use = |shoot: &InputObject<'a>| neighbors.keeps(*shoot, self.reference.path);
         let previous = neighbors.previous(self.object);
         let previous = previous.filter(|_| self.users.iter().any(is_in_use));
         ShootSettings {

@@ -12,6 +12,8 @@ rule!(
     "An object needs another part of the same change, so Flux's dry run rejects it."
 );
 
+pub(crate) const CAUSE: &str = "Flux applies nothing, because it dry-runs every object before the rest of the change is applied";
+
 /// Advises to merge each of `steps` separately.
 pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
     format!(
@@ -29,18 +31,16 @@ pub(crate) fn report(
     help: &str,
     out: &mut Vec<Finding>,
 ) {
-    let prefix = "Flux applies nothing, because it dry-runs every object before the rest of the \
-                  change is applied";
     let report = match rejection {
         Some(rejection) => {
-            let message = format!("{prefix}. At that point, {}", rejection.message);
+            let message = format!("{CAUSE}. At that point, {}", rejection.message);
             FindingBuilder::for_finding(item, rejection, message)
         }
         None => FindingBuilder::new(
             item.name_at().span,
             "",
             format!(
-                "{prefix}. At that point, the profile that {} refers to does not exist",
+                "{CAUSE}. At that point, the profile that {} refers to does not exist",
                 messages::describe_object(item)
             ),
         ),

@@ -19,7 +19,7 @@ use crate::sources::exports::ExportRequest;
 use crate::sources::landscapes::Workspace;
 use crate::sources::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
 use crate::sources::reader::InputReader;
-use crate::sources::repository::{FileTree, Repository, find_base, is_manifest_name};
+use crate::sources::repository::{FileTree, Repository, find_base};
 use crate::sources::runner::{Loader, RevisionManifests};
 use crate::sources::{baseline, inputs};
 
@@ -116,6 +116,7 @@ impl LoadedChange {
             }
         }
         let base_config = workspace.base_config.take();
+        let candidates = find_unread_files(&review, &mut workspace, &new, reader, &cwd);
         output::reject_overwriting_inputs(destinations, &old, &cwd)?;
 
         let config_name = reader.config().map_or(NAME, |config| config.name());
@@ -140,7 +141,7 @@ impl LoadedChange {
         review.policy_changes.extend(list_policy_changes(edits));
         let base_settings = base_config.filter(|(_, text)| !text.is_empty());
         Ok(Self {
-            unread_files: find_unread_files(&review, &revisions, &new, reader, &cwd),
+            unread_files: remove_loaded(candidates, &revisions),
             revisions,
             review,
             base_label: base.label,
@@ -151,10 +152,10 @@ impl LoadedChange {
     }
 }
 
-/// Reads the changed manifests that no landscape includes, unless the user has left them out.
+/// Reads the changed files that no renderer has read, unless the user has left them out.
 fn find_unread_files(
     review: &ChangeReview,
-    revisions: &RevisionManifests,
+    workspace: &mut Workspace<'_>,
     tree: &FileTree,
     reader: &InputReader<'_>,
     cwd: &Path,
@@ -162,21 +163,24 @@ fn find_unread_files(
     if reader.options().landscapes.landscape.is_some() {
         return Vec::new();
     }
-    let landscapes = revisions.landscapes.iter().chain([&revisions.context]);
-    let loaded = landscapes.flat_map(|landscape| &landscape.new);
-    let loaded: HashSet<_> = loaded.map(|input| revisions.sources.get(input.file).name()).collect();
     let read = |file: &ChangedFile| {
         let path = tree.locate(&file.path, cwd).filter(|path| {
             let absolute = tree.root.join(path);
             matches!(file.reach, Reach::Unrelated(_))
-                && is_manifest_name(path)
-                && !loaded.contains(file.path.as_str())
                 && !matches_patterns(reader.exclude(), &absolute)
                 && !reader.exports().paths().contains(&absolute)
         })?;
-        UnreadFile::new(&file.path, tree.read_lossy(&path))
+        UnreadFile::new(&file.path, workspace.read_contents(&path)?)
     };
     review.files.iter().filter_map(read).collect()
+}
+
+fn remove_loaded(mut files: Vec<UnreadFile>, revisions: &RevisionManifests) -> Vec<UnreadFile> {
+    let landscapes = revisions.landscapes.iter().chain([&revisions.context]);
+    let loaded = landscapes.flat_map(|landscape| &landscape.new);
+    let loaded: HashSet<_> = loaded.map(|input| revisions.sources.get(input.file).name()).collect();
+    files.retain(|file| !loaded.contains(file.name.as_str()));
+    files
 }
 
 /// Adds the settings and exports that the base has for a removed landscape.

@@ -7,7 +7,7 @@ use super::location::{is_about_field, resolve_path};
 use super::quotas::{QUOTA, Quotas, RESOURCE_QUOTA};
 use super::reason::{MissingObject, Reason};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT};
+use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT, SECRET};
 use crate::analysis::neighbors::references::{
     is_registration, list_registered_types, list_required_types,
 };
@@ -16,7 +16,6 @@ use crate::base::model::object::ObjectKind;
 use crate::ops::diff::pairing::PairedRevisions;
 
 pub(super) const NAMESPACE: &str = "Namespace";
-pub(super) const SECRET: &str = "Secret";
 
 /// The possible dependencies of one rejected object.
 pub(super) struct Dependencies<'d, 'a> {

@@ -5,8 +5,8 @@ use serde_json::Value as Json;
 use super::edits::{ObjectEdit, to_json};
 use super::stored::StoredObjects;
 use crate::analysis::messages::join_truncated;
-use crate::analysis::neighbors::object::{InputObject, SHOOT, literal};
-use crate::analysis::neighbors::references::ShootReference;
+use crate::analysis::neighbors::object::{InputObject, SHOOT};
+use crate::analysis::neighbors::references::{ReferenceTarget, ShootReference};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::qualified_name;
 
@@ -31,18 +31,17 @@ impl<'q, 'a> Quotas<'q, 'a> {
     /// Lists the qualified names of the Quotas in a Shoot's binding.
     pub(super) fn list_for(&self, shoot: InputObject<'_>) -> Result<Vec<String>, String> {
         let mut names = Vec::new();
-        for reference in [ShootReference::CredentialsBinding, ShootReference::SecretBinding] {
-            let Some(name) = literal(shoot.get(reference.path())) else {
+        for reference in [ShootReference::CREDENTIALS_BINDING, ShootReference::SECRET_BINDING] {
+            let Some(ReferenceTarget { kind, name, .. }) = reference.list_targets(shoot).pop()
+            else {
                 continue;
             };
             let edited = self.edits.iter().map(|edit| edit.object).find(|object| {
-                object.kind == reference.kind()
-                    && object.namespace == shoot.namespace
-                    && object.name == name
+                object.kind == kind && object.namespace == shoot.namespace && object.name == name
             });
             let binding = match edited {
                 Some(binding) => Some(to_json(binding)),
-                None => self.stored.find_binding(reference.kind(), shoot.namespace, name)?,
+                None => self.stored.find_binding(kind, shoot.namespace, name)?,
             };
             for quota in binding.unwrap_or_default()["quotas"].as_array().into_iter().flatten() {
                 let namespace = quota["namespace"].as_str().unwrap_or(shoot.namespace);

@@ -2,12 +2,11 @@
 
 use serde_json::Value as Json;
 
-use super::dependencies::SECRET;
 use super::edits::{ObjectEdit, list_strings, to_json};
 use super::quotas::RESOURCE_QUOTA;
 use super::stored::StoredObjects;
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
+use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, SECRET, has_placeholder};
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::API_VERSION;

@@ -205,11 +205,15 @@ fn discover_manifests(
     let inventories: Vec<_> =
         revisions.iter().map(|other| loader.inventory(*other, directory)).collect();
     let inventory = loader.inventory(revision, directory);
-    // A kustomization that had Gardener objects in either revision is built in both.
+    // A kustomization that has Gardener objects, or objects that they refer to, in either revision
+    // is built in both.
     let has_objects = |directory: &str| {
         revisions.iter().zip(&inventories).any(|(other, inventory)| {
             let root = inventory.kustomizations.get(directory);
-            root.is_some_and(|root| inventory.builds_gardener_objects(other.tree, root))
+            root.is_some_and(|root| {
+                inventory.builds_gardener_objects(other.tree, root)
+                    || root.problems.is_empty() && inventory.suppliers.files.contains(&root.file)
+            })
         })
     };
     let is_built = |root: &&Kustomization| {

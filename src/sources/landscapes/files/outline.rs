@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value};
 
+use crate::analysis::neighbors::references::find_referenced_kind;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::{GROUP, ObjectKind};
 use crate::base::source::Span;
@@ -72,6 +73,16 @@ impl DocumentOutline {
         let name = field("/metadata/name");
         (!kind.is_empty() && !name.is_empty())
             .then(|| [group, kind, field("/metadata/namespace"), name])
+    }
+
+    /// Returns the identity of an object that a Shoot can refer to.
+    pub(crate) fn neighbor_key(&self) -> Option<OwnedObjectKey> {
+        let [_, kind, namespace, name] = self.identity()?;
+        Some(OwnedObjectKey {
+            kind: find_referenced_kind(kind)?,
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+        })
     }
 
     /// Returns the identity of a CloudProfile, NamespacedCloudProfile or Shoot.

@@ -5,3 +5,4 @@ pub(super) mod proposal;
 pub(super) mod proposed_exports;
 pub(super) mod proposed_policy;
 pub(super) mod proposed_releases;
+mod proposed_suppliers;

@@ -26,6 +26,7 @@ use crate::sources::landscapes::init::proposed_policy::{
     has_production_export, has_production_shoot, is_production_shoot, propose_create_only,
 };
 use crate::sources::landscapes::init::proposed_releases::{ReleaseUse, guess_release};
+use crate::sources::landscapes::init::proposed_suppliers::add_supplier_sources;
 use crate::sources::landscapes::loading::destinations::propose_applications;
 use crate::sources::landscapes::loading::loaded::LoadedSources;
 use crate::sources::landscapes::loading::loader::ManifestLoader;
@@ -155,6 +156,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let create_only = propose_create_only(&tree, &plain, &exports);
     group_landscapes(&mut landscapes);
     add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
+    add_supplier_sources(&mut loader, &mut landscapes);
     for landscape in &mut landscapes {
         let sources = std::mem::take(&mut landscape.sources);
         landscape.sources = abbreviate_sources(&loader, sources, &untried);

@@ -36,13 +36,19 @@ pub(crate) fn load_applications(
     let mut result = LoadedSources::default();
     let mut names = Vec::new();
     let selected = selected.map(normalize_destination);
-    for (destination, loaded) in parts {
+    for (destination, mut loaded) in parts {
         let unit = list_object_units(&loaded).next();
+        let is_selected =
+            selected.zip(destination.as_deref()).is_none_or(|(name, own)| name == own);
         let Some((destination, unit)) = destination.zip(unit) else {
+            // A ConfigMap in another cluster is not the one that a Shoot refers to.
+            let has_neighbors = loaded.units.iter().any(|unit| !unit.apply.neighbors.is_empty());
+            if has_neighbors && !is_selected {
+                loaded.manifests.clear();
+            }
             result.extend(&loaded);
             continue;
         };
-        let is_selected = selected.is_none_or(|name| name == destination);
         let known = loader.cache.destinations.entry(destination.clone());
         let known = known.or_default();
         known.is_selected |= is_selected && revision.is_head;

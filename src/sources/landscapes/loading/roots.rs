@@ -20,7 +20,8 @@ pub(crate) fn find_roots(
     inventory: &SourceInventory,
     withdrawn: &BTreeSet<String>,
 ) -> BTreeMap<String, DeployerRoot> {
-    let mut definitions: Vec<_> = inventory.deployers.iter().collect();
+    let mut definitions: Vec<_> =
+        inventory.deployers.iter().chain(&inventory.suppliers.deployers).collect();
     definitions.retain(|definition| {
         definition.kind.is_rendered()
             && !definition.targets.is_empty()

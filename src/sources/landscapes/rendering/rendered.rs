@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, HashSet};
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::model::object::{DocumentContent, ObjectKind, classify_document};
+use crate::analysis::neighbors::references::find_referenced_kind;
+use crate::base::model::object::{DocumentContent, classify_document};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
@@ -41,18 +42,26 @@ pub(crate) fn link_rendered_revisions(old: &[InputFile], new: &[InputFile], sour
     }
 }
 
-/// Puts the Gardener objects that have no namespace into `namespace`, as `helm install` does.
+/// Gives `namespace` to the Gardener objects that have none, and to those that a Shoot can refer to,
+/// as `helm install` does.
 pub(crate) fn with_default_namespace(text: &str, namespace: &str) -> String {
     let mut insertions = Vec::new();
     for document in yaml::read(text).iter().filter(|document| document.readable()) {
         let tree = &document.tree;
         for content in classify_document(tree, text) {
-            let DocumentContent::Object(object) = content else {
-                continue;
+            let node = match content {
+                DocumentContent::Object(object) if object.kind.namespaced() => Some(object.node),
+                DocumentContent::Foreign(other)
+                    if other.kind.and_then(find_referenced_kind).is_some() =>
+                {
+                    tree.root().and_then(|root| other.prefix.find_node(tree, root))
+                }
+                _ => None,
             };
-            let metadata = tree.get(object.node, "metadata").map(|entry| tree.target(entry.value));
-            let Some(metadata) = metadata.filter(|_| object.kind != ObjectKind::CloudProfile)
-            else {
+            let metadata = node
+                .and_then(|node| tree.get(node, "metadata"))
+                .map(|entry| tree.target(entry.value));
+            let Some(metadata) = metadata else {
                 continue;
             };
             let entry = format!("\"namespace\": {}", Value::from(namespace));

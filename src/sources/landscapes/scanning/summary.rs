@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
+use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET};
+use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
 use crate::sources::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
 use crate::sources::landscapes::files::content::{
     contains_gardener_objects, kinds_in, list_at, names_gardener_kind, parse_documents, string_at,
@@ -20,8 +22,19 @@ pub(crate) struct FileSummary {
     pub deployers: Vec<Definition>,
     /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
     pub value_objects: Vec<(String, String)>,
+    /// The objects that a Shoot can refer to.
+    pub neighbors: Vec<WrittenObject>,
     /// The objects that tell deployers where their files are.
     pub sources: Vec<Value>,
+}
+
+/// An object, and a file that defines it or supplies its data.
+#[derive(Clone)]
+pub(crate) struct WrittenObject {
+    pub kind: &'static str,
+    /// The name before Kustomize or a deployer changes it.
+    pub name: String,
+    pub file: String,
 }
 
 /// Summaries by path and git object ID, which the revisions share.
@@ -40,15 +53,25 @@ impl FileSummary {
             ..Self::default()
         };
         let may_be_kustomization = text.contains("Generator") || text.contains("patches");
-        let has_values = (text.contains("ConfigMap") || text.contains("Secret"))
-            && kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"));
-        if !has_values && !may_be_kustomization && !has_deployer_marker(&text) {
+        let has_neighbors = ShootReference::ALL
+            .iter()
+            .flat_map(|reference| reference.kinds)
+            .any(|kind| text.contains(kind))
+            && kinds_in(&text).any(|kind| find_referenced_kind(kind).is_some());
+        if !has_neighbors && !may_be_kustomization && !has_deployer_marker(&text) {
             return summary;
         }
         let documents = parse_documents(&text);
         summary.deployers = Definition::find_all(path, &text, &documents);
         for document in &documents {
             let name = string_at(document, "/metadata/name").to_owned();
+            if let Some(kind) = find_referenced_kind(string_at(document, "/kind")) {
+                summary.neighbors.push(WrittenObject {
+                    kind,
+                    name: name.clone(),
+                    file: path.to_owned(),
+                });
+            }
             match string_at(document, "/kind") {
                 "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
                 _ if is_source_object(document) => summary.sources.push(document.clone()),
@@ -59,17 +82,20 @@ impl FileSummary {
     }
 
     fn add_generators(&mut self, path: &str, kustomization: &Value) {
-        for generator in ["/configMapGenerator", "/secretGenerator"]
-            .iter()
-            .flat_map(|field| list_at(kustomization, field))
-        {
-            let files = ["files", "envs", "env"]
-                .iter()
-                .flat_map(|key| strings_in(&generator[key]))
-                .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
-            let literals = generator.get("literals").map(|_| path.to_owned());
-            let name = string_at(generator, "/name");
-            self.value_objects.extend(files.chain(literals).map(|file| (name.to_owned(), file)));
+        for (field, kind) in [("/configMapGenerator", CONFIG_MAP), ("/secretGenerator", SECRET)] {
+            for generator in list_at(kustomization, field) {
+                let files = ["files", "envs", "env"]
+                    .iter()
+                    .flat_map(|key| strings_in(&generator[key]))
+                    .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
+                let literals = generator.get("literals").map(|_| path.to_owned());
+                let name = string_at(generator, "/name");
+                for file in files.clone().chain([path.to_owned()]) {
+                    self.neighbors.push(WrittenObject { kind, name: name.to_owned(), file });
+                }
+                self.value_objects
+                    .extend(files.chain(literals).map(|file| (name.to_owned(), file)));
+            }
         }
     }
 }

@@ -96,7 +96,9 @@ fn is_stray_manifest(file: &str, directory: &str, tree: &FileTree) -> bool {
 /// A syntax error has to be reported in the file itself.
 fn lacks_namespace(text: &str) -> bool {
     let documents = DocumentOutline::read_all(text, &|_| false);
-    let mut keys = documents.iter().filter_map(DocumentOutline::gardener_key);
+    let mut keys = documents
+        .iter()
+        .filter_map(|document| document.gardener_key().or_else(|| document.neighbor_key()));
     keys.any(|key| key.namespace.is_empty() && key.kind != ObjectKind::CloudProfile.as_str())
         && documents.iter().all(|document| !document.object.is_null())
 }

@@ -70,6 +70,7 @@ impl SyncPolicy {
                 && !options.contains(&"Delete=false"),
             heals_drift: self.is_automated("selfHeal"),
             members: Vec::new(),
+            neighbors: Vec::new(),
         }
     }
 

@@ -32,6 +32,7 @@ fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
         deletes_on_removal: !is_suspended,
         heals_drift: true,
         members: Vec::new(),
+        neighbors: Vec::new(),
     }
 }
 

@@ -12,7 +12,7 @@ use crate::sources::landscapes::files::outline::DocumentOutline;
 use crate::sources::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::sources::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::sources::landscapes::rendering::helm_queries::HelmAnswers;
-use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::landscapes::scanning::inventory::{ReferencedNames, SourceInventory};
 use crate::sources::landscapes::scanning::mirrors::ListedReleases;
 use crate::sources::landscapes::scanning::summary::SummaryCache;
 use crate::sources::repository::SkipReason;
@@ -24,6 +24,8 @@ pub(crate) struct LoaderCache {
     pub(super) files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
     /// Inventories by revision and directory.
     pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    /// The objects whose sources are loaded because a Shoot of either revision refers to them.
+    pub referenced: ReferencedNames,
     pub(super) summaries: SummaryCache,
     pub helm_answers: Rc<HelmAnswers>,
     /// Whether the command runs no renderer.
@@ -79,12 +81,34 @@ impl LoaderCache {
     pub(crate) fn for_probes(&self) -> Self {
         Self {
             inventories: self.inventories.clone(),
+            referenced: self.referenced.clone(),
             summaries: self.summaries.clone(),
             helm_answers: Rc::clone(&self.helm_answers),
             outputs: self.outputs.clone(),
             base_outputs: self.base_outputs.clone(),
             ..Self::default()
         }
+    }
+
+    /// Saves what was recorded before the first landscape is loaded.
+    pub(crate) fn checkpoint(&self) -> Self {
+        Self { loaded_paths: self.loaded_paths.clone(), gaps: self.gaps.clone(), ..Self::default() }
+    }
+
+    /// Returns to a checkpoint, but keeps what was read and rendered since.
+    pub(crate) fn restart(&mut self, checkpoint: Self, referenced: ReferencedNames) {
+        let previous = std::mem::take(self);
+        *self = Self {
+            referenced,
+            files: previous.files,
+            summaries: previous.summaries,
+            helm_answers: previous.helm_answers,
+            outlines: previous.outlines,
+            generated: previous.generated,
+            outputs: previous.outputs,
+            preview: previous.preview,
+            ..checkpoint
+        };
     }
 
     pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {

@@ -3,6 +3,7 @@
 pub(crate) mod cache;
 mod gaps;
 mod jobs;
+mod references;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
@@ -124,14 +125,16 @@ impl<'a> ManifestLoader<'a> {
         }
         let mut summaries = std::mem::take(&mut self.cache.summaries);
         let is_excluded = |path: &str| self.is_excluded(path);
-        let inventory = Rc::new(SourceInventory::scan(
+        let mut inventory = SourceInventory::scan(
             revision.tree,
             self.origin(),
             directory,
             &is_excluded,
             &mut summaries,
             self.helm(),
-        ));
+        );
+        inventory.add_suppliers(revision.tree, &self.cache.referenced);
+        let inventory = Rc::new(inventory);
         self.cache.summaries = summaries;
         self.cache.inventories.insert(key, Rc::clone(&inventory));
         inventory

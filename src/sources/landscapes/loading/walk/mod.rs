@@ -195,6 +195,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             let documents = self.loader.outline(*manifest);
             let keys = documents.iter().filter_map(DocumentOutline::gardener_key);
             apply.members.extend(keys.map(UnitMember::new));
+            apply.neighbors.extend(
+                documents.iter().filter_map(DocumentOutline::neighbor_key).map(UnitMember::new),
+            );
         }
         let unit = LoadedUnit::without_output(apply, entry.to_owned());
         self.loaded().units.push(Rc::new(unit));
@@ -322,6 +325,10 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                     let gap = unit.policy.find_member_gap(&document.object, &member.key);
                     unit.gaps.extend(gap);
                     unit.apply.members.push(member);
+                } else if let Some(key) = document.neighbor_key() {
+                    let mut member = UnitMember::new(key);
+                    unit.policy.describe_member(&document.object, &mut member);
+                    unit.apply.neighbors.push(member);
                 }
             }
         }
@@ -368,8 +375,14 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         self.store(object, inputs);
         let mut definition =
             Definition::from_object("", object).filter(|found| found.kind.is_rendered())?;
-        let written = inventory.deployers_named(definition.kind, &definition.name);
-        let written = written.filter(|written| inputs.contains(written.file.as_str())).last();
+        let suppliers =
+            inventory.suppliers.deployers.iter().filter(|written| {
+                written.kind == definition.kind && written.name == definition.name
+            });
+        let written = suppliers
+            .chain(inventory.deployers_named(definition.kind, &definition.name))
+            .filter(|written| inputs.contains(written.file.as_str()))
+            .last();
         let file = written.map(|written| written.file.as_str());
         file.or(inputs.iter().copied().min())?.clone_into(&mut definition.file);
         let origin = self.loader.origin();

@@ -3,6 +3,8 @@
 //! Only manifests and templates are recognized by their contents. Everything else is relevant if it
 //! includes or deploys something that is.
 
+mod suppliers;
+
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
@@ -17,10 +19,12 @@ use crate::sources::landscapes::rendering::helm::{CHART_FILE, GardenerChart};
 use crate::sources::landscapes::rendering::helm_queries::HelmQueries;
 use crate::sources::landscapes::rendering::kustomize::Kustomization;
 use crate::sources::landscapes::scanning::application_charts::ApplicationCharts;
-use crate::sources::landscapes::scanning::summary::{FileSummary, SummaryCache};
+use crate::sources::landscapes::scanning::summary::{FileSummary, SummaryCache, WrittenObject};
 use crate::sources::repository::{
     FileTree, Origin, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
+
+pub(crate) use suppliers::{ReferencedNames, Suppliers, list_referenced_names};
 
 /// The extensions of files in which another tool replaces text to get a manifest.
 const TEMPLATE_EXTENSIONS: [&str; 8] =
@@ -54,6 +58,11 @@ pub(crate) struct SourceInventory {
     pub foreign_templates: Vec<String>,
     /// The deployers that may lead to Gardener objects.
     pub deployers: Vec<Definition>,
+    /// All other deployers.
+    pub other_deployers: Vec<Definition>,
+    /// The objects outside charts that a Shoot can refer to.
+    pub neighbors: Vec<WrittenObject>,
+    pub suppliers: Suppliers,
     /// The positions in `deployers` by kind and name.
     deployer_positions: HashMap<(DeployerKind, String), Vec<usize>>,
     /// The paths that deployers name but that do not exist, by the deployer's kind, name and file.
@@ -70,7 +79,8 @@ pub(crate) struct SourceInventory {
     pub sources: ObjectStore,
     /// The manifests, charts, kustomizations and deployers that may lead to Gardener objects.
     relevant: BTreeSet<String>,
-    /// Those files, and the files that lead to their variables, their values or a Garden.
+    /// Those files, and the files that lead to their variables, their values, a Garden or an object
+    /// that a Shoot refers to.
     needed: BTreeSet<String>,
 }
 
@@ -166,6 +176,7 @@ impl SourceInventory {
         } else if summary.has_garden {
             self.needed.insert(file.to_owned());
         }
+        self.neighbors.extend_from_slice(&summary.neighbors);
         for (name, file) in &summary.value_objects {
             self.value_objects.entry(name.clone()).or_default().push(file.clone());
         }
@@ -289,6 +300,7 @@ impl SourceInventory {
                 let files = values_files(tree, deployer).into_iter().map(str::to_owned);
                 self.unrelated_values.extend(files);
                 self.unrelated_values.extend(deployer.source_files.iter().cloned());
+                self.other_deployers.push(deployer.clone());
             }
         }
         self.propagate(&mut needed, &deployers);
