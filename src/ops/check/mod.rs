@@ -1,6 +1,7 @@
 //! The computation behind `cpcap check`: lints a revision and compares it with its base.
 
 mod base_findings;
+mod broken_documents;
 mod decisions;
 mod dry_run;
 mod files;
@@ -130,7 +131,8 @@ pub(crate) fn check_change<'a>(
     let neighbors = Neighbors::new(sources, &current, Some(&files.list_base()));
     let linted = lint_change(request, &files, &neighbors, &index_decisions(&comparison, sources));
     let answers = dry_run.as_deref_mut().unwrap_or_default();
-    let lint = LintComparison::new(request, linted, &comparison, existing, answers);
+    let mut lint = LintComparison::new(request, linted, &comparison, existing, answers);
+    lint.add_broken_documents(&files, sources);
 
     let mut neighbor_edits = neighbors::list_changed_neighbors(&neighbors, request);
     for edit in &mut neighbor_edits {

@@ -7,7 +7,8 @@ use std::path::Path;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::GROUP;
-use crate::base::source::Sources;
+use crate::base::source::{Source, Sources};
+use crate::base::yaml::{self, NodeValue, YamlDocument};
 use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 use crate::sources::inputs;
 use crate::sources::landscapes::find_syntax_error;
@@ -171,7 +172,16 @@ pub(super) fn pair_files(
         if predecessor.is_none() {
             sources.record_change(None, Some(file.input.file));
         }
-        if sources.change_of(file.input.file).is_some() {
+        let source = sources.get(file.input.file);
+        let is_changed = sources.change_of(file.input.file).is_some();
+        if !file.is_relevant
+            && let Some(obstacle) = find_missing_object(source, is_changed)
+        {
+            paired.changed.push(ChangedFile {
+                path: source.name().to_owned(),
+                reach: Reach::Unreached(obstacle),
+            });
+        } else if is_changed {
             let had_objects = predecessor.is_some_and(|old| old.is_relevant);
             let change = describe_change(file, had_objects, sources);
             paired.changed.push(change);
@@ -187,6 +197,25 @@ pub(super) fn pair_files(
     }
     paired.changed.extend(removed.into_iter().map(|file| describe_change(file, false, sources)));
     paired
+}
+
+/// A renderer that fails leaves an empty file, or one with its error message.
+fn find_missing_object(source: &Source, is_changed: bool) -> Option<Obstacle> {
+    let documents = yaml::read(source.text());
+    let is_other_content = |document: &&YamlDocument<'_>| {
+        let tree = &document.tree;
+        document.readable()
+            && tree.root().is_some_and(|root| {
+                tree.value(root) != NodeValue::Null && tree.get(root, "kind").is_none()
+            })
+    };
+    if let Some(document) = documents.iter().find(is_other_content) {
+        let line = source.position(document.span.start).line as usize;
+        let problem = format!("has a document that is not a Kubernetes object (line {line})");
+        return Some(Obstacle::Unread { line, problem });
+    }
+    (is_changed && documents.is_empty())
+        .then(|| Obstacle::Unread { line: 1, problem: "has no Kubernetes object".to_owned() })
 }
 
 fn describe_change(file: &OutputFile, had_objects: bool, sources: &Sources) -> ChangedFile {

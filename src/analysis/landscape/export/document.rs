@@ -46,6 +46,8 @@ struct Candidate {
     namespace: String,
     name: String,
     has_spec: bool,
+    /// Whether it has a field that only profiles and Shoots have in their API group.
+    has_known_spec: bool,
     line: u32,
     state: ObjectState,
     text: ObjectText,
@@ -235,6 +237,9 @@ impl<'a> ObjectCollector<'a> {
             namespace,
             name,
             has_spec: object.field("spec").value() == NodeValue::Mapping,
+            has_known_spec: ["kubernetes", "parent"]
+                .iter()
+                .any(|field| object.field("spec").field(field).is_set()),
             line: start.line,
             state: ObjectState::read(object),
             text,
@@ -270,7 +275,9 @@ impl<'a> ObjectCollector<'a> {
             Some(_) if is_gardener || group.is_none() => {
                 return Err(ExportError::UnsupportedType { line });
             }
-            None if is_gardener && near(&kind, kinds).is_some() => {
+            None if is_gardener && near(&kind, kinds).is_some()
+                || api_version == API_VERSION && object.has_known_spec =>
+            {
                 return Err(ExportError::UnsupportedType { line });
             }
             None if kind == "ConfigMap" => {

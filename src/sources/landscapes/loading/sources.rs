@@ -56,7 +56,8 @@ pub(crate) fn load_landscape(
             }
             ManifestSource::Helm(release) => {
                 loader.cache.listed_releases.add(revision.side(), directory, release);
-                let job = helm_job(loader, revision, directory, release, is_adoption);
+                let mut job = helm_job(loader, revision, directory, release, is_adoption);
+                job.validate_values(revision.tree);
                 let release = job.release_id();
                 let manifests = loader.render(revision, job);
                 mark_deployed(loader, &manifests, true);

@@ -18,7 +18,8 @@ const RUN_BYTES: usize = 1 << 20;
 const MAX_REASON_LENGTH: usize = 200;
 
 /// Evaluates the templates `0` to `count - 1` for each parameter set. `require` takes a value and a
-/// chain of keys, and emulates `missingkey=error`, which Helm has no flag for.
+/// chain of keys, and emulates `missingkey=error`, which Helm has no flag for. `reject-null` takes
+/// the same arguments, and fails if the chain leads through an explicit null, as Go does.
 const DRIVER: &str = r#"
 {{- define "normalize" }}
   {{- regexReplaceAll "[^a-z0-9.-]" (lower .) "-" | trunc 253 | trimAll "-." }}
@@ -29,6 +30,17 @@ const DRIVER: &str = r#"
     {{- if typeIs "map[string]interface {}" $value }}
       {{- if not (hasKey $value $key) }}{{ fail (printf "there is no parameter `%s`" $key) }}{{ end }}
       {{- $value = get $value $key }}
+    {{- end }}
+  {{- end }}found
+{{- end }}
+{{- define "reject-null" }}
+  {{- $value := first . }}
+  {{- range $key := initial (rest .) }}
+    {{- if and (typeIs "map[string]interface {}" $value) (hasKey $value $key) }}
+      {{- $value = get $value $key }}
+      {{- if kindIs "invalid" $value }}{{ fail (printf "the parameter `%s` is null" $key) }}{{ end }}
+    {{- else }}
+      {{- $value = "" }}
     {{- end }}
   {{- end }}found
 {{- end }}
@@ -139,8 +151,10 @@ fn adapt(mut text: &str, rejects_missing_keys: bool) -> Result<String, Unknown> 
                 | "fromJsonArray" | "mustToYaml" | "toYamlPretty" => {
                     return Err(Unknown::Template(format!("only Helm has the function `{token}`")));
                 }
-                _ if rejects_missing_keys && !adapted.ends_with(')') => {
-                    adapted.push_str(require_keys(token).as_deref().unwrap_or(token));
+                _ if !adapted.ends_with(')') => {
+                    adapted.push_str(
+                        adapt_reference(token, rejects_missing_keys).as_deref().unwrap_or(token),
+                    );
                 }
                 _ => adapted.push_str(token),
             }
@@ -169,14 +183,22 @@ fn measure_token(text: &str) -> usize {
     end.unwrap_or(text.len())
 }
 
-/// Makes a reference such as `.a.b` or `$item.a` fail if a key is missing.
-fn require_keys(token: &str) -> Option<String> {
+/// Makes a reference such as `.a.b` or `$item.a` treat a missing key as Argo CD does.
+fn adapt_reference(token: &str, rejects_missing_keys: bool) -> Option<String> {
     let (variable, keys) = token.split_once('.')?;
     if !token.starts_with(['.', '$']) || !keys.starts_with(|c: char| c.is_alphabetic() || c == '_')
     {
         return None;
     }
     let root = if variable.is_empty() { "." } else { variable };
-    let keys = keys.replace('.', "\" \"");
-    Some(format!("(and (include \"require\" (list {root} \"{keys}\")) {token})"))
+    let arguments = format!("(list {root} \"{}\")", keys.replace('.', "\" \""));
+    if rejects_missing_keys {
+        return Some(format!("(and (include \"require\" {arguments}) {token})"));
+    }
+    // In Helm, a field of a missing key is empty only if that key is in parentheses.
+    let (first, rest) = keys.split_once('.')?;
+    let chain = rest
+        .split('.')
+        .fold(format!("{variable}.{first}"), |chain, key| format!("({chain}).{key}"));
+    Some(format!("(and (include \"reject-null\" {arguments}) {chain})"))
 }

@@ -170,7 +170,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         if is_chart {
             let release = HelmRelease { chart: entry.to_owned(), ..HelmRelease::default() };
-            parts.push(PartContent::Job(Box::new(RenderJob::helm(tree, "", &release))));
+            let mut job = RenderJob::helm(tree, "", &release);
+            job.validate_values(tree);
+            parts.push(PartContent::Job(Box::new(job)));
         }
         let parts = parts
             .into_iter()
