@@ -9,7 +9,7 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Error, ValueEnum};
 
-use crate::host::paths::{find_checkout_root, normalize_path};
+use crate::host::paths::{find_checkout_root, normalize_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io};
 use crate::output::findings::{Checkout, FindingFormat};
 use crate::sources::inputs;
@@ -96,7 +96,7 @@ pub(super) fn resolve_destinations<F: ValueEnum + Default>(
     let confinement = Confinement::new(&io.cwd);
     let mut paths = HashSet::new();
     for file in destinations.iter().flat_map(|destination| &destination.file) {
-        let path = io.cwd.join(file);
+        let path = resolve_argument(&io.cwd, file);
         confinement
             .check(&path)
             .map_err(|error| CliError::write(file.display(), std::io::Error::other(error)))?;

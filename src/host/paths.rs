@@ -29,3 +29,46 @@ pub(crate) fn normalize_path(path: &Path) -> PathBuf {
     }
     out
 }
+
+/// Makes a path from the command line absolute, and resolves the links to directories on its way.
+///
+/// A link inside the checkout stays, because a pull request controls it, and so does one that is
+/// part of `cwd`.
+pub(crate) fn resolve_argument(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
+    follow_links(cwd.to_owned(), path.as_ref(), cwd)
+}
+
+/// Returns a value that is equal for all spellings of a path from the command line.
+pub(crate) fn identify_path(cwd: &Path, path: impl AsRef<Path>) -> PathBuf {
+    normalize_path(&resolve_argument(cwd, path))
+}
+
+fn follow_links(mut resolved: PathBuf, path: &Path, cwd: &Path) -> PathBuf {
+    for part in path.components() {
+        resolved.push(part);
+        // A cycle of links is no directory, so the recursion ends.
+        if !cwd.starts_with(&resolved)
+            && let Ok(target) = resolved.read_link()
+            && resolved.is_dir()
+            && !is_link_in_checkout(&resolved, cwd)
+        {
+            resolved.pop();
+            resolved = follow_links(resolved, &target, cwd);
+        }
+    }
+    resolved
+}
+
+fn is_link_in_checkout(link: &Path, cwd: &Path) -> bool {
+    let Some(root) = find_checkout_root(cwd).and_then(|root| root.canonicalize().ok()) else {
+        return false;
+    };
+    link.parent()
+        .and_then(|parent| parent.canonicalize().ok())
+        .is_none_or(|parent| parent.starts_with(root))
+}
+
+/// Whether a file holds the view settings that the macOS Finder writes into any directory.
+pub(crate) fn is_finder_metadata(path: &str) -> bool {
+    path.rsplit('/').next() == Some(".DS_Store")
+}

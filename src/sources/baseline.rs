@@ -8,7 +8,7 @@ use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
-use crate::host::paths::normalize_path;
+use crate::host::paths::{identify_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io, disk};
 use crate::sources::inputs;
 use crate::sources::repository::Confinement;
@@ -77,11 +77,12 @@ fn relative_input_names(
     sources: &Sources,
     cwd: &Path,
 ) -> BTreeMap<FileId, String> {
-    let absolute = normalize_path(&cwd.join(baseline));
+    let absolute = identify_path(cwd, baseline);
     let dir = absolute.parent().unwrap_or(cwd);
     let name = |input: &InputFile| {
-        let path =
-            relative_path(dir, &cwd.join(sources.get(input.file).name())).display().to_string();
+        let path = relative_path(dir, &resolve_argument(cwd, sources.get(input.file).name()))
+            .display()
+            .to_string();
         (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))
     };
     inputs.iter().map(name).collect()

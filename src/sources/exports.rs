@@ -13,7 +13,7 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::cursor::Spanned;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::host::paths::normalize_path;
+use crate::host::paths::{normalize_path, resolve_argument};
 use crate::sources::flags::StoredArgs;
 use crate::sources::inputs::find_files;
 use crate::sources::repository::Confinement;
@@ -128,7 +128,7 @@ impl ExportPlan {
             let files = find_files(path, cwd).unwrap_or_default();
             let files = files.into_iter().map(|(_, file)| file);
             let paths = files.filter(|path| !is_documentation(path));
-            let paths = paths.chain([cwd.join(path)]).filter(|path| !path.is_dir());
+            let paths = paths.chain([resolve_argument(cwd, path)]).filter(|path| !path.is_dir());
             self.paths.extend(paths.map(|path| normalize_path(&path)));
         }
         self.requests.push(request);

@@ -18,7 +18,7 @@ use crate::base::yaml;
 use crate::host::Io;
 use crate::host::disk::{PERMISSION_DENIED, describe_io_error};
 use crate::host::memory;
-use crate::host::paths::{matches_patterns, normalize_path};
+use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::sources::flags::InputArgs;
 use crate::sources::patches;
 use crate::sources::repository::{Confinement, skipped_tracked_files};
@@ -62,7 +62,9 @@ pub(crate) fn collect_inputs(
     for path in paths {
         if path.as_os_str() == "-" {
             stdin = true;
-        } else if !(options.skip_unrelated && matches_patterns(exclude, &io.cwd.join(path))) {
+        } else if !(options.skip_unrelated
+            && matches_patterns(exclude, &resolve_argument(&io.cwd, path)))
+        {
             search.add_argument(path, &io.cwd);
         }
     }
@@ -90,7 +92,7 @@ pub(crate) fn collect_inputs(
             }
             Ok(bytes) => {
                 let name = &options.stdin_filename;
-                let path = absolute_name(&io.cwd.join(name));
+                let path = absolute_name(&resolve_argument(&io.cwd, name));
                 let source = |text| Source::new(name.clone(), text).at(path);
                 inputs.push(add_source(bytes, source, sources));
             }
@@ -139,7 +141,7 @@ pub(crate) fn search_directories(
 ) -> Vec<(String, PathBuf)> {
     let mut search = FileSearch { is_wanted, ..FileSearch::new(options.no_ignore, exclude) };
     for path in paths.iter().filter(|path| cwd.join(path).is_dir()) {
-        search.add_directory(&cwd.join(path), path);
+        search.add_directory(&resolve_argument(cwd, path), path);
     }
     search.files.into_keys().collect()
 }
@@ -317,7 +319,7 @@ impl<'a> FileSearch<'a> {
 
     /// Adds a file, a directory or a glob.
     fn add_argument(&mut self, path: &Path, cwd: &Path) {
-        let absolute = cwd.join(path);
+        let absolute = resolve_argument(cwd, path);
         let text = path.to_string_lossy();
         if absolute.is_dir() {
             let failed = self.failures.len();
@@ -351,7 +353,7 @@ impl<'a> FileSearch<'a> {
         if matches.is_empty() {
             self.add_failure(glob, "no file matches this glob");
         }
-        let root = absolute_name(&find_glob_root(glob, cwd));
+        let root = absolute_name(&resolve_argument(cwd, find_glob_root(glob, cwd)));
         for result in matches {
             match result {
                 Ok(path) => {
@@ -359,11 +361,12 @@ impl<'a> FileSearch<'a> {
                         Ok(relative) if !glob.is_absolute() => relative,
                         _ => &path,
                     };
+                    let absolute = resolve_argument(cwd, &path);
                     // Search matching directories, as if the shell had expanded the glob.
                     if path.is_dir() {
-                        self.add_directory(&path, display_path);
+                        self.add_directory(&absolute, display_path);
                     } else if is_file_or_broken_link(&path) {
-                        self.add_match(&path, display_path, &root);
+                        self.add_match(&absolute, display_path, &root);
                     }
                 }
                 Err(failure) => self.failures.push(failure),

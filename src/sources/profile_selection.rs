@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use crate::base::source::Sources;
+use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::reader::InputReader;
 use crate::sources::{inputs, values};
@@ -87,8 +88,10 @@ impl ProfileSelection {
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let (mut files, names) = split_paths_and_names(&self.values, &io.cwd);
-        self.paths =
-            files.iter().map(|path| inputs::absolute_name(&io.cwd.join(path)).into()).collect();
+        self.paths = files
+            .iter()
+            .map(|path| inputs::absolute_name(&resolve_argument(&io.cwd, path)).into())
+            .collect();
         if !names.is_empty() && (self.is_context || paths.is_empty()) {
             let mut sources = Sources::default();
             let scope: Vec<PathBuf> =

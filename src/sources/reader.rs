@@ -12,7 +12,7 @@ use crate::base::config::Gates;
 use crate::base::config::file::{Configuration, LandscapeConfig};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Sources;
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliResult, Io};
 use crate::sources::exports::ExportPlan;
 use crate::sources::flags::InputArgs;
@@ -131,7 +131,7 @@ impl<'a> InputReader<'a> {
         };
         let exports = self.exports.paths();
         let paths = config.file.with.iter().map(|path| config.resolve_path(path, cwd));
-        paths.filter(|path| !exports.contains(&normalize_path(&cwd.join(path)))).collect()
+        paths.filter(|path| !exports.contains(&identify_path(cwd, path))).collect()
     }
 
     /// Reads primary input files.

@@ -1,10 +1,10 @@
 //! Maps the paths on the command line to landscapes, for commands that read one revision.
 
 use std::collections::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::base::source::{FileId, Sources};
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::landscapes::loading::loader::SKIPPED;
 use crate::sources::landscapes::loading::manifests::LandscapeManifests;
@@ -33,8 +33,7 @@ pub(crate) fn select_landscapes(
         return Ok(None);
     }
     let config = reader.config().filter(|_| !reader.landscapes().is_empty());
-    let mut absolute: Vec<PathBuf> =
-        paths.iter().map(|path| normalize_path(&cwd.join(path))).collect();
+    let mut absolute: Vec<PathBuf> = paths.iter().map(|path| identify_path(&cwd, path)).collect();
     let elsewhere = absolute.first().filter(|path| path.is_dir() && !path.starts_with(&cwd));
     let start = config.map(|config| &config.dir).or(elsewhere).unwrap_or(&cwd);
     let tree = open_work_tree(start, reader.options().max_file_size)?;
@@ -62,8 +61,16 @@ pub(crate) fn select_landscapes(
     let mut selected = HashSet::new();
     let mut other_paths = Vec::new();
     for (index, path) in absolute.iter().enumerate() {
-        let files: Vec<FileId> =
-            landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect();
+        let find_files = |path: &Path| -> Vec<FileId> {
+            landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect()
+        };
+        let mut files = find_files(path);
+        // The path may be a link within the repository, whose target the sources name.
+        if files.is_empty()
+            && let Ok(target) = path.canonicalize()
+        {
+            files = find_files(&target);
+        }
         other_paths.extend(paths.get(index).filter(|_| files.is_empty()).cloned());
         selected.extend(files);
     }

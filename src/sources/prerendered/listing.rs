@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::base::model::object::GROUP;
 use crate::base::yaml;
+use crate::host::paths::is_finder_metadata;
 use crate::host::{CliError, CliResult};
 use crate::ops::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::sources::inputs;
@@ -55,6 +56,7 @@ impl OutputListing {
             Some(text) if path.extension().is_none() || has_object_document(&text) => {
                 self.paths.push(PathBuf::from(name));
             }
+            _ if is_finder_metadata(&name) => {}
             _ => self.skipped.push(SkippedFile { name, bytes }),
         }
     }

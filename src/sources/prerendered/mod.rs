@@ -8,6 +8,7 @@ use std::path::Path;
 
 use crate::base::coverage::UNREAD_EDIT;
 use crate::base::source::{InputGap, Source, Sources, Substitution};
+use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
 use crate::sources::flags::InputArgs;
@@ -86,7 +87,7 @@ fn read_output(
     io: &mut Io<'_>,
 ) -> CliResult<RenderedOutput> {
     let options = InputArgs { no_ignore: true, ..reader.options().clone() };
-    let absolute = io.cwd.join(path);
+    let absolute = resolve_argument(&io.cwd, path);
     let reader = reader.with_options(&options);
     let (files, failures) = reader.read_context(&listing.paths, sources, io);
     if let Some(failure) = failures.first() {

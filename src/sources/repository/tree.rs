@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use crate::host::disk;
-use crate::host::paths::normalize_path;
+use crate::host::paths::{identify_path, is_finder_metadata};
 use crate::host::process::ProcessError;
 use crate::sources::repository::blobs::BlobReader;
 use crate::sources::repository::{Confinement, Origin, is_manifest_name, is_within, split_path};
@@ -186,7 +186,7 @@ impl FileTree {
     pub(crate) fn changed_files<'t>(&'t self, base: &'t Self) -> Vec<&'t str> {
         let deleted = base.entries.keys().filter(|path| !self.contains(path));
         let mut paths: Vec<&str> = self.entries.keys().chain(deleted).map(String::as_str).collect();
-        paths.retain(|path| !base.is_unchanged(self, path));
+        paths.retain(|path| !base.is_unchanged(self, path) && !is_finder_metadata(path));
         paths.sort_unstable();
         paths
     }
@@ -208,7 +208,7 @@ impl FileTree {
 
     /// Like [`Self::relative_path`], for any path that is absolute or relative to `cwd`.
     pub(crate) fn locate(&self, path: impl AsRef<Path>, cwd: &Path) -> Option<String> {
-        self.relative_path(&normalize_path(&cwd.join(path)))
+        self.relative_path(&identify_path(cwd, path))
     }
 
     /// Returns whether `path` has the same contents in both trees, or exists in neither.

@@ -9,7 +9,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::host::paths::{matches_patterns, normalize_path};
+use crate::host::paths::{identify_path, matches_patterns, normalize_path};
 use crate::host::{CliError, CliResult, Io, memory};
 use crate::sources::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::sources::landscapes::{
@@ -309,7 +309,7 @@ impl<'a> Loader<'a> {
 }
 
 fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
-    normalize_path(&io.cwd).starts_with(normalize_path(&io.cwd.join(path)))
+    normalize_path(&io.cwd).starts_with(identify_path(&io.cwd, path))
 }
 
 fn file_ids(inputs: &[InputFile]) -> HashSet<FileId> {

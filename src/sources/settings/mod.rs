@@ -19,7 +19,7 @@ use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::{FileId, LineColumn, Place, Sources, Span};
 use crate::check::lint;
-use crate::host::paths::{matches_patterns, normalize_path};
+use crate::host::paths::{matches_patterns, normalize_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::flags::{ConfigFileArgs, ProviderArgs};
 use crate::sources::repository::Confinement;
@@ -72,7 +72,7 @@ pub(crate) fn load_config(
 ) -> CliResult<Option<LoadedConfig>> {
     let path = match &args.config {
         _ if args.no_config => return Ok(None),
-        Some(path) => io.cwd.join(path),
+        Some(path) => resolve_argument(&io.cwd, path),
         None => match io
             .cwd
             .ancestors()
@@ -229,7 +229,7 @@ pub(crate) fn build_rule_selection(
         for path_override in &config.file.overrides {
             let patterns = compile_patterns(&config.dir, &path_override.paths);
             let is_matched = |input: &&InputFile| {
-                matches_patterns(&patterns, &cwd.join(sources.get(input.file).name()))
+                matches_patterns(&patterns, &resolve_argument(cwd, sources.get(input.file).name()))
             };
             let files = inputs.iter().filter(is_matched).map(|input| input.file);
             layers.push(build_layer(&path_override.rules, Some(files.collect())));
@@ -258,7 +258,7 @@ fn build_layer(rules: &RuleChoice, files: Option<BTreeSet<FileId>>) -> Selection
 
 /// Compiles `.gitignore` patterns, which were validated when the file was parsed.
 fn compile_patterns(dir: &Path, patterns: &[Spanned<String>]) -> Gitignore {
-    let mut builder = GitignoreBuilder::new(dir);
+    let mut builder = GitignoreBuilder::new(normalize_path(dir));
     for pattern in patterns {
         drop(builder.add_line(None, &pattern.value));
     }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::LoadedConfig;
 use crate::base::model::cursor::Spanned;
-use crate::host::paths::{find_checkout_root, normalize_path};
+use crate::host::paths::{find_checkout_root, identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::flags::InputArgs;
 use crate::sources::inputs;
@@ -30,8 +30,8 @@ impl LoadedConfig {
             Ok::<_, CliError>(outside)
         };
         for path in confine(&mut file.general.with, !with.is_empty())? {
-            let absolute = normalize_path(&self.dir.join(&path.value));
-            if !with.iter().any(|flag| normalize_path(&cwd.join(flag)) == absolute) {
+            let absolute = identify_path(&cwd, self.dir.join(&path.value));
+            if !with.iter().any(|flag| identify_path(&cwd, flag) == absolute) {
                 io.complain(&format!(
                     "warning: {}: ignoring `{}`, which is outside the repository",
                     self.format_location(path.span),

@@ -9,7 +9,7 @@ use crate::base::config::Gates;
 use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::{ChangedFile, Definitions};
@@ -112,7 +112,7 @@ impl LandscapeCheck<'_> {
         }
         let mut files = self.changed_files.to_vec();
         for file in &mut files {
-            if neighbor_paths.contains(&normalize_path(&io.cwd.join(&file.path))) {
+            if neighbor_paths.contains(&identify_path(&io.cwd, &file.path)) {
                 file.mark_as_neighbor();
             }
         }

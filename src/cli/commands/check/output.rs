@@ -7,7 +7,7 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io, disk};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
@@ -36,7 +36,7 @@ pub(super) fn reject_overwriting_rendered(
     cwd: &Path,
 ) -> CliResult<()> {
     reject_overwriting(destinations, cwd, &|file| {
-        let mut roots = rendered.iter().map(|path| normalize_path(&cwd.join(path)));
+        let mut roots = rendered.iter().map(|path| identify_path(cwd, path));
         roots.any(|root| file == root || file.starts_with(root) && has_manifest_extension(file))
     })
 }
@@ -47,7 +47,7 @@ fn reject_overwriting(
     is_input: &dyn Fn(&Path) -> bool,
 ) -> CliResult<()> {
     for file in destinations.iter().flat_map(|output| &output.file) {
-        let absolute = normalize_path(&cwd.join(file));
+        let absolute = identify_path(cwd, file);
         if absolute.exists() && is_input(&absolute) {
             return Err(CliError::usage(format!(
                 "the report would overwrite {}, which is an input",

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::sources::landscapes::{LandscapeManifests, Workspace};
 use crate::sources::reader::InputReader;
@@ -119,7 +119,7 @@ impl DiffInputs {
         };
         let options = reader.options();
         let cwd = io.cwd.clone();
-        let roots = [old, new].map(|path| normalize_path(&cwd.join(path)));
+        let roots = [old, new].map(|path| identify_path(&cwd, path));
         let trees = roots
             .iter()
             .all(|root| root.is_dir())

@@ -5,7 +5,7 @@ use std::path::Path;
 use super::args::LintArgs;
 use crate::base::config::file::ManifestSource;
 use crate::check::lint::LintOutcome;
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult};
 use crate::sources::runner::LoadedInputs;
 
@@ -22,7 +22,7 @@ pub(super) fn reject_unrendered(
         return Ok(());
     }
     for path in &args.paths {
-        let file = normalize_path(&cwd.join(path));
+        let file = identify_path(cwd, path);
         let help = if let Some(landscape) = find_landscape(&file, loaded) {
             format!("run `cpcap lint --landscape {landscape}` to validate its release")
         } else if is_named_as_values(&file) {

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::messages::join_truncated;
 use crate::host::Io;
-use crate::host::paths::normalize_path;
+use crate::host::paths::identify_path;
 use crate::sources::inputs::{read_path, search_directories};
 use crate::sources::landscapes::files::content::has_only_objects;
 use crate::sources::landscapes::loading::placeholders::has_output;
@@ -21,7 +21,7 @@ pub(crate) fn warn_about_unread_templates(
 ) {
     let options = reader.options();
     let mut templates = search_directories(paths, is_candidate, options, reader.exclude(), &io.cwd);
-    let absolute = |path: &PathBuf| normalize_path(&io.cwd.join(path));
+    let absolute = |path: &PathBuf| identify_path(&io.cwd, path);
     templates.retain(|(_, path)| {
         !paths.iter().any(|named| absolute(named) == absolute(path))
             && read_path(path, options.max_file_size)

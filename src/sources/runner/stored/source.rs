@@ -13,6 +13,7 @@ use crate::analysis::landscape::export::{
 };
 use crate::base::deployment::OwnedObjectKey;
 use crate::host::disk::describe_io_error;
+use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io, memory, progress};
 use crate::sources::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
 use crate::sources::inputs;
@@ -257,7 +258,8 @@ fn list_inputs(requests: &[&ExportRequest], cwd: &Path) -> CliResult<Vec<ExportI
                     .map_err(|failure| CliError::input(failure.to_string()))?;
                 found.extend(files.into_iter().map(|(name, path)| ExportInput::File {
                     absolute_name: inputs::absolute_name(&path),
-                    is_optional: path != cwd.join(argument) && !is_named_like_export(&path),
+                    is_optional: path != resolve_argument(cwd, argument)
+                        && !is_named_like_export(&path),
                     name,
                     path,
                 }));

@@ -6,6 +6,7 @@ use std::collections::HashSet;
 
 use crate::base::config::file::NAME;
 use crate::base::model::object::ObjectKind;
+use crate::host::paths::is_finder_metadata;
 use crate::sources::inputs;
 use crate::sources::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
 use crate::sources::landscapes::coverage::templates::find_template_gaps;
@@ -149,7 +150,10 @@ fn find_chart_gaps(
 ) {
     let mut changed: Vec<&String> = chart.inputs.iter().collect();
     changed.retain(|path| {
-        !path.ends_with(".md") && loader.is_unrendered(path) && loader.is_changed(path)
+        !path.ends_with(".md")
+            && !is_finder_metadata(path)
+            && loader.is_unrendered(path)
+            && loader.is_changed(path)
     });
     if !loader.is_unrendered(&chart.file) {
         return;
