@@ -58,6 +58,11 @@ pub(crate) enum Obstacle {
     Script {
         source: String,
     },
+    /// A script names both the file and this manifest or chart.
+    ScriptInput {
+        script: String,
+        source: String,
+    },
     /// These templates could read it.
     Untraced {
         templates: String,
@@ -115,6 +120,9 @@ impl fmt::Display for Obstacle {
         match self {
             Self::Reported(problem) | Self::Unread { problem, .. } => f.write_str(problem),
             Self::Script { source } => write!(f, "names `{source}`, and may override its values"),
+            Self::ScriptInput { script, source } => {
+                write!(f, "is used by `{script}`, and may override the values of `{source}`")
+            }
             Self::Untraced { templates } => {
                 write!(f, "may supply values to {templates}, which cpcap did not evaluate")
             }

@@ -7,7 +7,9 @@ use crate::base::model::object::GROUP;
 use crate::base::source::{FileId, Source, Sources};
 use crate::edit::{FileTexts, changed_paths};
 use crate::host::{CliResult, Io};
-use crate::sources::landscapes::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
+use crate::sources::landscapes::{
+    FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser, name_manifest,
+};
 use crate::sources::runner::LoadedInputs;
 
 /// What may change in the landscape that is being fixed, by the keys of its manifests.
@@ -127,9 +129,11 @@ impl<'a, 'io> EditVerifier<'a, 'io> {
             }
             let old = before.text(key);
             let intended = allowed.intended.and_then(|texts| texts.get(key)).unwrap_or(&old);
-            if let Some(field) = find_unintended_field(old, after.text(key), intended) {
+            if let Some(field) = find_unintended_field(old, after.text(key), intended)
+                && !self.users.differs_only_in_inputs(old, after.text(key))
+            {
                 return Err(SideEffect::Field {
-                    manifest: source.name().to_owned(),
+                    manifest: name_manifest(source),
                     field,
                     landscape: name.filter(|_| name != self.selected).map(str::to_owned),
                 });

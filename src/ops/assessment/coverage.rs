@@ -60,9 +60,11 @@ impl Coverage {
                 Reach::Unreached(Obstacle::Reported(_) | Obstacle::Unread { .. }) => {
                     CoverageGap::UnreadFile
                 }
-                Reach::Unreached(Obstacle::Untraced { .. } | Obstacle::Script { .. }) => {
-                    CoverageGap::UntracedEdit
-                }
+                Reach::Unreached(
+                    Obstacle::Untraced { .. }
+                    | Obstacle::Script { .. }
+                    | Obstacle::ScriptInput { .. },
+                ) => CoverageGap::UntracedEdit,
             };
             Some(RecordedGap { kind, subject: file.path.clone(), fails: false, is_allowed: false })
         }));

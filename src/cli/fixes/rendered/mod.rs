@@ -14,7 +14,7 @@ use super::verifier::{AllowedChanges, EditVerifier};
 use crate::base::source::FileId;
 use crate::edit::{FileTexts, Transfer, first_difference, input_files};
 use crate::host::{CliResult, Io};
-use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::sources::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
 use crate::sources::runner::LoadedInputs;
 
 /// A rendered manifest with fixes.
@@ -208,7 +208,7 @@ impl SourceEditor<'_, '_> {
             (None, None) => "its source".to_owned(),
         };
         UnfixedField {
-            manifest: source.name().to_owned(),
+            manifest: name_manifest(source),
             field,
             location,
             side_effect: None,

@@ -5,6 +5,7 @@ pub(super) mod gaps;
 pub(super) mod probe;
 pub(super) mod reach;
 pub(super) mod review;
+mod scripts;
 pub(super) mod templates;
 pub(super) mod unread_templates;
 pub(super) mod unrendered_edits;

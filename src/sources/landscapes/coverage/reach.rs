@@ -12,6 +12,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::GapEffect;
 use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 use crate::sources::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
+use crate::sources::landscapes::coverage::scripts::{DeployScript, find_deploy_scripts};
 use crate::sources::landscapes::coverage::templates::{
     TEMPLATE_HELP, TemplateReferences, has_changed_code, list_unfilled_templates,
     list_unread_templates,
@@ -44,6 +45,7 @@ pub(crate) struct CheckScope<'a> {
 struct OpaqueSources {
     paths: BTreeSet<String>,
     references: TemplateReferences,
+    scripts: Vec<DeployScript>,
 }
 
 struct PathTracer<'l, 'a> {
@@ -188,6 +190,15 @@ impl PathTracer<'_, '_> {
         if !has_other_kinds && let Some(source) = self.find_named_source(path, &text) {
             return Err(Obstacle::Script { source: self.loader.display_name(source) });
         }
+        if !has_other_kinds
+            && !self.inventories.new.fragments.contains(path)
+            && let Some(script) = opaque.scripts.iter().find(|script| script.names(path))
+        {
+            return Err(Obstacle::ScriptInput {
+                script: self.loader.display_name(&script.path),
+                source: self.loader.display_name(&script.source),
+            });
+        }
         if opaque.paths.is_empty() {
             return Ok(match self.scope.selected {
                 Some(name) => Evidence::OutOfScope(Some(name.to_owned())),
@@ -245,7 +256,8 @@ impl PathTracer<'_, '_> {
             .map(|gap| Path::new(loader.sources.get(gap.file).path()))
             .filter_map(|path| loader.head.relative_path(path));
         paths.extend(unrendered.filter(takes_any_input));
-        OpaqueSources { paths, references }
+        let scripts = find_deploy_scripts(loader, |path, text| self.find_named_source(path, text));
+        OpaqueSources { paths, references, scripts }
     }
 }
 
@@ -271,7 +283,7 @@ fn add_notes(loader: &mut ManifestLoader<'_>, traced: &[(&str, Reach)], scope: C
                 let help = format!("if it is never deployed, add it to `exclude` in {NAME}");
                 loader.add_note_at(path, *line, UNREAD_EDIT, message, &help);
             }
-            Obstacle::Script { .. } => {
+            Obstacle::Script { .. } | Obstacle::ScriptInput { .. } => {
                 let message = format!("{} {obstacle}", loader.display_name(path));
                 let help = format!(
                     "if it sets values, use `cpcap check --rendered`. Otherwise add it to `exclude` in {NAME}"

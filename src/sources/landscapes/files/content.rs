@@ -212,6 +212,15 @@ pub(crate) fn find_syntax_error(text: &str) -> Option<usize> {
     Some(Source::new("", text).position(span.start).line as usize)
 }
 
+/// Returns whether a manifest merges the result of a spiff expression, as in `<<: (( defaults ))`.
+pub(crate) fn is_spiff_template(text: &str) -> bool {
+    text.contains("((")
+        && yaml::read(text).iter().flat_map(|document| &document.problems).any(|problem| {
+            problem.kind == yaml::ProblemKind::MergeValue
+                && text.get(problem.span.range()).is_some_and(|value| value.starts_with("(("))
+        })
+}
+
 /// Returns whether a text parses as one or more Kubernetes objects, and nothing else.
 pub(crate) fn has_only_kubernetes_objects(text: &str) -> bool {
     let mut documents = parse_documents(text);

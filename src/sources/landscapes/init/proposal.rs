@@ -32,7 +32,7 @@ use crate::sources::landscapes::loading::loaded::LoadedSources;
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::loading::loader::cache::LoaderCache;
 use crate::sources::landscapes::loading::naming::landscape_name;
-use crate::sources::landscapes::loading::placeholders::is_plain_template;
+use crate::sources::landscapes::loading::placeholders::{is_plain_template, load_here_documents};
 use crate::sources::landscapes::loading::roots::{DeployerRoot, find_roots};
 use crate::sources::landscapes::loading::sources::load_landscape;
 use crate::sources::landscapes::rendering::helm::GardenerChart;
@@ -150,9 +150,14 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     } = proposer;
     let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
-    let plain_objects = loader.identities(&manifests);
+    let mut plain_objects = loader.identities(&manifests);
     let mut templates = list_unread_templates(&mut loader, "");
     templates.append(&mut list_unfilled_templates(&loader, &manifests));
+    // Without landscapes, `check` reads the objects in scripts too.
+    if landscapes.is_empty() {
+        let inline = load_here_documents(&mut loader, head, "");
+        plain_objects.append(&mut loader.identities(&inline));
+    }
     let create_only = propose_create_only(&tree, &plain, &exports);
     group_landscapes(&mut landscapes);
     add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));

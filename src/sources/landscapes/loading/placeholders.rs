@@ -163,7 +163,9 @@ pub(crate) fn load_templates(
     paths.retain(|path| !skipped.contains(*path) && is_plain_template(loader, path));
     let mut manifests: Vec<InputFile> =
         paths.into_iter().filter_map(|path| loader.read_or_skip(revision, path)).collect();
-    manifests.extend(load_here_documents(loader, revision, directory));
+    if loader.base.is_some() && loader.cache.probe.is_none() {
+        manifests.extend(load_here_documents(loader, revision, directory));
+    }
     manifests
 }
 
@@ -198,16 +200,13 @@ fn list_markers(text: &str) -> BTreeSet<&str> {
     markers
 }
 
-/// Reads the here-documents in `directory` for a comparison.
+/// Reads the here-documents in `directory`.
 pub(crate) fn load_here_documents(
     loader: &mut ManifestLoader<'_>,
     revision: Revision<'_>,
     directory: &str,
 ) -> Vec<InputFile> {
     let mut manifests = Vec::new();
-    if loader.base.is_none() || loader.cache.probe.is_some() {
-        return manifests;
-    }
     for (path, form) in list_inline_files(loader, directory) {
         if form != InlineForm::HereDocuments {
             continue;

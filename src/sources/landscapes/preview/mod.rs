@@ -10,12 +10,14 @@ use std::rc::Rc;
 use crate::base::model::object::GROUP;
 use crate::base::source::{GapEffect, Source, Sources};
 use crate::host::{CliResult, Io};
+use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
 use crate::sources::landscapes::loading::manifests::LandscapeManifests;
 use crate::sources::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
 use crate::sources::landscapes::rendering::helm_queries::{HelmAnswers, HelmQueries};
 use crate::sources::landscapes::rendering::render::RenderOptions;
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
+use crate::sources::landscapes::scanning::object_filter::ObjectFilter;
 use crate::sources::landscapes::workspace::{Workspace, open_work_tree};
 use crate::sources::reader::InputReader;
 use crate::sources::repository::FileTree;
@@ -74,9 +76,35 @@ pub(crate) struct FileUsers {
     pub landscapes: Vec<(Option<String>, RenderedLandscape)>,
     /// The users whose output is unknown, by the real paths that they read.
     unrendered: HashMap<String, UnrenderedUser>,
+    /// Removes the variables and values whose whole effect is in `landscapes`.
+    filter: ObjectFilter,
 }
 
 impl FileUsers {
+    /// Whether two revisions of a manifest differ only in what a deployer renders other manifests with.
+    pub(crate) fn differs_only_in_inputs(&self, old: &str, new: &str) -> bool {
+        self.filter.read(old) == self.filter.read(new)
+    }
+
+    /// Whether every file that can use the variables of a deployer has been rendered.
+    fn has_rendered(
+        &self,
+        deployer: &Definition,
+        inventory: &SourceInventory,
+        tree: &FileTree,
+    ) -> bool {
+        let is_followed = |path: &str| {
+            self.landscapes.iter().any(|(_, landscape)| landscape.followed_paths.contains(path))
+        };
+        !deployer.targets.is_empty()
+            && is_followed(&deployer.file)
+            && deployer
+                .targets
+                .iter()
+                .flat_map(|target| inventory.list_inputs(tree, target))
+                .all(|file| is_followed(file) || !tree.read_lossy(file).contains("${"))
+    }
+
     /// Whether a cluster belongs to one of the landscapes.
     pub(crate) fn has_destination(&self, name: &str) -> bool {
         self.landscapes
@@ -160,7 +188,11 @@ impl<'a> LandscapePreview<'a> {
             let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
             self.focus = Some(Rc::new(paths));
         }
-        let mut users = FileUsers { landscapes: Vec::new(), unrendered: HashMap::new() };
+        let mut users = FileUsers {
+            landscapes: Vec::new(),
+            unrendered: HashMap::new(),
+            filter: ObjectFilter::new(&inventory),
+        };
         let names = if self.reader.renders() { self.names(io)? } else { Vec::new() };
         for name in names {
             match self.render_tree(name.as_deref(), &self.tree, io) {
@@ -170,6 +202,14 @@ impl<'a> LandscapePreview<'a> {
                     users.add_unrendered(&self.tree, &landscape.inputs, &user);
                 }
             }
+        }
+        for deployer in &inventory.deployers {
+            if !users.has_rendered(deployer, &inventory, &self.tree) {
+                users.filter.keep_inputs(deployer);
+            }
+        }
+        for deployer in &inventory.other_deployers {
+            users.filter.keep_inputs(deployer);
         }
         self.add_unrendered_users(&mut users, &inventory, loaded, io);
         Ok(users)

@@ -8,7 +8,7 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::neighbors::references::find_referenced_kind;
 use crate::base::model::object::{DocumentContent, classify_document};
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml;
 use crate::sources::landscapes::files::content::top_level_value;
 
@@ -117,4 +117,18 @@ pub(crate) fn object_label(document: &str) -> String {
     parts
         .join("/")
         .replace(|character: char| !character.is_alphanumeric() && !"/.-".contains(character), "_")
+}
+
+/// Names a manifest for a message. The name of its source, which baselines record, has the label
+/// from before variables were substituted.
+pub(crate) fn name_manifest(source: &Source) -> String {
+    match source.name().rsplit_once('#') {
+        Some((job, _))
+            if source.embedding.is_none()
+                && source.rendered_from().is_some_and(|files| !files.is_empty()) =>
+        {
+            format!("{job}#{}", object_label(source.text()))
+        }
+        _ => source.name().to_owned(),
+    }
 }

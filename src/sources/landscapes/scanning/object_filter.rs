@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use serde_json::Value;
 
 use crate::base::yaml;
+use crate::sources::landscapes::deployers::Definition;
 use crate::sources::landscapes::deployers::{DeployerKind, remove_field};
 use crate::sources::landscapes::files::content::{parse_documents, string_at, top_level_value};
 use crate::sources::landscapes::scanning::inventory::SourceInventory;
@@ -37,6 +38,14 @@ impl ObjectFilter {
             filter.value_objects.extend(names);
         }
         filter
+    }
+
+    /// Keeps the inputs of a deployer whose output is not compared.
+    pub(crate) fn keep_inputs(&mut self, deployer: &Definition) {
+        self.deployers.remove(&(deployer.kind, deployer.name.clone()));
+        for name in &deployer.value_objects {
+            self.value_objects.remove(name);
+        }
     }
 
     /// Returns whether the text of a rendered object can differ between two renders.

@@ -9,8 +9,8 @@ use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET};
 use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
 use crate::sources::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
 use crate::sources::landscapes::files::content::{
-    contains_gardener_objects, kinds_in, list_at, names_gardener_kind, parse_documents, string_at,
-    strings_in,
+    contains_gardener_objects, is_spiff_template, kinds_in, list_at, names_gardener_kind,
+    parse_documents, string_at, strings_in,
 };
 use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_path};
 
@@ -18,6 +18,7 @@ use crate::sources::repository::{FileTree, is_manifest_name, join_path, split_pa
 #[derive(Default)]
 pub(crate) struct FileSummary {
     pub has_objects: bool,
+    pub is_spiff_template: bool,
     pub has_garden: bool,
     pub deployers: Vec<Definition>,
     /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
@@ -52,6 +53,7 @@ impl FileSummary {
             has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
             ..Self::default()
         };
+        summary.is_spiff_template = summary.has_objects && is_spiff_template(&text);
         let may_be_kustomization = text.contains("Generator") || text.contains("patches");
         let has_neighbors = ShootReference::ALL
             .iter()

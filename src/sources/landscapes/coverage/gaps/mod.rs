@@ -9,7 +9,9 @@ use crate::base::model::object::ObjectKind;
 use crate::host::paths::is_finder_metadata;
 use crate::sources::inputs;
 use crate::sources::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
-use crate::sources::landscapes::coverage::templates::find_template_gaps;
+use crate::sources::landscapes::coverage::templates::{
+    add_template_values_gap, find_template_gaps,
+};
 use crate::sources::landscapes::files::content::{
     contains_gardener_objects, has_gardener_values, names_gardener_kind, object_identities,
     top_level_value,
@@ -261,7 +263,10 @@ fn find_values_gaps(
             && top_level_value(&text, "kind").is_none()
             && (has_gardener_values(&text) || names_gardener_kind(&text));
         if (chart.is_some() || is_unclaimed_values) && loader.has_changed_data(path) {
-            loader.add_gap(path, NOT_RENDERED, &help, search.selects(path));
+            let may_feed_template = chart.is_none() && search.mode != LoadMode::Plain;
+            if !(may_feed_template && add_template_values_gap(loader, path, search.directory)) {
+                loader.add_gap(path, NOT_RENDERED, &help, search.selects(path));
+            }
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::sources::landscapes::coverage::templates::variables::{
 };
 use crate::sources::landscapes::coverage::templates::{TEMPLATE_HELP, add_template_gap, is_unread};
 use crate::sources::landscapes::files::content::{
-    find_syntax_error, is_documentation, top_level_value,
+    find_syntax_error, is_documentation, is_spiff_template, top_level_value,
 };
 use crate::sources::landscapes::files::hunks::{
     CodeLines, TextChange, list_names, names_file, words,
@@ -192,7 +192,8 @@ impl<'t> ForeignTemplate<'t> {
     /// Returns `None` if the file has no inputs.
     fn read(tree: &FileTree, path: &'t str, is_script: bool) -> Option<Self> {
         let text = tree.read_lossy(path);
-        let is_manifest = is_manifest_name(path) && !is_script;
+        let is_spiff = is_spiff_template(&text);
+        let is_manifest = is_manifest_name(path) && !is_script && !is_spiff;
         if is_manifest && !["{{", "{%", "${"].iter().any(|mark| text.contains(mark))
             || is_template_of_other_kinds(&text)
         {
@@ -205,6 +206,10 @@ impl<'t> ForeignTemplate<'t> {
         }
         if variables.is_empty() && !is_script {
             variables = list_variables(&lines.code.join("\n"));
+        }
+        if is_spiff {
+            let expressions = text.split("((").skip(1).filter_map(|rest| rest.split("))").next());
+            variables.extend(expressions.flat_map(words).map(str::to_owned));
         }
         // A variable that the file always sets itself is not an input.
         for definition in find_definitions(&lines, &variables.clone()) {

@@ -59,6 +59,34 @@ pub(crate) fn find_template_gaps(
     }
 }
 
+/// Reports changed values that no chart reads as the input of a template. Returns whether
+/// `directory` has one.
+pub(crate) fn add_template_values_gap(
+    loader: &mut ManifestLoader<'_>,
+    path: &str,
+    directory: &str,
+) -> bool {
+    let head = loader.head_revision();
+    let inventory = loader.inventory(head, directory);
+    let manifests: Vec<_> = inventory
+        .object_files
+        .iter()
+        .filter_map(|file| loader.read(head, file, false).ok())
+        .collect();
+    let mut templates = list_unread_templates(loader, directory);
+    templates.append(&mut list_unfilled_templates(loader, &manifests));
+    let count_shared = |template: &&String| {
+        template.split('/').zip(path.split('/')).take_while(|(own, other)| own == other).count()
+    };
+    let Some(nearest) = templates.iter().max_by_key(count_shared) else {
+        return false;
+    };
+    let problem =
+        format!("may supply values to {}, which cpcap cannot render", loader.display_name(nearest));
+    add_template_gap(loader, path, &problem, true);
+    true
+}
+
 fn add_template_gap(loader: &mut ManifestLoader<'_>, path: &str, problem: &str, is_blocking: bool) {
     let is_explained = loader.cache.unchecked.contains_key(path);
     loader.add_gap(path, problem, TEMPLATE_HELP, is_blocking).is_template |= !is_explained;

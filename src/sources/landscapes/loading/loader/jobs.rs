@@ -106,7 +106,11 @@ impl ManifestLoader<'_> {
             let mut source =
                 self.empty_source(format!("{target}{name_suffix}#{object}"), &path).with_text(text);
             source.is_confidential = job.has_secret_values;
-            manifests.push(self.add_generated(source.rendered(Arc::clone(&files))));
+            // Several units can substitute their own variables into one build.
+            let has_variables = !is_helm && source.text().contains("${");
+            let definition = job.definitions.first().filter(|_| has_variables);
+            manifests
+                .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
         manifests
     }

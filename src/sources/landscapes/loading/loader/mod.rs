@@ -277,14 +277,36 @@ impl<'a> ManifestLoader<'a> {
     ) -> Vec<InputFile> {
         let mut paths = revision.tree.manifests_in(directory);
         paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
+        // A comparison reports a template as a gap. A manifest that becomes one is not removed.
+        if self.base.is_some() {
+            for revision in [self.head_revision(), revision] {
+                let inventory = self.inventory(revision, directory);
+                paths.retain(|path| {
+                    !is_manifest_name(path)
+                        || !inventory.foreign_templates.iter().any(|template| template == path)
+                });
+            }
+        }
         paths.into_iter().filter_map(|path| self.read_or_skip(revision, path)).collect()
     }
 
     fn add_generated(&mut self, source: Source) -> InputFile {
+        self.add_generated_from(source, None)
+    }
+
+    /// Reuses an equal text, provided that it was rendered from the file `origin`.
+    fn add_generated_from(&mut self, source: Source, origin: Option<&String>) -> InputFile {
+        let origin = origin.map(|path| inputs::absolute_name(&self.head.root.join(path)));
+        let is_equal = |input: &&InputFile| {
+            let known = self.sources.get(input.file);
+            let mut origins = known.rendered_from().into_iter().flatten();
+            known.text() == source.text()
+                && origin
+                    .as_ref()
+                    .is_none_or(|path| origins.any(|file| self.sources.get(*file).path() == path))
+        };
         let versions = self.cache.generated.entry(source.path().to_owned()).or_default();
-        if let Some(input) =
-            versions.iter().find(|input| self.sources.get(input.file).text() == source.text())
-        {
+        if let Some(input) = versions.iter().find(is_equal) {
             return *input;
         }
         let input = InputFile { file: self.sources.add(source), fault: None };

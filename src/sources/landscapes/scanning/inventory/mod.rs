@@ -168,7 +168,10 @@ impl SourceInventory {
     }
 
     fn add_file(&mut self, file: &str, summary: &FileSummary) {
-        if summary.has_objects && is_manifest_name(file) {
+        if summary.is_spiff_template && is_manifest_name(file) {
+            self.foreign_templates.push(file.to_owned());
+            self.relevant.insert(file.to_owned());
+        } else if summary.has_objects && is_manifest_name(file) {
             self.object_files.insert(file.to_owned());
             self.relevant.insert(file.to_owned());
         } else if summary.has_objects {
