@@ -17,6 +17,16 @@ RUNS = 3
 MAX_GROWTH = 13
 FIXTURES = Path(__file__).resolve().parent.parent / "testdata" / "check"
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
+# Nothing installs this chart. It has a `repoURL` without being an Argo CD Application, and reads a
+# value that every other chart sets.
+ADDON_CHART = {
+    "addons/Chart.yaml": "apiVersion: v2\nname: addons\nversion: 1.0.0\n",
+    "addons/values.yaml": "global: {region: eu}\n",
+    "addons/templates/addon.yaml": (
+        "apiVersion: example.com/v1\nkind: Addon\nmetadata:\n  name: dns-{{ .Values.global.region }}\n"
+        "spec:\n  repoURL: https://charts.example.invalid\n"
+    ),
+}
 
 
 def application(number: int) -> dict[str, str]:
@@ -31,7 +41,7 @@ def application(number: int) -> dict[str, str]:
         }
     return {
         f"apps/{name}/Chart.yaml": f"apiVersion: v2\nname: {name}\nversion: 1.0.0\n",
-        f"apps/{name}/values.yaml": "replicas: 1\n",
+        f"apps/{name}/values.yaml": f"replicas: 1\nglobal: {{region: r{number}}}\n",
         f"apps/{name}/templates/settings.yaml": CONFIG_MAP,
         f"cluster/{name}.yaml": (
             "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n"
@@ -54,6 +64,7 @@ def generate(root: Path, size: int) -> None:
     files = {
         "cluster/root.yaml": flux_kustomization("root", "cluster"),
         "cluster/garden.yaml": flux_kustomization("garden", "garden"),
+        **ADDON_CHART,
     }
     for number in range(size):
         files.update(application(number))
@@ -66,11 +77,11 @@ def generate(root: Path, size: int) -> None:
     git = ["git", "-c", "user.name=bench", "-c", "user.email=bench@example.com", "-c", "gc.auto=0"]
     for args in (["init", "-q", "-b", "main"], ["add", "-A"], ["commit", "-qm", "Base"]):
         subprocess.run(git + args, cwd=root, check=True)
-    (root / "apps/app0/values.yaml").write_text("replicas: 2\n")
+    (root / "apps/app0/values.yaml").write_text("replicas: 2\nglobal: {region: r0}\n")
 
 
 def cpu_seconds(binary: Path, root: Path) -> float:
-    """Returns the CPU time of one check, including its git processes."""
+    """Returns the CPU time of one check, including its git and Helm processes."""
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     command = [str(binary), "check", "--base", "main"]
     subprocess.run(command, cwd=root, check=True, stdout=subprocess.DEVNULL)

@@ -2,10 +2,12 @@
 //!
 //! A renderer runs in a temporary directory that holds plain copies of its inputs and nothing else.
 
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
+use std::rc::Rc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -39,6 +41,8 @@ pub(crate) struct RenderOptions {
     pub limits: ProcessLimits,
     /// The value of `PATH`.
     pub search_path: Option<String>,
+    /// The charts and kustomizations that have timed out, each with its program. Clones share them.
+    pub timed_out: Rc<RefCell<HashMap<String, &'static str>>>,
 }
 
 impl RenderOptions {
@@ -51,6 +55,7 @@ impl RenderOptions {
                 max_output,
             },
             search_path: (io.env)("PATH"),
+            timed_out: Rc::default(),
         }
     }
 }
@@ -372,11 +377,23 @@ impl RenderJob {
     }
 
     fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
+        // A job without files from the repository has no target of its own.
+        let key = if self.inputs.is_empty() { self.fingerprint() } else { self.target.clone() };
+        if let Some(program) = options.timed_out.borrow().get(&key) {
+            return Err(RenderError::Renderer(
+                program,
+                ProcessError::TimedOut(options.limits.timeout),
+            ));
+        }
         // The copies may hold secrets, so a termination signal has to wait until they are removed.
-        disk::with_signals_deferred(|| {
+        let output = disk::with_signals_deferred(|| {
             let temporary = disk::create_private_directory().map_err(RenderError::Export)?;
             self.invoke_in(temporary.path(), tree, options)
-        })
+        });
+        if let Err(RenderError::Renderer(program, ProcessError::TimedOut(_))) = &output {
+            options.timed_out.borrow_mut().insert(key, program);
+        }
+        output
     }
 
     fn invoke_in(

@@ -9,7 +9,9 @@ use crate::sources::landscapes::deployers::{Definition, SourceContext};
 use crate::sources::landscapes::files::content::{kinds_in, parse_documents, top_level_value};
 use crate::sources::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
 use crate::sources::landscapes::rendering::render::RenderJob;
-use crate::sources::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
+use crate::sources::repository::{
+    FileTree, is_manifest_name, is_within, join_path, list_parents, split_path,
+};
 
 /// Limits the renders that follow from one starting point. A chart can install itself.
 const MAX_RENDERS: usize = 200;
@@ -52,7 +54,14 @@ impl ApplicationCharts {
                 charts.iter().any(|(other, inputs)| other != chart && inputs.contains(&file));
             if !is_dependency && !installed.targets.contains(chart) {
                 let mut expansion = Expansion::new(&charts, context);
-                expansion.start_at(chart, files);
+                // The files of another chart are not values for this one.
+                let is_candidate = |file: &&str| {
+                    is_within(file, chart)
+                        || !list_parents(file)
+                            .any(|parent| directories.contains(parent) && !is_within(chart, parent))
+                };
+                expansion
+                    .start_at(chart, &Vec::from_iter(files.iter().copied().filter(is_candidate)));
                 standalone.push((chart, expansion));
             }
         }
@@ -75,28 +84,43 @@ fn is_template(file: &str, chart: &str) -> bool {
     join_path(chart, "templates").is_some_and(|templates| is_within(file, &templates))
 }
 
-/// A packaged dependency cannot be searched, but the values for its Applications have a `repoURL`.
 fn find_charts(directories: &BTreeSet<String>, tree: &FileTree) -> ChartInputs {
-    let may_define_application = |file: &String| {
-        if split_path(file).1 != "values.yaml" && !file.split('/').any(|part| part == "templates") {
-            return false;
-        }
-        let text = tree.read_lossy(file);
-        let has_kind = || kinds_in(&text).any(|kind| kind.starts_with("Application"));
-        text.contains("repoURL:") || text.contains("argoproj.io/") && has_kind()
-    };
     let mut charts = ChartInputs::new();
     for directory in directories {
-        let inputs: Vec<String> = ChartFiles::collect(tree, directory)
-            .inputs
-            .into_iter()
-            .map(|input| input.path)
-            .collect();
-        if inputs.iter().any(may_define_application) {
-            charts.insert(directory.clone(), inputs);
+        let files = ChartFiles::collect(tree, directory);
+        if may_define_application(&files, tree) {
+            charts.insert(
+                directory.clone(),
+                files.inputs.into_iter().map(|input| input.path).collect(),
+            );
         }
     }
     charts
+}
+
+/// A `repoURL` alone counts only if the kinds are unknown, as in a packaged dependency.
+fn may_define_application(chart: &ChartFiles, tree: &FileTree) -> bool {
+    let mut has_url = false;
+    let mut may_have_kind = chart.missing_dependency.is_some();
+    for file in chart.inputs.iter().map(|input| &input.path) {
+        may_have_kind |= file.ends_with(".tgz");
+        if split_path(file).1 != "values.yaml" && !file.split('/').any(|part| part == "templates") {
+            continue;
+        }
+        let text = tree.read_lossy(file);
+        let has_kind = text.contains("Application")
+            && kinds_in(&text).any(|kind| kind.starts_with("Application"));
+        if has_kind && text.contains("argoproj.io/") {
+            return true;
+        }
+        has_url |= text.contains("repoURL:");
+        may_have_kind |= has_kind
+            || text
+                .lines()
+                .filter_map(|line| top_level_value(line, "kind"))
+                .any(|kind| kind.contains("{{"));
+    }
+    has_url && may_have_kind
 }
 
 /// What follows from some definitions, or from one chart.
@@ -208,7 +232,20 @@ fn sets_value(text: &str, chart_code: &str) -> bool {
             .iter()
             .filter_map(Value::as_object)
             .flatten()
-            .any(|(key, _)| chart_code.contains(&format!(".Values.{key}")))
+            .any(|(key, value)| is_read(&format!(".Values.{key}"), value, chart_code))
+}
+
+/// Whether the code reads the value at `path`, and not only other entries of the same map.
+fn is_read(path: &str, value: &Value, chart_code: &str) -> bool {
+    let is_read_whole =
+        |rest: &str| !rest.starts_with(|next: char| next.is_alphanumeric() || "._".contains(next));
+    chart_code.contains(path)
+        && (chart_code.split(path).skip(1).any(is_read_whole)
+            || value
+                .as_object()
+                .into_iter()
+                .flatten()
+                .any(|(key, value)| is_read(&format!("{path}.{key}"), value, chart_code)))
 }
 
 /// Attributes each definition to the template that Helm names for it.

@@ -1,4 +1,4 @@
-//! How often `check` runs Kustomize to confirm that each edit has an effect.
+//! How often `check` runs Kustomize and Helm.
 #![cfg(unix)]
 
 use std::process::Command;
@@ -82,4 +82,59 @@ fn an_overridden_edit_is_not_confirmed_by_equal_values() {
     let (report, _) = check(&dir);
     assert!(report.starts_with('!'), "{report}");
     assert!(report.contains("live/a.yaml does not change the rendered output"), "{report}");
+}
+
+/// Checks with a stand-in for Helm that runs `command`, and returns how often that was started.
+fn count_helm_runs(dir: &Dir, command: &str, flags: &[&str]) -> usize {
+    let script = format!("#!/bin/sh\necho >> \"${{0%/*}}/runs\"\nexec {command}\n");
+    let bin = Dir::with(&[("script", &script), ("runs", "")]);
+    let install = Command::new("install").args(["script", "helm"]).current_dir(bin.path()).status();
+    assert!(install.unwrap().success());
+    let path = format!("{}:{}", bin.path().display(), std::env::var("PATH").unwrap());
+    let ran = dir.run_with(&[&["check", "--base=main"], flags].concat(), "", &[("PATH", &path)]);
+    assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
+    std::fs::read_to_string(bin.path().join("runs")).unwrap().lines().count()
+}
+
+fn write_chart(dir: &Dir, name: &str, template: &str) {
+    dir.write(
+        &format!("{name}/Chart.yaml"),
+        format!("apiVersion: v2\nname: {name}\nversion: 1.0.0\n"),
+    );
+    dir.write(&format!("{name}/values.yaml"), format!("global: {{region: {name}}}\n"));
+    dir.write(&format!("{name}/templates/object.yaml"), template);
+}
+
+#[test]
+fn a_chart_is_not_rendered_with_the_values_of_others() {
+    for (kind, expected) in [("Addon", 0), ("Application", 1)] {
+        let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml"))]);
+        write_chart(
+            &dir,
+            "addons",
+            &format!("kind: {kind}\nspec:\n  repoURL: {{{{ .Values.global.region }}}}\n"),
+        );
+        for number in 0..10 {
+            write_chart(&dir, &format!("app{number}"), "kind: Service\n");
+            dir.write(&format!("stages/{number}.yaml"), "global: {replicas: 2}\n");
+        }
+        commit(&dir);
+        dir.write("README.md", "Unrelated\n");
+        assert_eq!(count_helm_runs(&dir, "true", &[]), expected, "{kind}");
+    }
+}
+
+#[test]
+fn a_chart_that_timed_out_is_not_rendered_again() {
+    let dir = Dir::new();
+    write_chart(&dir, "chart", &fixture("shoot.yaml"));
+    let mut config = "landscapes:\n".to_owned();
+    for stage in STAGES {
+        config += &format!(
+            "- {{name: {stage}, sources: [{{helm: {{chart: chart, release: {stage}}}}}]}}\n"
+        );
+    }
+    dir.write(".cpcap.yaml", config);
+    commit(&dir);
+    assert_eq!(count_helm_runs(&dir, "sleep 600", &["--render-timeout=2"]), 1);
 }
