@@ -8,6 +8,7 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::equal_children::EqualChildren;
 use crate::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
 use crate::analysis::resolution::references::{ProfileIndex, has_shoots};
 use crate::analysis::resolution::shoot_profiles::{SharedProfile, ShootProfiles};
@@ -158,7 +159,16 @@ impl<'a> Snapshot<'a> {
         let mut shoots = self.input.all();
         shoots.extend(stored);
         let effective = |profile: &'a DecodedObject<'a>| self.effective(profile).cloned();
-        ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, &effective)
+        ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, effective)
+    }
+
+    /// Like [`Self::referred`], but the first of several equal children stands for all of them.
+    pub(crate) fn resolve_sharing_merges(&self) -> ShootProfiles<'a> {
+        let mut children = EqualChildren::default();
+        let effective = |profile| {
+            self.effective(children.find_first(profile, self.parents(), self.sources)).cloned()
+        };
+        ShootProfiles::build(self.objects.clone(), self.index.clone(), &self.input.all(), effective)
     }
 
     /// The nearest profiles that match an object's reference. Several can be equally near.

@@ -45,7 +45,7 @@ pub(crate) use releases::{
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
-pub(crate) use shared::{ImageResults, ProviderResults, SharedResults};
+pub(crate) use shared::{ImageResults, ProviderResults, SharedResults, SpecResults};
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
 pub(crate) use unknown_users::find_potential_risk;
@@ -368,28 +368,36 @@ pub(crate) fn profile_changes<'a>(
     shared: SharedResults<'_, 'a>,
     now: Time,
 ) -> ObjectImpact<'a> {
-    let mut changes = Vec::new();
     let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
-    entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
-    properties::compare_properties(old, new, edits, &mut changes);
-    let unshared = ImageResults::default();
-    let images = shared.images.unwrap_or(&unshared);
-    let mut machines = &[][..];
-    if edits.may_change_images() {
-        let (groups, found) =
-            images.compatibility.get_or_init(|| compatibility::compare_compatibility(comparison));
-        machines = groups;
-        changes.extend_from_slice(found);
-        artifacts::compare_artifacts(comparison, machines, &mut changes);
-    }
-    changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
-    changes.extend_from_slice(
-        images.upgrade_paths.get_or_init(|| upgrade_paths::compare_image_paths(comparison)),
-    );
+    let own_images = ImageResults::default();
+    let images = shared.images.unwrap_or(&own_images);
+    let own_spec = SpecResults::default();
+    let spec = shared.spec.unwrap_or(&own_spec);
+    let compatibility = edits.may_change_images().then(|| {
+        images.compatibility.get_or_init(|| compatibility::compare_compatibility(comparison))
+    });
+    let compare_specs = || {
+        let mut changes = Vec::new();
+        entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
+        properties::compare_properties(old, new, edits, &mut changes);
+        if let Some((machines, found)) = compatibility {
+            changes.extend_from_slice(found);
+            artifacts::compare_artifacts(comparison, machines, &mut changes);
+        }
+        changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
+        changes.extend_from_slice(
+            images.upgrade_paths.get_or_init(|| upgrade_paths::compare_image_paths(comparison)),
+        );
+        changes
+    };
+    let mut changes = spec.changes.get_or_init(compare_specs).clone();
     let ObjectImpact { risks, updates, mut releases, .. } =
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
-    releases.extend(machine_releases::compare_releases(comparison, machines));
+    let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
+    releases.extend_from_slice(
+        spec.releases.get_or_init(|| machine_releases::compare_releases(comparison, machines)),
+    );
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);

@@ -3,6 +3,7 @@
 
 pub mod ambiguity;
 pub mod effective_profile;
+pub(crate) mod equal_children;
 pub mod extension;
 pub mod image_locations;
 pub mod parents;

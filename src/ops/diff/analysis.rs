@@ -103,6 +103,7 @@ pub(super) fn analyze_pairs<'a>(
         snapshots,
         sources,
         settings,
+        shares_merges: extent == ComparisonExtent::Change,
     });
     let after = &compared.snapshots.new;
     sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);

@@ -1,9 +1,11 @@
 //! Runs the maintenance simulation for all Shoots or profiles in the input.
 
+use super::DocumentLocation;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::base::config::ProviderRules;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
@@ -88,16 +90,17 @@ pub fn forecast_shoots<T>(
     options: ForecastOptions,
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    simulate_shoots(&Snapshot::new(landscape, context, sources, rules), options, consume)
+    let snapshot = Snapshot::new(landscape, context, sources, rules);
+    simulate_shoots(&snapshot, snapshot.referred(), options, consume)
 }
 
 /// Like [`forecast_shoots`], with the previews of `snapshot`.
-pub(crate) fn simulate_shoots<T>(
-    snapshot: &Snapshot<'_>,
+pub(crate) fn simulate_shoots<'a, T>(
+    snapshot: &Snapshot<'a>,
+    referred: &ShootProfiles<'a>,
     options: ForecastOptions,
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    let referred = snapshot.referred();
     let ties = snapshot.ties();
     let matchers = referred.matchers(snapshot.preview);
     // Each profile is prepared once, however many Shoots it has.
@@ -110,7 +113,13 @@ pub(crate) fn simulate_shoots<T>(
         match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
             Ok(profile) => {
                 let admitted = profile.stored(&written);
-                shoot_entries.push(simulator.forecast(item, &admitted.shoot, profile));
+                let mut forecast = simulator.forecast(item, &admitted.shoot, profile);
+                if let Some(own) = referred.find_object(item) {
+                    forecast.profile.namespace = own.object.namespace();
+                    forecast.profile.name = *own.object.meta.name;
+                    forecast.profile_place = DocumentLocation::of(own, snapshot.sources);
+                }
+                shoot_entries.push(forecast);
                 shoots.push((item, admitted.mutation));
             }
             Err(reason) => unanswered.push(reason),

@@ -157,7 +157,13 @@ fn forecast_landscape(
             settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
-        maintain::simulate_shoots(snapshot, requested, |forecast| {
+        // The HTML report has a calendar for every profile.
+        let profiles = if args.format == MaintainFormat::Html {
+            snapshot.referred_including(&[])
+        } else {
+            snapshot.resolve_sharing_merges()
+        };
+        maintain::simulate_shoots(snapshot, &profiles, requested, |forecast| {
             for reason in &forecast.unanswered {
                 problems.report(&reason.clone().into());
             }

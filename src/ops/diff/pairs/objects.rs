@@ -1,6 +1,7 @@
 //! Pairs the objects of two revisions, and computes the impacts of each pair.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
@@ -9,7 +10,6 @@ use crate::analysis::impact::{
 };
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
@@ -25,6 +25,9 @@ use crate::gardener::matching::Matcher;
 use crate::ops::diff::fields::field_edits::add_field_edits;
 use crate::ops::diff::pairs::deletions::UndeletedShoot;
 use crate::ops::diff::pairs::inherited::{self, compare_names};
+use crate::ops::diff::pairs::merges::{
+    MergeCache, MergeResults, MergedProfiles, merge_profiles, translate_places,
+};
 use crate::ops::diff::pairs::selection::FileSelection;
 use crate::ops::diff::pairs::shoots::{ReferencedProfiles, ShootComparer};
 use crate::ops::diff::pairs::siblings::{Inheritance, SiblingResults};
@@ -144,6 +147,9 @@ pub(crate) struct ComparedRevisions<'a> {
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
+    /// Whether [`ChangedObject::profiles`] may be those of an equal child. Callers of the library
+    /// expect the object's own.
+    pub shares_merges: bool,
 }
 
 /// The inputs for comparing one object.
@@ -160,8 +166,7 @@ pub(crate) struct ObjectComparison<'a> {
     referrers: DanglingReferences<'a>,
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
-    /// The old and the new effective profile.
-    profiles: Option<Revisions<EffectiveProfile<'a>>>,
+    profiles: Option<MergedProfiles<'a>>,
     inheritance: Option<Inheritance<'a>>,
     /// What differs between `profiles`.
     edits: ProfileEdits<'a>,
@@ -169,8 +174,16 @@ pub(crate) struct ObjectComparison<'a> {
     lacks_flavors: bool,
 }
 
+impl<'a> ObjectComparison<'a> {
+    /// The equal child whose merged profiles this one uses.
+    fn find_merged_child(&self) -> Option<&'a DecodedObject<'a>> {
+        let merged = self.profiles.as_ref()?.new.item;
+        (merged.object_id() != self.item.object_id()).then_some(merged)
+    }
+}
+
 /// The matchers of both revisions.
-pub(crate) type MatcherPair<'a> = Option<Revisions<Matcher<'a, 'a>>>;
+pub(crate) type MatcherPair<'a> = Option<Arc<Revisions<Matcher<'a, 'a>>>>;
 
 impl<'a> ComparedRevisions<'a> {
     /// The profile or parent that an object refers to in the new revision.
@@ -205,7 +218,7 @@ impl<'a> ComparedRevisions<'a> {
         &self,
         pairs: &[ObjectPair<'a>],
     ) -> Vec<ObjectComparison<'a>> {
-        let Revisions { old, new } = self.snapshots.as_ref().map(Snapshot::parents);
+        let parents = self.snapshots.new.parents();
         let uses = self.snapshots.new.index_references();
         let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
             uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
@@ -237,6 +250,7 @@ impl<'a> ComparedRevisions<'a> {
                 None => user,
             })
         };
+        let mut merges = MergeCache::default();
         let mut edits = ProfileEditsCache::default();
         let mut lacks_inherited_flavors = HashMap::new();
         let mut prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
@@ -254,18 +268,16 @@ impl<'a> ComparedRevisions<'a> {
                 && !uses.dangling.is_empty()
                 && !removes_entries(&pair);
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
-            let resolve = |item, parents| {
-                EffectiveProfile::new(item, parents, self.sources).and_then(Result::ok)
-            };
-            let profiles = match (pair.old, pair.new) {
-                (Some(before), Some(after)) => {
-                    Revisions::new(resolve(before, old), resolve(after, new)).transpose()
+            let profiles = Revisions::new(pair.old, pair.new).transpose().and_then(|items| {
+                if self.shares_merges && items.old.object_id() == items.new.object_id() {
+                    merges.merge(items, &self.snapshots)
+                } else {
+                    merge_profiles(items, &self.snapshots)
                 }
-                _ => None,
-            };
+            });
             let lacks_flavors = profiles.as_ref().is_some_and(|profiles| {
                 let check = || {
-                    let written = profiles.new.written(new, self.sources);
+                    let written = profiles.new.written(parents, self.sources);
                     Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images)
                         > 0
                 };
@@ -295,7 +307,7 @@ impl<'a> ComparedRevisions<'a> {
                     .map(|profiles| edits.compare(&profiles.old, &profiles.new))
                     .unwrap_or_default(),
                 inheritance: profiles
-                    .as_ref()
+                    .as_deref()
                     .filter(|_| pair.state == ChangeState::Same)
                     .and_then(|profiles| Inheritance::new(profiles.as_ref())),
                 profiles,
@@ -352,13 +364,18 @@ impl<'a> ComparedRevisions<'a> {
         shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
         let siblings = SiblingResults::new(jobs.iter().filter_map(|job| job.inheritance));
+        let merges: HashMap<_, _> = jobs
+            .iter()
+            .filter_map(ObjectComparison::find_merged_child)
+            .map(|child| (child.object_id(), MergeResults::default()))
+            .collect();
         let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
         let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
         let compare_batch = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
             jobs.iter()
                 .filter_map(|(job, matchers)| {
-                    compare_object(job, matchers, shoots.as_ref(), &siblings, now)
+                    compare_object(job, matchers, shoots.as_ref(), &siblings, &merges, now)
                 })
                 .collect::<Vec<_>>()
         };
@@ -398,16 +415,25 @@ fn compare_object<'m>(
     matchers: &'m MatcherPair<'m>,
     shoots: Option<&ShootComparer<'_, 'm>>,
     siblings: &SiblingResults<'m>,
+    merges: &HashMap<ObjectId<'m>, MergeResults<'m>>,
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut details = ObjectDetails::default();
-    if let (Some(profiles), Some(matchers)) = (&job.profiles, matchers) {
-        let revisions = profiles.as_ref().zip(matchers.as_ref());
-        let revisions =
-            revisions.map(|(profile, matcher)| ProfileRevision::new(profile, matcher, now));
-        let Revisions { old, new } = &revisions;
-        let shared = job.inheritance.map(|child| siblings.get(child)).unwrap_or_default();
+    if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
+        let own = MergeResults::default();
+        let merge = merges.get(&profiles.new.item.object_id()).unwrap_or(&own);
+        let revisions = merge.revisions.get_or_init(|| {
+            Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now))
+        });
+        let Revisions { old, new } = revisions;
+        let shared = SharedResults {
+            spec: Some(&merge.spec),
+            ..job.inheritance.map(|child| siblings.get(child)).unwrap_or_default()
+        };
         details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
+        if let Some(merged) = job.find_merged_child() {
+            translate_places(&mut details, merged, job.item);
+        }
         details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
@@ -430,7 +456,7 @@ fn compare_object<'m>(
     let object = ChangedObject {
         item: job.item,
         state: job.pair.state,
-        profiles: job.profiles.as_ref().map(|Revisions { old, new }| [old, new]),
+        profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),
         has_namesake: job.has_namesake,
         other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
@@ -504,8 +530,15 @@ fn referencing_shoot<'a>(
 /// Builds the matchers for each comparison.
 pub(crate) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
     let mut matchers: Vec<MatcherPair<'m>> = Vec::new();
+    let mut owners = HashMap::new();
     let mut first_siblings = HashMap::new();
     for (index, job) in jobs.iter().enumerate() {
+        let merged = job.find_merged_child().unwrap_or(job.item);
+        let owner = *owners.entry(merged.object_id()).or_insert(index);
+        if let Some(shared) = matchers.get(owner) {
+            matchers.push(shared.clone());
+            continue;
+        }
         let key = job.inheritance.and_then(Inheritance::image_key);
         let first = key.map_or(index, |key| *first_siblings.entry(key).or_insert(index));
         let pair = job.profiles.as_ref().map(|profiles| {
@@ -514,7 +547,7 @@ pub(crate) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<Matche
                 _ => Matcher::new(&profiles[side].profile),
             })
         });
-        matchers.push(pair);
+        matchers.push(pair.map(Arc::new));
     }
     matchers
 }

@@ -64,6 +64,10 @@ impl<'a> SiblingResults<'a> {
         let Some((images, provider)) = self.0.get(&child.family) else {
             return SharedResults::default();
         };
-        SharedResults { images: child.has_same_images.then_some(images), provider: Some(provider) }
+        SharedResults {
+            spec: None,
+            images: child.has_same_images.then_some(images),
+            provider: Some(provider),
+        }
     }
 }

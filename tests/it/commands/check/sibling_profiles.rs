@@ -15,12 +15,12 @@ const CHILDREN: [(&str, &str); 4] = [
     ("d", "kubernetes: {versions: [{version: 1.32.9, expirationDate: '2098-01-01T00:00:00Z'}]}"),
 ];
 
-/// Lets a version of the parent expire within days, and returns the Shoots that fail the check.
-fn list_shoots_at_risk(version: &str) -> Vec<String> {
+/// Lets a version of the parent expire within days. Each child is a project and its overrides.
+fn prepare_expiration(version: &str, children: &[(&str, &str)]) -> Dir {
     let dir = Dir::new();
     let profile = fixture("profile.yaml");
     dir.write("profile.yaml", &profile);
-    for (project, overrides) in CHILDREN {
+    for (project, overrides) in children {
         let shoot = fixture("shoot.yaml")
             .replace("garden-shop", &format!("garden-{project}"))
             .replace("kind: CloudProfile, name: aws", "kind: NamespacedCloudProfile, name: own");
@@ -36,6 +36,12 @@ fn list_shoots_at_risk(version: &str) -> Vec<String> {
     commit(&dir);
     let expiring = format!("{version}, expirationDate: '2026-12-01T00:00:00Z'}}");
     dir.write("profile.yaml", profile.replace(&format!("{version}}}"), &expiring));
+    dir
+}
+
+/// Returns the Shoots that fail the check.
+fn list_shoots_at_risk(version: &str) -> Vec<String> {
+    let dir = prepare_expiration(version, &CHILDREN);
     let ran = dir.run(&["check", "--base", "main", "--now", "2026-11-27", "--format", "json"]);
     let report: Value = ran.stdout.parse().unwrap();
     let mut shoots: Vec<String> = report["findings"]
@@ -59,4 +65,23 @@ fn an_extended_kubernetes_version_protects_only_its_project() {
 #[test]
 fn an_extended_image_version_protects_only_its_project() {
     assert_eq!(list_shoots_at_risk("2.0.0"), ["garden-a/web", "garden-b/web", "garden-d/web"]);
+}
+
+/// Children share a merge only if their specs have the same text, so other quotes prevent that.
+#[test]
+fn sharing_a_merge_changes_no_report() {
+    for (_, overrides) in [CHILDREN[0], CHILDREN[2]] {
+        let requoted = overrides.replace('\'', "\"");
+        for version in ["1.32.9", "2.0.0"] {
+            let shared = prepare_expiration(version, &[("a", overrides), ("longer", overrides)]);
+            let separate = prepare_expiration(version, &[("a", overrides), ("longer", &requoted)]);
+            for command in
+                [&["check", "--base=main", "--expand"][..], &["maintain", ".", "--format=json"]]
+            {
+                let report = shared.run(command).stdout;
+                assert!(report.contains(version), "{report}");
+                assert_eq!(report, separate.run(command).stdout);
+            }
+        }
+    }
 }
