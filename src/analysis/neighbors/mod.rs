@@ -18,29 +18,35 @@ use references::{ReferenceTarget, ShootReference, list_targets};
 
 /// Objects, sorted by kind, name and namespace.
 #[derive(Debug, Default)]
-pub(crate) struct ObjectIndex<'a>(Vec<InputObject<'a>>);
+pub(crate) struct ObjectIndex<'a> {
+    objects: Vec<InputObject<'a>>,
+    /// Those from which a controller creates a Secret.
+    generators: Vec<InputObject<'a>>,
+}
 
 impl<'a> ObjectIndex<'a> {
     fn new(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
         let objects = files.flat_map(list_objects);
         let mut objects: Vec<_> = objects.filter(|object| object.is_neighbor).collect();
         objects.stable_sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
-        Self(objects)
+        let generators =
+            objects.iter().copied().filter(|object| generates_secret(object.kind)).collect();
+        Self { objects, generators }
     }
 
     pub(crate) fn all(&self) -> &[InputObject<'a>] {
-        &self.0
+        &self.objects
     }
 
     pub(crate) fn of_kind(&self, kind: &str) -> &[InputObject<'a>] {
-        let rest = &self.0[self.0.partition_point(|object| object.kind < kind)..];
+        let rest = &self.objects[self.objects.partition_point(|object| object.kind < kind)..];
         &rest[..rest.partition_point(|object| object.kind == kind)]
     }
 
     /// The definitions of an object, in input order.
     pub(crate) fn find(&self, kind: &str, namespace: &str, name: &str) -> &[InputObject<'a>] {
         let key = (kind, name, namespace);
-        let rest = &self.0[self.0.partition_point(|object| sort_key(object) < key)..];
+        let rest = &self.objects[self.objects.partition_point(|object| sort_key(object) < key)..];
         &rest[..rest.partition_point(|object| sort_key(object) == key)]
     }
 
@@ -97,9 +103,8 @@ impl<'a> ObjectIndex<'a> {
         if target.kind != SECRET {
             return None;
         }
-        self.0.iter().copied().find(|object| {
-            generates_secret(object.kind)
-                && ["", target.namespace].contains(&object.namespace)
+        self.generators.iter().copied().find(|object| {
+            ["", target.namespace].contains(&object.namespace)
                 && literal(object.get("spec.target.name")).unwrap_or(object.name) == target.name
         })
     }

@@ -8,8 +8,8 @@ use super::logins::find_lost_logins;
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
-    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, has_placeholder,
-    literal,
+    CONFIG_MAP, CONTROLLER_REGISTRATION, InputObject, PROJECT, SECRET, SHOOT, generates_secret,
+    has_placeholder, literal,
 };
 use crate::analysis::neighbors::references::{
     ExtensionType, ReferenceTarget, ShootReference, is_registration, list_registered_types,
@@ -141,8 +141,13 @@ fn find_references<'a>(
     let mut found = Vec::new();
     for shoot in neighbors.shoots() {
         for target in neighbors.list_dependencies(shoot) {
-            let old = base.resolve(target);
-            let change = match (old, manifests.resolve(target)) {
+            let mut old = base.resolve(target);
+            let mut new = manifests.resolve(target);
+            if old.is_none() && manifests.candidates(target).is_empty() {
+                old = base.find_generator(target);
+                new = manifests.find_generator(target);
+            }
+            let change = match (old, new) {
                 (Some(old), Some(new)) => {
                     (!old.has_same_content(new)).then_some((new, NeighborEdit::Modified))
                 }
@@ -189,8 +194,12 @@ fn classify_removal<'a>(
         return Some(NeighborEdit::Generated(generator.kind));
     }
     let units = &neighbors.sources.units;
-    let key = old.member_key()?;
-    let owners = units.old.as_ref().map(|units| units.find_all(&key)).unwrap_or_default();
+    let owners = units
+        .old
+        .as_ref()
+        .zip(old.member_key())
+        .map(|(units, key)| units.find_all(&key))
+        .unwrap_or_default();
     let is_deleted = owners.is_empty() || owners.into_iter().any(|owner| units.deletes(owner));
     Some(if is_deleted { NeighborEdit::Removed } else { NeighborEdit::Orphaned })
 }
@@ -407,8 +416,9 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
     let paths = objects.new.list_effective_edits(objects.old);
     // The key of a ConfigMap can contain dots.
     let first = paths.first()?.splitn(2, '.').fold(objects.new.cursor(), Cursor::field);
+    let is_secret = objects.new.kind == SECRET || generates_secret(objects.new.kind);
     let is_public = objects.iter().all(|object| {
-        object.kind != SECRET
+        !is_secret
             && !object.source.is_confidential
             && !matches!(object.source.embedding, Some(Embedding::Text))
     });
@@ -416,11 +426,7 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
         subject: objects.new.subject(),
         gap: format!("the change to {} {}", objects.new.kind, objects.new.qualified()),
         // No report may quote a line with a secret value.
-        place: if objects.new.kind == SECRET {
-            objects.new.name_place()
-        } else {
-            objects.new.place(first.span())
-        },
+        place: if is_secret { objects.new.name_place() } else { objects.new.place(first.span()) },
         role: dependency.role,
         shoots,
         content: is_public.then(|| objects.map(|object| select_fields(object, &paths))),

@@ -21,10 +21,11 @@ pub(crate) fn add_supplier_sources(
     loop {
         let manifests: Vec<_> =
             landscapes.iter().flat_map(|landscape| load(loader, &landscape.sources)).collect();
-        let mut referenced = list_referenced_names(&manifests, loader.sources);
-        if !referenced.is_subset(&loader.cache.referenced) {
-            referenced.append(&mut loader.cache.referenced);
-            loader.cache.restart(LoaderCache::default(), referenced);
+        let referenced = list_referenced_names(&manifests, loader.sources);
+        if !referenced.is_subset(&loader.cache.referenced.names) {
+            let mut followed = loader.cache.referenced.clone();
+            followed.names.extend(referenced);
+            loader.cache.restart(LoaderCache::default(), followed);
             continue;
         }
         let count = tried.len();

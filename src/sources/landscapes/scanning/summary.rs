@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
-use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET};
+use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
 use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
 use crate::sources::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
 use crate::sources::landscapes::files::content::{
@@ -59,7 +59,8 @@ impl FileSummary {
             .iter()
             .flat_map(|reference| reference.kinds)
             .any(|kind| text.contains(kind))
-            && kinds_in(&text).any(|kind| find_referenced_kind(kind).is_some());
+            && kinds_in(&text)
+                .any(|kind| find_referenced_kind(kind).is_some() || generates_secret(kind));
         if !has_neighbors && !may_be_kustomization && !has_deployer_marker(&text) {
             return summary;
         }
@@ -76,6 +77,15 @@ impl FileSummary {
             }
             match string_at(document, "/kind") {
                 "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
+                kind if generates_secret(kind) => {
+                    let name =
+                        document["spec"]["target"]["name"].as_str().map_or(name, str::to_owned);
+                    summary.neighbors.push(WrittenObject {
+                        kind: SECRET,
+                        name,
+                        file: path.to_owned(),
+                    });
+                }
                 _ if is_source_object(document) => summary.sources.push(document.clone()),
                 _ => summary.add_generators(path, document),
             }

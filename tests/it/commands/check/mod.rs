@@ -16,7 +16,10 @@ mod layouts;
 mod moved_values;
 mod mutation;
 mod other_tools;
+#[cfg(unix)]
+mod path_spellings;
 mod quarter;
+mod reference_mutation;
 mod removals;
 mod render_counts;
 #[cfg(unix)]

@@ -49,7 +49,7 @@ const EFFECTS: [(&str, &str); 2] =
 /// The scalars of the Gardener objects, by the object's position and the field's path.
 type Fields = BTreeMap<String, String>;
 
-fn parse(text: &str) -> Vec<Value> {
+pub(super) fn parse(text: &str) -> Vec<Value> {
     let documents = yaml::read(text);
     let values =
         documents.iter().filter_map(|document| Some(document.tree.to_json(document.tree.root()?)));

@@ -12,7 +12,7 @@ use crate::sources::landscapes::files::outline::DocumentOutline;
 use crate::sources::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::sources::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::sources::landscapes::rendering::helm_queries::HelmAnswers;
-use crate::sources::landscapes::scanning::inventory::{ReferencedNames, SourceInventory};
+use crate::sources::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::sources::landscapes::scanning::mirrors::ListedReleases;
 use crate::sources::landscapes::scanning::summary::SummaryCache;
 use crate::sources::repository::SkipReason;
@@ -24,8 +24,7 @@ pub(crate) struct LoaderCache {
     pub(super) files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
     /// Inventories by revision and directory.
     pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
-    /// The objects whose sources are loaded because a Shoot of either revision refers to them.
-    pub referenced: ReferencedNames,
+    pub referenced: FollowedReferences,
     pub(super) summaries: SummaryCache,
     pub helm_answers: Rc<HelmAnswers>,
     /// Whether the command runs no renderer.
@@ -96,7 +95,7 @@ impl LoaderCache {
     }
 
     /// Returns to a checkpoint, but keeps what was read and rendered since.
-    pub(crate) fn restart(&mut self, checkpoint: Self, referenced: ReferencedNames) {
+    pub(crate) fn restart(&mut self, checkpoint: Self, referenced: FollowedReferences) {
         let previous = std::mem::take(self);
         *self = Self {
             referenced,

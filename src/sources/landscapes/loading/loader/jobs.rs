@@ -59,11 +59,19 @@ impl ManifestLoader<'_> {
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
             Ok(output) => output,
             Err(error) => {
+                let is_changed =
+                    is_changed || job.definitions.iter().any(|path| self.has_changed_data(path));
+                // Such a source hides no Shoot, so its failure matters only if the change edits it.
+                if (self.base.is_none() || !is_changed)
+                    && !error.is_defect()
+                    && self.is_only_supplier(revision, &job.target)
+                {
+                    return Vec::new();
+                }
                 self.cache.failures.push(SourceFailure {
                     fingerprint: key.fingerprint,
                     is_head,
-                    is_changed: is_changed
-                        || job.definitions.iter().any(|path| self.has_changed_data(path)),
+                    is_changed,
                     file: job.entry_file,
                     error,
                 });

@@ -24,7 +24,7 @@ use crate::sources::repository::{
     FileTree, Origin, is_manifest_name, is_within, join_path, list_parents, split_path,
 };
 
-pub(crate) use suppliers::{ReferencedNames, Suppliers, list_referenced_names};
+pub(crate) use suppliers::{FollowedReferences, Suppliers, list_referenced_names};
 
 /// The extensions of files in which another tool replaces text to get a manifest.
 const TEMPLATE_EXTENSIONS: [&str; 8] =

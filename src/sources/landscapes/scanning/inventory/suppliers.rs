@@ -16,8 +16,16 @@ use crate::sources::repository::{FileTree, join_path};
 /// The kind and name of each object that a Shoot or a binding refers to.
 pub(crate) type ReferencedNames = BTreeSet<(&'static str, String)>;
 
+/// What is loaded because a Shoot of either revision refers to it.
+#[derive(Clone, Default)]
+pub(crate) struct FollowedReferences {
+    pub names: ReferencedNames,
+    /// A unit that supplies an object in one revision is loaded in both, or it would seem removed.
+    pub suppliers: Suppliers,
+}
+
 /// The sources that may supply a referenced object.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Suppliers {
     /// The manifests and charts, and the kustomizations and deployers that lead to them.
     pub files: BTreeSet<String>,
@@ -44,9 +52,8 @@ impl SourceInventory {
             || self.root_kustomizations().any(|root| !self.is_relevant(&root.file))
     }
 
-    /// Whether such a source may supply one of `names`.
-    pub(crate) fn skips_supplier(&self, tree: &FileTree, names: &ReferencedNames) -> bool {
-        let found = self.find_suppliers(tree, names);
+    /// Whether such a source is among the suppliers that were `found`.
+    pub(crate) fn skips_supplier(&self, found: &Suppliers) -> bool {
         found.deployers.len() > self.suppliers.deployers.len()
             || self
                 .root_kustomizations()
@@ -58,12 +65,12 @@ impl SourceInventory {
                 .any(|target| self.leads_to(&found.files, target) && !self.is_needed(target))
     }
 
-    /// Marks the sources of `names` as needed.
-    pub(crate) fn add_suppliers(&mut self, tree: &FileTree, names: &ReferencedNames) {
-        if names.is_empty() {
+    /// Marks the suppliers as needed.
+    pub(crate) fn add_suppliers(&mut self, tree: &FileTree, followed: &FollowedReferences) {
+        if followed.names.is_empty() {
             return;
         }
-        let suppliers = self.find_suppliers(tree, names);
+        let suppliers = self.find_suppliers(tree, followed);
         let mut needed = std::mem::take(&mut self.needed);
         needed.extend(suppliers.files.iter().cloned());
         for deployer in &suppliers.deployers {
@@ -74,8 +81,30 @@ impl SourceInventory {
         self.suppliers = suppliers;
     }
 
-    fn find_suppliers(&self, tree: &FileTree, names: &ReferencedNames) -> Suppliers {
-        let mut files = BTreeSet::new();
+    pub(crate) fn find_suppliers(
+        &self,
+        tree: &FileTree,
+        followed: &FollowedReferences,
+    ) -> Suppliers {
+        let names = &followed.names;
+        let mut files = followed.suppliers.files.clone();
+        for deployer in &self.other_deployers {
+            let is_same = |known: &Definition| {
+                known.kind == deployer.kind
+                    && known.name == deployer.name
+                    && known.file == deployer.file
+            };
+            if followed
+                .suppliers
+                .deployers
+                .iter()
+                .any(|known| is_same(known) && known.targets != deployer.targets)
+            {
+                files.extend(deployer.targets.iter().map(|target| {
+                    self.kustomizations.get(target).map_or(target, |found| &found.file).clone()
+                }));
+            }
+        }
         for object in &self.neighbors {
             if names
                 .iter()

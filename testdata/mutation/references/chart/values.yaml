@@ -1,0 +1,3 @@
+rules:
+  name: rules
+  level: original

@@ -1,0 +1,6 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cloud
+  namespace: garden-shop
+stringData: {token: original}

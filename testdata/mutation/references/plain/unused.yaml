@@ -1,0 +1,6 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: unused
+  namespace: garden-shop
+stringData: {token: original}
