@@ -32,6 +32,24 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
     if name.is_empty() { Cow::Borrowed("\"\"") } else { escape_line(name) }
 }
 
+/// Replaces the user and password of each URL in `text`.
+pub(crate) fn hide_url_logins(text: &str) -> Cow<'_, str> {
+    if !text.contains('@') {
+        return Cow::Borrowed(text);
+    }
+    let mut parts = text.split("://");
+    let mut hidden = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let authority = part.split(['/', ' ', '\n', '`']).next().unwrap_or_default();
+        hidden += "://";
+        match authority.rfind('@') {
+            Some(end) => hidden.extend(["(hidden)", &part[end..]]),
+            None => hidden += part,
+        }
+    }
+    Cow::Owned(hidden)
+}
+
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
     if !text.contains(&needs_escape) {
         return Cow::Borrowed(text);
@@ -91,7 +109,16 @@ pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{escape_line, escape_name, escape_prose, escape_text, mask_unsafe_characters};
+    use super::{
+        escape_line, escape_name, escape_prose, escape_text, hide_url_logins,
+        mask_unsafe_characters,
+    };
+
+    #[test]
+    fn hides_only_the_login_of_a_url() {
+        assert_eq!(hide_url_logins("`https://a:p@ss@host/x@y`"), "`https://(hidden)@host/x@y`");
+        assert_eq!(hide_url_logins("oci://host/image@sha256"), "oci://host/image@sha256");
+    }
 
     #[test]
     fn nothing_reaches_a_terminal_that_it_would_obey() {

@@ -1,5 +1,6 @@
 //! Converts between [`Change`] and the released [`Impact`], whose old and new values are only text.
 
+use crate::analysis::impact::VersionStep;
 use crate::analysis::impact::{
     AffectedPool, ArtifactReplacement, Change, ChangeValue, Impact, ImpactEntryKind, ImpactKind,
     Lifecycle, MissingUpgradePath, RejectionScope,
@@ -105,6 +106,7 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             pools: impact.pools,
             forced_targets: Vec::new(),
             past_expiration: None,
+            version_step: VersionStep::default(),
         }
     }
 }

@@ -39,6 +39,15 @@ pub(crate) struct Change<'a> {
     pub forced_targets: Vec<&'a str>,
     /// The date by which a version is expired, if that has passed.
     pub past_expiration: Option<Time>,
+    pub version_step: VersionStep,
+}
+
+/// What the diff of a Shoot does not show about its new Kubernetes or image version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct VersionStep {
+    pub is_downgrade: bool,
+    /// The classification in the profile, unless that is `supported` or not known.
+    pub classification: Option<Classification>,
 }
 
 /// The harm that an impact does to the Shoots in [`Impact::pools`](super::Impact::pools).
@@ -118,6 +127,7 @@ impl<'a> Change<'a> {
             pools: Vec::new(),
             forced_targets: Vec::new(),
             past_expiration: None,
+            version_step: VersionStep::default(),
         }
     }
 

@@ -248,11 +248,16 @@ fn build_capabilities_change<'a>(
     );
     change.before = text(old.spec());
     change.after = text(new.spec());
+    let unchanged = match (&change.before, &change.after) {
+        (Some(ChangeValue::Capabilities(old)), Some(ChangeValue::Capabilities(new))) => {
+            old.iter().zip(new).take_while(|(old, new)| old == new).count()
+        }
+        _ => 0,
+    };
     let place = |revision: &ProfileRevision<'a>| {
         let definitions = &revision.spec().machine_capabilities;
-        revision.place(
-            definitions.first().map_or(revision.spec().at, |definition| definition.name.span),
-        )
+        let edited = definitions.get(unchanged).or(definitions.first());
+        revision.place(edited.map_or(revision.spec().at, |definition| definition.name.span))
     };
     change.old = place(old);
     change.new = place(new);

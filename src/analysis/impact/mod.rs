@@ -33,7 +33,7 @@ use std::fmt;
 use crate::analysis::forecast::ProfileEdits;
 
 pub use change::Risk;
-pub(crate) use change::{Change, ChangeValue, Lifecycle};
+pub(crate) use change::{Change, ChangeValue, Lifecycle, VersionStep};
 pub(crate) use entries::format_lifecycle;
 pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use merging::ChangeMerger;

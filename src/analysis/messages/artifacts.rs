@@ -39,7 +39,7 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
                 }
                 [] => "no `providerConfig` flavor is compatible with the machine type".to_owned(),
                 common => format!(
-                    "every available provider image is incompatible in {}",
+                    "the region has no provider image with a matching {}",
                     common.join(", ")
                 ),
             }

@@ -24,7 +24,9 @@ use crate::base::source::{FileId, Place, Sources};
 
 /// Maximum number of names printed in a list.
 const MAX_LISTED_NAMES: usize = 100;
-/// Maximum number of candidates searched for a suggestion, since each comparison is expensive.
+/// Maximum number of names searched for a suggestion. It covers the machine types of a real profile.
+const MAX_SEARCHED_NAMES: usize = 2000;
+/// Maximum number of similar names that are compared, since each comparison is expensive.
 const MAX_CANDIDATES: usize = 200;
 
 /// Maximum number of available names listed for an unknown name.
@@ -364,12 +366,17 @@ pub(crate) fn closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    spelling::near(text, limit_candidates(candidates))
+    spelling::near(text, limit_candidates(text, candidates))
 }
 
-fn limit_candidates<'a>(names: impl IntoIterator<Item = &'a str>) -> impl Iterator<Item = &'a str> {
-    let names = names.into_iter().take(MAX_CANDIDATES);
-    names.filter(|name| !name.is_empty())
+fn limit_candidates<'a>(
+    text: &str,
+    names: impl IntoIterator<Item = &'a str>,
+) -> impl Iterator<Item = &'a str> {
+    let names = names.into_iter().take(MAX_SEARCHED_NAMES);
+    names
+        .filter(|name| !name.is_empty() && spelling::is_worth_measuring(text, name))
+        .take(MAX_CANDIDATES)
 }
 
 /// Returns the most similar candidate only if it is unambiguous, and therefore usable in a fix.
@@ -377,7 +384,7 @@ pub(crate) fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    spelling::unique_closest_match(text, limit_candidates(candidates))
+    spelling::unique_closest_match(text, limit_candidates(text, candidates))
 }
 
 /// Returns the most similar candidate that is not already present in the list.

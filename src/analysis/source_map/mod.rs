@@ -49,6 +49,11 @@ impl<'s> SourceMap<'s> {
         Self { uses_diff: sources.has_revisions(), ..Self::exact(sources) }
     }
 
+    /// Traces every location to its most likely origin, even without a diff.
+    pub(crate) fn likely(sources: &'s Sources) -> Self {
+        Self { uses_diff: true, ..Self::exact(sources) }
+    }
+
     /// Traces only the values whose origin is certain, for output that quotes the source.
     pub(crate) fn exact(sources: &'s Sources) -> Self {
         Self { sources, files: FileCache::new(sources), uses_diff: false }

@@ -90,9 +90,15 @@ risk_kinds! {
     ShootHibernated = 18, "shootHibernated",
         "A Shoot hibernates, now or by schedule. It is a risk only with `check.protect`.",
         "Remove `hibernation` from the Shoot, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";
+    AccessOpened = 28, "accessOpened",
+        "A Shoot's API server opens to every address. It is a risk only with `check.protect.exposure`.",
+        "Keep the `acl` extension and list the ranges that need access, or get the change approved and accept the risk.";
     AccessRemoved = 24, "accessRemoved",
         "A Shoot loses an allowed address range, a login or a service account issuer. It is a risk only with `check.protect`.",
         "Add the replacement first. Once no client depends on the old entry, remove it and accept the risk for the Shoot.";
+    AudienceChanged = 29, "audienceChanged",
+        "A Shoot's OIDC login accepts tokens for other audiences. It is a risk only with `check.protect.exposure`.",
+        "Check which clients get tokens for the old and the new audiences, and accept the risk for the Shoot.";
     NodesFail = 25, "nodesFail",
         "A Shoot gets a setting with which its nodes cannot start. It is a risk only with `check.protect`.",
         "Correct the setting that the warning `shoot/failing-nodes` names.";
@@ -135,10 +141,17 @@ impl RiskKind {
                 | Self::PoolRemoved
                 | Self::ShootHibernated
                 | Self::AccessRemoved
+                | Self::AccessOpened
+                | Self::AudienceChanged
                 | Self::NodesFail
                 | Self::PoolOutage
                 | Self::ProtectionRemoved
         )
+    }
+
+    /// Whether it needs its own name or `protect.exposure`, and no broader setting implies it.
+    pub(crate) fn is_exposure(self) -> bool {
+        matches!(self, Self::AccessOpened | Self::AudienceChanged)
     }
 
     /// Whether the harm is a single update, so that a report names its maintenance window.

@@ -40,6 +40,11 @@ pub fn unique_closest_match<'a>(
     nearest.filter(|_| !tied).map(|(_, candidate)| candidate)
 }
 
+/// Rules out most candidates without computing an edit distance.
+pub(crate) fn is_worth_measuring(text: &str, candidate: &str) -> bool {
+    candidate != text && may_be_near(text, candidate) && same_numbers(text, candidate)
+}
+
 /// The candidates that a typo could explain, with their edit distances.
 fn measure_candidates<'a>(
     text: &str,
@@ -48,9 +53,7 @@ fn measure_candidates<'a>(
     let lower = text.to_lowercase();
     candidates
         .into_iter()
-        .filter(move |candidate| {
-            *candidate != text && may_be_near(text, candidate) && same_numbers(text, candidate)
-        })
+        .filter(move |candidate| is_worth_measuring(text, candidate))
         .map(move |candidate| {
             let other = candidate.to_lowercase();
             (strsim::damerau_levenshtein(&lower, &other), candidate)

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
 use crate::check::rules::Rule;
 use crate::check::rules::lookalike;
@@ -399,8 +400,8 @@ impl<'a> Reporter<'a> {
             field: prefixed(report.field),
             error_type: report.error_type,
             value: report.value,
-            message,
-            help: self.explain_lookalike(place).or(report.help),
+            message: hide_logins(message),
+            help: self.explain_lookalike(place).or(report.help).map(hide_logins),
             related,
             fix: report.fix,
             anchor: String::new(),
@@ -412,4 +413,9 @@ impl<'a> Reporter<'a> {
             afterwards: false,
         });
     }
+}
+
+/// Findings are posted as comments and uploaded to other services.
+fn hide_logins(text: String) -> String {
+    if text.contains("://") { hide_url_logins(&text).into_owned() } else { text }
 }

@@ -146,7 +146,7 @@ pub(crate) fn complete_flavor<'c, 't>(
     if implies_update_type(vocabulary, version)
         && let Some(definition) = vocabulary.get(UPDATE_TYPE)
     {
-        let values = Spanned::new(definition.values.to_vec(), definition.name.span);
+        let values = Spanned::new(definition.values.clone(), definition.name.span);
         flavor.to_mut().push(Capability { name: definition.name, values });
     }
     flavor

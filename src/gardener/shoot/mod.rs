@@ -12,6 +12,7 @@ pub(crate) mod fields;
 mod mutate;
 mod pipeline;
 mod pool;
+mod profile_fields;
 mod profile_sections;
 mod profile_switch;
 mod reference;
@@ -37,6 +38,7 @@ pub use error::{
 };
 pub use pipeline::{AdmittedShoot, admit_shoot, default_shoot};
 pub use pool::{PoolAdmissionKey, StandalonePool};
+pub(crate) use profile_fields::edit_depends_on_profile;
 pub use profile_sections::{IMAGE_SECTIONS, revert_unreliable_defaults};
 pub(crate) use rejection::{
     ImageVersion, Rejection, RejectionCause, TypeName, find_disallowed_values,

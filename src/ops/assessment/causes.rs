@@ -85,8 +85,10 @@ impl<'a> CauseFinder<'a> {
         let number = edit.unwrap_or_else(|| {
             let next = self.object.details.changes.len() + self.unlisted.len();
             let key = match cause {
-                // A flavor shares its entry with the provider image that it selects.
-                Some(ImpactCause::ChangedProviderPart) if kind != RiskKind::FlavorChanged => {
+                // The other effects of a flavor are grouped by its version, so these are too.
+                Some(ImpactCause::ChangedProviderPart)
+                    if !matches!(kind, RiskKind::FlavorChanged | RiskKind::MaintenanceFails) =>
+                {
                     UnlistedEdit::ImageMapping {
                         is_removal: matches!(kind, RiskKind::UpdatesBlocked | RiskKind::NoArtifact),
                     }
@@ -116,9 +118,12 @@ impl<'a> CauseFinder<'a> {
                 ImpactCause::ChangedProviderPart
                 | ImpactCause::ChangedFlavors
                 | ImpactCause::ChangedMachineType
-                | ImpactCause::ChangedStrategy
-                | ImpactCause::ChangedConditions,
+                | ImpactCause::ChangedStrategy,
             ) => None,
+            Some(ImpactCause::ChangedConditions) => self.only_edit(|edit| {
+                edit.causes.contains(&ImpactCause::KubeletConstraint)
+                    && edit.entry.as_ref().is_some_and(|entry| entries.contains(entry))
+            }),
             _ => entries
                 .iter()
                 .find_map(|entry| self.edits.get(entry).copied())

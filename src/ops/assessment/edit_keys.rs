@@ -2,7 +2,7 @@
 
 use super::{AssessedRisk, Assessment, RiskDecision};
 use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind,
+    Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
@@ -41,6 +41,8 @@ pub(crate) enum EditKey {
         is_accepted: bool,
         cause: RiskCause,
     },
+    /// What follows from an edit that fails the command.
+    Consequences,
     /// A step of one Shoot's node plan, by its description.
     NodeStep(Vec<String>),
     /// An action in the pools of several Shoots.
@@ -66,6 +68,7 @@ pub(crate) struct ChangeKey {
     entry: Option<EntryName>,
     before: Option<ChangeValue>,
     after: Option<ChangeValue>,
+    version_step: VersionStep,
     /// The worker pool of a Shoot's own change.
     pool: String,
     /// The machine types, volume types, images and regions that the change is limited to.
@@ -106,6 +109,7 @@ impl ChangeKey {
             entry: change.entry.as_ref().map(EntryName::new),
             before: change.before.clone(),
             after: change.after.clone(),
+            version_step: change.version_step,
             pool: pool.map_or("", |pool| pool.pool).to_owned(),
             scope,
         })

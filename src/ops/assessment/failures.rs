@@ -4,18 +4,15 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::causes::RiskEffect;
 use super::edit_keys::EntryName;
-use super::mistakes::summarize_finding;
 use super::releases::ReleaseTotals;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
-use crate::analysis::impact::{AffectedPool, ImpactCause, ImpactEntry, ImpactEntryKind};
+use crate::analysis::impact::{AffectedPool, ShootRisk};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
-use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::Place;
 use crate::ops::changed_files::DELETED_IN_USE;
-use crate::ops::diff::NodeRisk;
 
 /// The errors and risks of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +25,10 @@ pub(crate) struct Failures {
 /// The scopes by kind, and by whether they are updates after the next window.
 type Consequences = BTreeMap<(FailureKind, bool), FailureScope>;
 
-/// Most important first.
+/// Describes the cause of an item, or of one effect of a risk.
+pub(crate) type DescribeCause<'a> = fn(&AssessedItem<'a>, Option<&RiskEffect<'a>>) -> String;
+
+/// Most important first, except that the loss of a cluster precedes everything else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FailureKind {
     /// The API server rejects the removal of an entry that Shoots use.
@@ -40,19 +40,25 @@ pub(crate) enum FailureKind {
     NewError,
 }
 
-/// What a failure concerns.
-#[derive(Clone, Debug, Default)]
+impl FailureKind {
+    fn deletes_cluster(&self) -> bool {
+        matches!(self, Self::Risk(RiskKind::ShootRenamed | RiskKind::ShootRemoved))
+    }
+}
+
+/// What a failure concerns. There is no default, because every failure has a cause.
+#[derive(Clone, Debug)]
 pub(crate) struct FailureScope {
-    /// The kind and name of each object with an error, or of each unit that deletes Shoots.
+    /// The kind and name of each object with an error.
     pub objects: BTreeSet<(String, String)>,
     /// The profile entries that risks are about.
     pub entries: BTreeSet<EntryName>,
     pub hazards: HazardTotals,
     pub shoots: BTreeSet<ShootId>,
-    /// What is wrong with the first profile that has an error.
-    pub profile_error: Option<String>,
-    /// The most likely cause of each risk.
-    pub causes: BTreeSet<Option<ImpactCause>>,
+    /// The cause of the earliest harm.
+    pub cause: String,
+    /// Whether `cause` explains only some of the objects and Shoots.
+    pub is_partly_explained: bool,
     /// The releases that lead to risks.
     pub releases: ReleaseTotals,
     /// The lifecycle date of each risk. `None` means now, or in the next window.
@@ -65,10 +71,22 @@ impl FailureScope {
         self.dates.first().copied().flatten()
     }
 
-    fn for_risk(landscape: Option<&str>, RiskEffect { risk, changes }: &RiskEffect<'_>) -> Self {
-        let mut scope = Self::default();
+    fn new(cause: String) -> Self {
+        Self {
+            objects: BTreeSet::new(),
+            entries: BTreeSet::new(),
+            hazards: HazardTotals::default(),
+            shoots: BTreeSet::new(),
+            cause,
+            is_partly_explained: false,
+            releases: ReleaseTotals::default(),
+            dates: BTreeSet::new(),
+        }
+    }
+
+    fn for_risk(landscape: Option<&str>, risk: &ShootRisk<'_>, cause: String) -> Self {
+        let mut scope = Self::new(cause);
         scope.dates.insert(risk.date);
-        scope.causes.insert(changes.first().and_then(|change| change.causes.first().copied()));
         scope.entries.extend(risk.entries.first().map(EntryName::new));
         scope.shoots.extend(risk.pools.iter().map(|pool| ShootId::new(landscape, pool)));
         if let Some(release) = &risk.release {
@@ -77,9 +95,14 @@ impl FailureScope {
         scope
     }
 
-    fn merge(&mut self, other: Self) {
-        self.profile_error = self.profile_error.take().or(other.profile_error);
-        self.causes.extend(other.causes);
+    fn merge(&mut self, mut other: Self) {
+        if other.first_date() < self.first_date() {
+            std::mem::swap(self, &mut other);
+        }
+        let is_covered =
+            other.objects.is_subset(&self.objects) && other.shoots.is_subset(&self.shoots);
+        self.is_partly_explained |=
+            !is_covered && (other.is_partly_explained || other.cause != self.cause);
         self.releases.merge(other.releases);
         self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);
@@ -90,7 +113,7 @@ impl FailureScope {
 }
 
 impl Failures {
-    pub(crate) fn new(assessment: &Assessment<'_>) -> Self {
+    pub(crate) fn new<'a>(assessment: &Assessment<'a>, describe_cause: DescribeCause<'a>) -> Self {
         let mut failures = Self::default();
         let rejections = assessment
             .comparison
@@ -99,7 +122,11 @@ impl Failures {
             .iter()
             .map(|error| (error.rule, error.place))
             .collect();
-        for item in &assessment.items {
+        // An error in a merged profile follows from another one, which is the better cause.
+        let (derived, own): (Vec<_>, Vec<_>) = assessment.items.iter().partition(|item| {
+            matches!(&item.content, ItemContent::Finding(error) if error.field.after(["status"]).is_some())
+        });
+        for item in own.into_iter().chain(derived) {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
                 _ if item.category != Category::Accepted => continue,
@@ -116,11 +143,15 @@ impl Failures {
                 for effect in &risk.effects {
                     let is_later = risk.kind.is_update() && effect.risk.date.is_some();
                     let key = (FailureKind::Risk(risk.kind), is_later);
-                    let scope = FailureScope::for_risk(assessment.policy.landscape, effect);
-                    consequences.entry(key).or_default().merge(scope);
+                    let cause = describe_cause(item, Some(effect));
+                    let scope =
+                        FailureScope::for_risk(assessment.policy.landscape, effect.risk, cause);
+                    add_scope(consequences, key, scope);
                 }
-            } else if let Some((kind, scope)) = find_consequence(assessment, item, &rejections) {
-                consequences.entry((kind, false)).or_default().merge(scope);
+            } else if let Some((kind, scope)) =
+                find_consequence(assessment, item, &rejections, describe_cause(item, None))
+            {
+                add_scope(consequences, (kind, false), scope);
             }
         }
         failures
@@ -132,7 +163,7 @@ impl Failures {
             [(&mut self.failing, other.failing), (&mut self.accepted, other.accepted)]
         {
             for (kind, scope) in added {
-                own.entry(kind).or_default().merge(scope);
+                add_scope(own, kind, scope);
             }
         }
     }
@@ -146,12 +177,19 @@ impl Failures {
     }
 }
 
+fn add_scope(consequences: &mut Consequences, key: (FailureKind, bool), scope: FailureScope) {
+    if let Some(known) = consequences.get_mut(&key) {
+        known.merge(scope);
+    } else {
+        consequences.insert(key, scope);
+    }
+}
+
 /// Returns the earliest harm, and of several at the same time the most severe one.
 fn find_earliest(consequences: &Consequences) -> Option<(&FailureKind, &FailureScope)> {
-    consequences
-        .iter()
-        .map(|((kind, _), scope)| (kind, scope))
-        .min_by_key(|(kind, scope)| (**kind == FailureKind::NewError, scope.first_date(), *kind))
+    consequences.iter().map(|((kind, _), scope)| (kind, scope)).min_by_key(|(kind, scope)| {
+        (!kind.deletes_cluster(), **kind == FailureKind::NewError, scope.first_date(), *kind)
+    })
 }
 
 /// The rule and the place of each error that makes the API server reject an object.
@@ -161,19 +199,14 @@ fn find_consequence<'a>(
     assessment: &Assessment<'a>,
     item: &AssessedItem<'a>,
     rejections: &Rejections,
+    cause: String,
 ) -> Option<(FailureKind, FailureScope)> {
-    let mut scope = FailureScope::default();
+    let mut scope = FailureScope::new(cause);
     let (kind, pools) = match &item.content {
         ItemContent::Finding(error) if item.category == Category::Error => {
             let kind = error.subject.kind.clone();
             let name = error.subject.qualified();
             scope.objects.extend(kind.map(|kind| (kind, name)));
-            // An error in the merged profile follows from another one.
-            if error.subject.kind().ends_with(ObjectKind::CloudProfile.as_str())
-                && error.field.after(["status"]).is_none()
-            {
-                scope.profile_error = summarize_finding(error);
-            }
             classify_error(assessment, error, rejections)
         }
         ItemContent::Change(object, change) if item.category == Category::Error => {
@@ -181,26 +214,12 @@ fn find_consequence<'a>(
             scope.objects.insert((object.kind.as_str().to_owned(), object.qualified()));
             (FailureKind::DeletedInUse, change.pools.as_slice())
         }
-        ItemContent::NodeRisk(node) => {
-            if let NodeRisk::Handover(shoots) = &node.risk {
-                let unit = shoots[0].former_unit;
-                scope.objects.insert((unit.kind.to_owned(), unit.name.clone()));
-            }
-            (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
-        }
+        ItemContent::NodeRisk(node) => (FailureKind::Risk(node.risk.kind()), node.pools.as_slice()),
         ItemContent::Hazard(hazard) => {
             scope.hazards = hazard.totals();
             (FailureKind::Risk(hazard.harm.risk()?), hazard.pools.as_slice())
         }
-        ItemContent::SkippedStage(stage, _) => {
-            let list = match stage.image.as_str() {
-                "" => ImpactEntryKind::KubernetesVersion,
-                _ => ImpactEntryKind::ImageVersion,
-            };
-            let entry = ImpactEntry::nested(list, &stage.image, stage.version.as_str());
-            scope.entries.insert(EntryName::new(&entry));
-            (FailureKind::Risk(RiskKind::StageSkipped), &[][..])
-        }
+        ItemContent::SkippedStage(..) => (FailureKind::Risk(RiskKind::StageSkipped), &[][..]),
         _ => return None,
     };
     let landscape = assessment.policy.landscape;

@@ -162,6 +162,9 @@ impl<'a> Assessment<'a> {
         {
             return Protection::Protected;
         }
+        if kind.is_exposure() && !self.policy.policy.protect.exposure {
+            return Protection::Unprotected;
+        }
         self.policy.find_protection(shoot, purposes)
     }
 

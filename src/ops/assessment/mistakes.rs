@@ -16,7 +16,7 @@ static SUMMARIZED_RULES: [&Rule; 3] =
 const MAX_SUMMARY_LENGTH: usize = 140;
 
 /// Returns the first sentence of a message, if it fits into the first line of a report.
-pub(super) fn summarize_finding(finding: &Finding) -> Option<String> {
+fn summarize_finding(finding: &Finding) -> Option<String> {
     let sentence = finding.message.split(". ").next()?;
     (sentence.len() <= MAX_SUMMARY_LENGTH).then(|| sentence.to_owned())
 }
@@ -53,9 +53,6 @@ impl LikelyMistake {
 
 /// A version that becomes supported before it is in the previous stage of the promotion order.
 pub(crate) struct SkippedStage {
-    /// Empty for Kubernetes.
-    pub image: String,
-    pub version: String,
     pub finding: Finding,
 }
 

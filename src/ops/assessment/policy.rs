@@ -180,7 +180,7 @@ impl<'p> ExitPolicy<'p> {
         let mut denied = self.denied().iter().copied();
         // `noArtifact` names both an impact and a risk.
         denied.find_map(|denied| match denied {
-            DeniedKind::Any => Some(DeniedKind::Risk(kind)),
+            DeniedKind::Any => (!kind.is_exposure()).then_some(DeniedKind::Risk(kind)),
             _ => (denied.code() == kind.code()).then_some(denied),
         })
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::{Assessment, Category, ItemContent, ShootId};
-use crate::analysis::impact::{AffectedPool, Change, ImpactEntryKind, ImpactKind};
+use crate::analysis::impact::{AffectedPool, Change, ImpactEntryKind, ImpactKind, VersionStep};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::base::revisions::Revisions;
@@ -50,11 +50,13 @@ pub(crate) enum ShootEdit {
     Kubernetes {
         pool: String,
         version: String,
+        step: VersionStep,
     },
     /// A new value of a kind that profiles list, such as a machine type.
     Entry {
         kind: ImpactEntryKind,
         value: String,
+        step: VersionStep,
     },
     AddedPool(String),
     Resize {
@@ -84,6 +86,8 @@ pub(crate) struct EditedNeighbor {
     pub shoots: Vec<String>,
     /// The object with only its changed fields. `None` if they may come from a Secret.
     pub content: Option<Revisions<Value>>,
+    /// The changed fields that `content` leaves out.
+    pub hidden_keys: Vec<String>,
 }
 
 impl ShootEdits {
@@ -214,9 +218,11 @@ impl ShootEdit {
                 // A placeholder may stand for the version that the Shoot already runs.
                 let version =
                     value.filter(|text| text.starts_with(|first: char| first.is_ascii_digit()))?;
-                Self::Kubernetes { pool, version }
+                Self::Kubernetes { pool, version, step: change.version_step }
             }
-            (ImpactKind::Changed, kind) => Self::Entry { kind, value: value? },
+            (ImpactKind::Changed, kind) => {
+                Self::Entry { kind, value: value?, step: change.version_step }
+            }
             _ => return None,
         })
     }

@@ -1,14 +1,22 @@
-//! Finds the logins that a Shoot loses through an edit of its authentication ConfigMap.
+//! Finds the hazards in an edit of a Shoot's authentication ConfigMap.
+
+use std::collections::BTreeSet;
 
 use crate::analysis::neighbors::object::InputObject;
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::revisions::Revisions;
+use crate::base::sanitize::hide_url_logins;
 use crate::base::yaml;
 use crate::ops::assessment::EditedNeighbor;
 use crate::ops::diff::{Harm, NeighborHazard};
 
-/// Reports the issuers that are removed or replaced.
-pub(super) fn find_lost_logins<'a>(
+struct Issuer {
+    url: String,
+    audiences: BTreeSet<String>,
+}
+
+/// Reports the issuers that are removed or replaced, or whose audiences change.
+pub(super) fn find_login_hazards<'a>(
     config_maps: Revisions<InputObject<'_>>,
     review: &EditedNeighbor,
     shoots: impl Iterator<Item = InputObject<'a>>,
@@ -16,18 +24,27 @@ pub(super) fn find_lost_logins<'a>(
     let Some(Revisions { old, new }) = config_maps.map(list_issuers).transpose() else {
         return Vec::new();
     };
-    let removed: Vec<String> = old.iter().filter(|url| !new.contains(url)).cloned().collect();
-    if removed.is_empty() {
-        return Vec::new();
+    let find_successor = |issuer: &Issuer| new.iter().find(|other| other.url == issuer.url);
+    let removed = old.iter().filter(|issuer| find_successor(issuer).is_none());
+    let removed: Vec<_> = removed.map(|issuer| hide_url_logins(&issuer.url).into_owned()).collect();
+    let mut harms = Vec::new();
+    if !removed.is_empty() {
+        // The URLs may come from a Secret.
+        harms.push(if new.is_empty() || review.content.is_none() {
+            Harm::LoginRemoved
+        } else {
+            Harm::LoginIssuersRemoved(removed)
+        });
     }
-    // The URLs may come from a Secret.
-    let harm = if new.is_empty() || review.content.is_none() {
-        Harm::LoginRemoved
-    } else {
-        Harm::LoginIssuersRemoved(removed)
-    };
+    if old
+        .iter()
+        .any(|issuer| find_successor(issuer).is_some_and(|new| new.audiences != issuer.audiences))
+    {
+        harms.push(Harm::AudienceChanged);
+    }
     shoots
-        .map(|shoot| NeighborHazard {
+        .flat_map(|shoot| harms.iter().map(move |harm| (shoot, harm)))
+        .map(|(shoot, harm)| NeighborHazard {
             harm: harm.clone(),
             place: review.place,
             shoot: shoot.subject(),
@@ -42,13 +59,20 @@ pub(super) fn find_lost_logins<'a>(
 }
 
 /// Returns `None` if the configuration is unreadable, which a lint rule reports.
-fn list_issuers(config_map: InputObject<'_>) -> Option<Vec<String>> {
+fn list_issuers(config_map: InputObject<'_>) -> Option<Vec<Issuer>> {
     let documents = yaml::read(*config_map.get("data").field("config.yaml").string());
     let content = documents.first().filter(|document| document.problems.is_empty())?.to_json()?;
     content["jwt"]
         .as_array()
         .into_iter()
         .flatten()
-        .map(|authenticator| authenticator["issuer"]["url"].as_str().map(str::to_owned))
+        .map(|authenticator| {
+            let issuer = &authenticator["issuer"];
+            let audiences = issuer["audiences"].as_array().into_iter().flatten();
+            Some(Issuer {
+                url: issuer["url"].as_str()?.to_owned(),
+                audiences: audiences.map(ToString::to_string).collect(),
+            })
+        })
         .collect()
 }

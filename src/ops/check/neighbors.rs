@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Map, Value};
 
-use super::logins::find_lost_logins;
+use super::logins::find_login_hazards;
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
@@ -120,7 +120,7 @@ pub(super) fn list_changed_neighbors(
             if let Some(old) = users[0].old {
                 let config_maps = Revisions::new(old, users[0].object);
                 change.hazards =
-                    find_lost_logins(config_maps, review, logins.map(|user| user.shoot));
+                    find_login_hazards(config_maps, review, logins.map(|user| user.shoot));
             }
         }
         if change.category == Category::Warning && request.deny <= Severity::Warning {
@@ -422,7 +422,10 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
             && !object.source.is_confidential
             && !matches!(object.source.embedding, Some(Embedding::Text))
     });
+    let (paths, hidden_keys): (Vec<_>, Vec<_>) =
+        paths.iter().cloned().partition(|path| may_show_value(dependency, path));
     Some(EditedNeighbor {
+        hidden_keys,
         subject: objects.new.subject(),
         gap: format!("the change to {} {}", objects.new.kind, objects.new.qualified()),
         // No report may quote a line with a secret value.
@@ -431,6 +434,21 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
         shoots,
         content: is_public.then(|| objects.map(|object| select_fields(object, &paths))),
     })
+}
+
+/// A ConfigMap can hold credentials in any syntax, so only the files that cpcap parses are shown.
+fn may_show_value(dependency: &Dependency<'_>, path: &str) -> bool {
+    let is_data = matches!(path.split('.').next(), Some("data" | "binaryData"));
+    if dependency.object.kind != CONFIG_MAP || !is_data {
+        return true;
+    }
+    match dependency.role {
+        "audit policy" => path == "data.policy",
+        "authentication configuration" | "authorization configuration" => {
+            path == "data.config.yaml"
+        }
+        _ => false,
+    }
 }
 
 /// Returns the part of an object that has the given paths, which are at most two keys long.

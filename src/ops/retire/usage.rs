@@ -47,7 +47,7 @@ impl<'a> EntryUsage<'a> {
             match user.how {
                 // A child's machine types do not depend on its parent's.
                 UsageKind::Child(_) if entry.what == EntryKind::MachineType => {
-                    usage.is_redefined = true
+                    usage.is_redefined = true;
                 }
                 UsageKind::Child(_) => usage.children.push(user.item),
                 UsageKind::Shoot { pool, .. } => usage.add_shoot(user.item, pool),

@@ -7,6 +7,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_text;
 use crate::base::source::Sources;
 use crate::check::lint::LintOutcome;
+use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message};
 
 pub(super) fn write(
@@ -15,8 +16,9 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    for by_file in outcome.findings.chunk_by(|a, b| a.place.file == b.place.file) {
-        let name = options.relative_path(sources.get(by_file[0].place.file).name());
+    let findings = locate_in_repository(&outcome.findings, sources);
+    for by_file in findings.chunk_by(|a, b| a.place.file == b.place.file) {
+        let name = options.relative_path(name_file(by_file[0].place.file, sources));
         let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
         writeln!(out, "::group::{}", escape_message(&title))?;
         for finding in by_file {
@@ -41,7 +43,7 @@ fn write_annotation(
     let source = sources.get(finding.place.file);
     let start = source.position(finding.place.span.start);
     let end = source.position(finding.place.span.end);
-    let file = escape_property(&options.relative_path(source.name()));
+    let file = escape_property(&options.relative_path(name_file(finding.place.file, sources)));
     let title = escape_property(&format!("cpcap ({})", finding.rule));
     write!(out, "::{command} title={title},file={file},line={},col={}", start.line, start.column)?;
     // GitHub rejects columns in multi-line annotations, so those mark only their start.

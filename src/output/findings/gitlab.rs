@@ -9,6 +9,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::Sources;
 use crate::check::lint::LintOutcome;
 use crate::output::findings::fingerprint::compute_fingerprints;
+use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message};
 use crate::output::json;
 
@@ -40,8 +41,8 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let fingerprints = compute_fingerprints(outcome, sources, options);
-    let issues = outcome
-        .findings
+    let findings = locate_in_repository(&outcome.findings, sources);
+    let issues = findings
         .iter()
         .zip(fingerprints)
         .map(|(finding, fingerprint)| build_issue(finding, fingerprint, sources, options));
@@ -66,7 +67,7 @@ fn build_issue<'a>(
             Severity::Note => "info",
         },
         location: CodeQualityLocation {
-            path: options.relative_path(source.name()),
+            path: options.relative_path(name_file(finding.place.file, sources)),
             lines: CodeQualityLines {
                 begin: line(finding.place.span.start),
                 end: line(finding.place.span.end),

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{Source, Sources, Span};
 use crate::check::lint::{LintOutcome, SkippedDocument, Summary};
 use crate::check::rules::shoot::violations::error_type_name;
@@ -106,7 +107,7 @@ struct JsonFinding<'a> {
     follows: Option<JsonFollows<'a>>,
     /// The offending value.
     #[serde(skip_serializing_if = "Option::is_none")]
-    value: Option<&'a str>,
+    value: Option<Cow<'a, str>>,
     /// What is wrong and why it matters.
     message: Cow<'a, str>,
     /// Advice on how to fix the problem.
@@ -260,7 +261,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
             file: cause.subject.as_ref().map(|_| sources.get(cause.place.file).name()),
             subject: cause.subject.as_deref(),
         }),
-        value: finding.value.as_deref(),
+        value: finding.value.as_deref().map(hide_url_logins),
         message: finding.display_message(),
         help: finding.help.as_deref(),
         span: json_span(source, finding.place.span),

@@ -11,6 +11,7 @@ mod json;
 mod junit;
 mod line_hash;
 mod markdown;
+mod origins;
 pub mod rendered;
 mod sarif;
 mod shoot_groups;

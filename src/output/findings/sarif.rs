@@ -1,6 +1,7 @@
 //! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
 //! locations and fixes.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 
@@ -8,6 +9,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::check::lint::LintOutcome;
 use crate::check::rules::shoot::violations::error_type_name;
@@ -16,6 +18,7 @@ use crate::output::findings::checkout::has_drive;
 use crate::output::findings::codes::describe_code;
 use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::line_hash::LineHashes;
+use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message, select_most_severe};
 use crate::output::json;
 
@@ -225,7 +228,7 @@ struct ResultProperties<'a> {
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     error_type: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    value: Option<&'a str>,
+    value: Option<Cow<'a, str>>,
 }
 
 pub(super) fn write(
@@ -239,7 +242,8 @@ pub(super) fn write(
     let mut line_hashes = HashMap::new();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
-    let findings = outcome.findings.iter().zip(compute_fingerprints(outcome, sources, options));
+    let findings = locate_in_repository(&outcome.findings, sources);
+    let findings = findings.iter().zip(compute_fingerprints(outcome, sources, options));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);
@@ -341,7 +345,9 @@ fn build_result<'a>(
     let locate = |place: Place| {
         let source = sources.get(place.file);
         PhysicalLocation {
-            artifact_location: locate_artifact(&options.relative_path(source.name())),
+            artifact_location: locate_artifact(
+                &options.relative_path(name_file(place.file, sources)),
+            ),
             region: convert_span(source, place.span),
         }
     };
@@ -373,7 +379,7 @@ fn build_result<'a>(
             origin: finding.origin,
             subject: &finding.subject,
             error_type: error_type_name(finding.rule, finding.error_type),
-            value: finding.value.as_deref(),
+            value: finding.value.as_deref().map(hide_url_logins),
         },
     }
 }

@@ -11,6 +11,7 @@ use crate::ops::assessment::{Assessment, Category, Failures, ItemContent};
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::check::CheckOutcome;
+use crate::output::views::diff::summarize_cause;
 use crate::output::views::diff::{ChangeReport, ReportExtent};
 
 /// Introduces [`EditReview::accept_entries`].
@@ -53,7 +54,7 @@ impl EditReview {
         let report = ChangeReport::from_assessment(assessment, sources, false);
         let outcome = CheckOutcome {
             summary,
-            failures: &Failures::new(assessment),
+            failures: &Failures::new(assessment, summarize_cause),
             entries: &report.entries,
             touches_objects: true,
             ignores_templates: false,

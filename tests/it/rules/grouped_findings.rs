@@ -108,10 +108,13 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
         }
         let help = squeezed(&help);
         *helps.entry((rule.clone(), help.clone())).or_default() += 1;
+        let mut is_consequence = false;
         for line in more {
             let line = line.trim();
             if let Some(line) = line.strip_prefix("this probably also causes: ") {
-                *unnamed.entry(rule_of(line).unwrap()).or_insert(0) += 1;
+                rule = rule_of(line).unwrap();
+                is_consequence = true;
+                *unnamed.entry(rule.clone()).or_insert(0) += 1;
                 continue;
             }
             let Some((number, rest)) = line.split_once(" more like this") else {
@@ -121,7 +124,7 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
                 continue;
             };
             let rest = rest.trim_end_matches(" (--max-findings 0 shows all)");
-            if rest.starts_with(", with different help") {
+            if is_consequence || rest.starts_with(", with different help") {
                 *unnamed.entry(rule.clone()).or_insert(0) += number;
                 continue;
             }

@@ -2,6 +2,7 @@
 
 mod image_selection;
 mod readable;
+mod version_steps;
 mod windows;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -197,7 +198,9 @@ impl<'a> ShootComparison<'_, 'a> {
         if values.is_changed() {
             let places = Revisions::from_fn(|side| self.revisions[side].place(spans[side]));
             let causes = vec![ImpactCause::ChangedShoot];
+            let step = version_steps::compare(entry.list, &values, self.revisions.new.profile);
             let change = self.add(ImpactDetail::Changed, causes, values, places);
+            change.version_step = step.unwrap_or_default();
             change.entry = Some(entry);
         }
     }

@@ -48,6 +48,8 @@ pub(crate) struct ProtectedShoots {
     pub purposes: Vec<&'static str>,
     /// Patterns for `namespace/name`.
     pub shoots: Vec<glob::Pattern>,
+    /// Whether opening the API server, or changing a login audience, needs approval too.
+    pub exposure: bool,
 }
 
 /// The value of `check.allow-missing`.
@@ -159,8 +161,17 @@ impl ConfigParser<'_, '_> {
 
     fn protected_shoots(&mut self, map: NodeId, field: &str) -> ProtectedShoots {
         let mut protected = ProtectedShoots::default();
-        for ConfigEntry { key, node, .. } in self.entries(map, field, &["purposes", "shoots"]) {
+        for ConfigEntry { key, node, .. } in
+            self.entries(map, field, &["purposes", "shoots", "exposure"])
+        {
             let path = format!("{field}.{key}");
+            if key == "exposure" {
+                match self.tree.value(node) {
+                    NodeValue::Bool(value) => protected.exposure = value,
+                    _ => self.problem(self.tree.span(node), &path, "expected true or false"),
+                }
+                continue;
+            }
             if key == "shoots" {
                 protected.shoots = self.shoot_patterns(node, &path);
                 continue;
@@ -171,6 +182,9 @@ impl ConfigParser<'_, '_> {
                     SHOOT_PURPOSES.iter().copied().find(|name| *name == text)
                 }));
             }
+        }
+        if protected.exposure && protected.purposes.is_empty() && protected.shoots.is_empty() {
+            self.problem(self.tree.span(map), field, "`exposure` needs `purposes` or `shoots`");
         }
         protected
     }

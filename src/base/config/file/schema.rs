@@ -168,6 +168,8 @@ struct ProtectedShootsSchema {
     purposes: Option<Vec<PurposeSchema>>,
     /// Globs for `namespace/name`.
     shoots: Option<Vec<String>>,
+    /// Whether `accessOpened` and `audienceChanged` are risks for these Shoots. The default is false.
+    exposure: Option<bool>,
 }
 
 /// The purpose of a Shoot.

@@ -74,7 +74,7 @@ pub(super) mod unknown_feature;
 pub(super) mod unknown_image_version;
 pub(super) mod unknown_kubernetes_version;
 pub(super) mod unknown_machine_type;
-mod unknown_profile;
+pub(crate) mod unknown_profile;
 pub(super) mod unknown_region;
 pub(super) mod unknown_volume_type;
 pub(super) mod unknown_zone;

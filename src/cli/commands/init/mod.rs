@@ -104,7 +104,8 @@ fn format_policy(proposal: &Proposal) -> String {
     if proposal.has_production_shoots {
         lines.extend([
             "# Removing a pool or a Shoot, or hibernating it, is a risk for these Shoots.",
-            "protect: {purposes: [production]}",
+            "# With `exposure`, so is dropping the ACL or changing a login audience.",
+            "protect: {purposes: [production], exposure: true}",
         ]);
     }
     if lines.is_empty() {

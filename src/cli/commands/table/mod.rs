@@ -2,9 +2,11 @@
 
 pub(crate) mod args;
 
+use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::Snapshot;
+use crate::analysis::messages::quoted;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -149,14 +151,7 @@ fn tabulate_landscape(
             }
         }
     }
-    for (_, _, table) in &tables {
-        if let Some(TableRegion { name, unknown_images: Some(reason), .. }) = &table.region {
-            let profile = table.subject.name;
-            io.complain(&format!(
-                "note: the provider images of {profile} in {name} were not checked: {reason}"
-            ));
-        }
-    }
+    print_notes(&tables, io);
     let shown = tables.len();
     if shown > 0 {
         print_tables(args, tables, &filters, options, sources, io)?;
@@ -168,6 +163,41 @@ fn tabulate_landscape(
         io.complain(error);
     }
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
+}
+
+/// Says what the tables do not consider.
+fn print_notes(
+    tables: &[(&EffectiveProfile<'_>, &CloudProfile<'_>, ProfileTable<'_>)],
+    io: &mut Io<'_>,
+) {
+    let mut notes = Vec::new();
+    for (_, written, table) in tables {
+        let profile = table.subject.name;
+        notes.extend(find_undefined_capability(written).map(|name| {
+            format!("{profile} does not define the capability {}, so the table ignores it; run `cpcap lint` for details", quoted(name))
+        }));
+        if let Some(TableRegion { name, unknown_images: Some(reason), .. }) = &table.region {
+            notes.push(format!(
+                "the provider images of {profile} in {name} were not checked: {reason}"
+            ));
+        }
+    }
+    notes.dedup();
+    for note in notes {
+        io.complain(&format!("note: {note}"));
+    }
+}
+
+/// Returns a capability that a machine type sets, although `machineCapabilities` lacks it.
+fn find_undefined_capability<'a>(profile: &CloudProfile<'a>) -> Option<&'a str> {
+    let defined: HashSet<_> =
+        profile.machine_capabilities.iter().map(|definition| *definition.name).collect();
+    profile
+        .machine_types
+        .iter()
+        .flat_map(|machine| machine.capabilities.iter())
+        .map(|capability| *capability.name)
+        .find(|name| !defined.contains(name))
 }
 
 /// Describes the values of `--region` that match no region of any profile.

@@ -217,11 +217,9 @@ impl<'a> Promotion<'a> {
                  it from then on",
                 self.describe()
             );
-            return mistakes.skipped_stages.push(SkippedStage {
-                image: self.image.to_owned(),
-                version: (*self.entry.version).to_owned(),
-                finding: self.build_finding("check/risk", message),
-            });
+            return mistakes
+                .skipped_stages
+                .push(SkippedStage { finding: self.build_finding("check/risk", message) });
         }
     }
 

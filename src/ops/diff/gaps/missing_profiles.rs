@@ -1,6 +1,6 @@
 //! Decides whether the result of a change depends on a profile that is not in the input.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
@@ -8,62 +8,14 @@ use crate::analysis::Uncertainty;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::model::cursor::Cursor;
 use crate::base::source::FileId;
+use crate::gardener::shoot::edit_depends_on_profile;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::pairs::objects::ObjectPair;
 use crate::ops::diff::results::diagnostics::Diagnostic;
 
 /// The rules that report a missing profile and a missing parent.
 const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
-
-/// The fields below `spec` that admission or maintenance compare with the profile.
-const DEPENDENT_FIELDS: [&str; 12] = [
-    "cloudProfile",
-    "cloudProfileName",
-    "region",
-    "accessRestrictions",
-    "controlPlane",
-    "kubernetes.version",
-    "kubernetes.kubelet.kubeReserved",
-    "kubernetes.kubelet.systemReserved",
-    "maintenance.autoUpdate",
-    "provider.type",
-    "provider.infrastructureConfig",
-    "provider.controlPlaneConfig",
-];
-
-/// The same for a worker pool. Its size matters only if it grows, because of the profile's limits.
-const DEPENDENT_POOL_FIELDS: [&str; 10] = [
-    "machine",
-    "cri",
-    "zones",
-    "volume",
-    "dataVolumes",
-    "updateStrategy",
-    "providerConfig",
-    "kubernetes.version",
-    "kubernetes.kubelet.kubeReserved",
-    "kubernetes.kubelet.systemReserved",
-];
-
-fn any_differs(old: Cursor<'_>, new: Cursor<'_>, paths: &[&str]) -> bool {
-    paths.iter().any(|path| {
-        let value = |root: Cursor<'_>| {
-            let node = path.split('.').fold(root, Cursor::field).node();
-            node.map(|node| root.tree().to_json(node))
-        };
-        value(old) != value(new)
-    })
-}
-
-fn pool_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
-    let may_grow = |name: &str| match (*old.field(name).integer(), *new.field(name).integer()) {
-        (Some(old), Some(new)) => new > old,
-        _ => any_differs(old, new, &[name]),
-    };
-    any_differs(old, new, &DEPENDENT_POOL_FIELDS) || may_grow("minimum") || may_grow("maximum")
-}
 
 /// Whether the profile or parent of an object can decide the result of its change.
 fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
@@ -74,17 +26,7 @@ fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
     if !matches!(new.body, ObjectSpec::Shoot(_)) {
         return !old.has_the_spec_of(new);
     }
-    let [old, new] = [old, new].map(|item| item.cursor().field("spec"));
-    let [old_pools, new_pools] = [old, new].map(|spec| spec.field("provider").field("workers"));
-    let pools = old_pools.list(|pool| (*pool.field("name").string(), pool));
-    let pools: HashMap<&str, Cursor<'_>> = pools.value.into_iter().collect();
-    let listed = new_pools.list(|pool| pool).value;
-    any_differs(old, new, &DEPENDENT_FIELDS)
-        || listed.is_empty() && any_differs(old, new, &["provider.workers"])
-        || listed.into_iter().any(|pool| {
-            let old = pools.get(*pool.field("name").string());
-            old.is_none_or(|old| pool_depends_on_profile(*old, pool))
-        })
+    edit_depends_on_profile(old.cursor(), new.cursor())
 }
 
 /// Turns the missing profiles that no change depends on into notes, and reports those that the

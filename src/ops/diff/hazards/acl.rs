@@ -35,6 +35,12 @@ impl<'t> AccessRule<'t> {
         if self.is_allow_list { self.ranges.contains(&"0.0.0.0/0") } else { self.ranges.is_empty() }
     }
 
+    /// Whether the rule is open, or its ranges add up to all IPv4 addresses.
+    fn admits_everyone(&self) -> bool {
+        let everyone = Self { is_allow_list: true, ranges: vec!["0.0.0.0/0"] };
+        self.is_open() || self.is_allow_list && everyone.subtract(self).is_empty()
+    }
+
     /// The ranges with an address that `other` does not list.
     fn subtract(&self, other: &Self) -> Vec<String> {
         let written: HashSet<_> = other.ranges.iter().collect();
@@ -54,10 +60,21 @@ fn find_field<'t>(map: Cursor<'t>, name: &str) -> Cursor<'t> {
     matches.value.into_iter().flatten().next_back().unwrap_or_else(|| map.field(name))
 }
 
-pub(super) fn find_harm(shoots: Revisions<Cursor<'_>>) -> Option<HarmfulEdit> {
+pub(super) fn find_exposure(shoots: Revisions<Cursor<'_>>) -> Option<HarmfulEdit> {
+    let Revisions { old, new } = shoots.map(AccessRule::read);
+    if old.admits_everyone() {
+        None
+    } else if new.admits_everyone() {
+        Some((Harm::AccessOpened, EXTENSION))
+    } else {
+        (old.is_allow_list && !new.is_allow_list).then_some((Harm::AllowListInverted, EXTENSION))
+    }
+}
+
+pub(super) fn find_lockout(shoots: Revisions<Cursor<'_>>) -> Option<HarmfulEdit> {
     let Revisions { old, new } = shoots.map(AccessRule::read);
     if new.is_open() && !old.is_open() {
-        return Some((Harm::AccessOpened, EXTENSION));
+        return None;
     }
     let list_all = || new.ranges.iter().map(|range| (*range).to_owned()).collect();
     if new.is_allow_list && !new.is_open() && (old.is_open() || !old.is_allow_list) {

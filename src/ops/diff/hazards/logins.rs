@@ -12,6 +12,7 @@ const LOGINS: [(&str, &str); 2] = [
     ("spec.kubernetes.kubeAPIServer.oidcConfig", "issuerURL"),
     ("spec.kubernetes.kubeAPIServer.structuredAuthentication", "configMapName"),
 ];
+const CLIENT_ID: &str = "spec.kubernetes.kubeAPIServer.oidcConfig.clientID";
 const ISSUER: &str = "spec.kubernetes.kubeAPIServer.serviceAccountConfig.issuer";
 const ACCEPTED_ISSUERS: &str = "spec.kubernetes.kubeAPIServer.serviceAccountConfig.acceptedIssuers";
 
@@ -20,6 +21,13 @@ pub(super) fn find_removed_login(shoots: Revisions<Cursor<'_>>) -> Option<Harmfu
     let Revisions { old, new } = shoots.map(list_logins);
     let removed = old.difference(&new).next()?;
     new.is_subset(&old).then_some((Harm::LoginRemoved, *removed))
+}
+
+/// The client ID is the audience that a token must have.
+pub(super) fn find_changed_audience(shoots: Revisions<Cursor<'_>>) -> Option<HarmfulEdit> {
+    let audiences = shoots.map(|shoot| *field_at(shoot, CLIENT_ID).string());
+    (audiences.is_changed() && audiences.iter().all(|audience| !audience.is_empty()))
+        .then_some((Harm::AudienceChanged, CLIENT_ID))
 }
 
 fn list_logins(shoot: Cursor<'_>) -> BTreeSet<&'static str> {

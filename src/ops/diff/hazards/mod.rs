@@ -77,8 +77,10 @@ fn examine_update<'a>(
             .harms
             .push((Harm::AllPoolsTainted, edit.map_or(manifest.name_at(), |edit| edit.place)));
     }
-    let mut harmful = Vec::from_iter(acl::find_harm(roots));
+    let mut harmful = Vec::from_iter(acl::find_lockout(roots));
+    harmful.extend(acl::find_exposure(roots));
     harmful.extend(logins::find_removed_login(roots));
+    harmful.extend(logins::find_changed_audience(roots));
     harmful.extend(logins::find_dropped_issuers(roots));
     if hazards.purposes.is_changed() && hazards.purposes.new == "testing" {
         harmful.push((Harm::MonitoringRemoved, PURPOSE));

@@ -31,6 +31,10 @@ pub(crate) enum Harm {
     ProtectionRemoved,
     AllPoolsTainted,
     AccessOpened,
+    /// A deny list replaces an allow list.
+    AllowListInverted,
+    /// An OIDC issuer stays, but its tokens need another audience, or may have one.
+    AudienceChanged,
     MonitoringRemoved,
 }
 
@@ -43,13 +47,12 @@ impl Harm {
             | Self::LoginRemoved
             | Self::LoginIssuersRemoved(_)
             | Self::IssuersDropped(_) => Some(RiskKind::AccessRemoved),
+            Self::AccessOpened | Self::AllowListInverted => Some(RiskKind::AccessOpened),
+            Self::AudienceChanged => Some(RiskKind::AudienceChanged),
             Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
             Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
-            Self::Setting(_)
-            | Self::AllPoolsTainted
-            | Self::AccessOpened
-            | Self::MonitoringRemoved => None,
+            Self::Setting(_) | Self::AllPoolsTainted | Self::MonitoringRemoved => None,
         }
     }
 }

@@ -1,8 +1,9 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
+use super::failure_line::FailureLine;
 use super::passing_line::PassingLine;
-use crate::analysis::impact::{ImpactCause, name_machine_types};
-use crate::analysis::messages::{join_with_and, pluralize};
+use crate::analysis::impact::name_machine_types;
+use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{
@@ -10,8 +11,11 @@ use crate::ops::assessment::{
 };
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
-    describe_hazards, describe_release, describe_unapplied_files, list_shoot_names,
+    describe_hazards, describe_release, list_shoot_names, name_unapplied_files, shorten_path,
 };
+
+/// Introduces a cause that explains only a part of the effect.
+const EXAMPLE: &str = "; for example, ";
 
 /// The result of a check in one or more landscapes.
 #[derive(Clone, Copy)]
@@ -45,23 +49,46 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_failure(self) -> String {
-        let unapplied = describe_unapplied_files(self.summary);
+        let unapplied = name_unapplied_files(self.summary);
         let unknown =
             describe_gaps(self.summary, |gap| gap.fails && gap.kind != CoverageGap::NotApplied);
-        let Some((kind, scope)) = self.failures.most_important() else {
-            let reasons = join_with_and(&unknown);
-            return match unapplied {
-                None => format!("the result is unknown, because {reasons}"),
-                Some(clause) if unknown.is_empty() => clause,
-                Some(clause) => format!("{clause}; the rest is unknown, because {reasons}"),
-            };
-        };
         let problems = self.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure);
-        let clause = describe_consequence(kind, scope);
-        match problems.count() + unknown.len() + usize::from(unapplied.is_some()) {
-            0 | 1 => clause,
-            count => format!("{clause} ({count} problems in all)"),
+        let suffix = match problems.count() + unknown.len() + usize::from(unapplied.is_some()) {
+            0 | 1 => String::new(),
+            count => format!(" ({count} problems in all)"),
+        };
+        if let Some((kind, scope)) = self.failures.most_important() {
+            return describe_consequence(kind, scope, self.entries).format(&suffix);
         }
+        if let Some(files) = unapplied {
+            let effect = "the deployer would not apply the change".to_owned();
+            let line = match self.explain_gap(CoverageGap::NotApplied) {
+                Some(reason) => FailureLine::effect_first(effect, ": ", &reason),
+                None => FailureLine::effect_first(effect, " to ", &files),
+            };
+            return line.format(&suffix);
+        }
+        let effect = "the result is unknown".to_owned();
+        let unread = [CoverageGap::UnreadFile, CoverageGap::UnreadDocument];
+        let reason = unread.into_iter().find_map(|kind| self.explain_gap(kind));
+        let reason = reason.or_else(|| unknown.into_iter().next()).unwrap_or_default();
+        FailureLine::effect_first(effect, ", because ", &reason).format(&suffix)
+    }
+
+    /// Returns what the report says about the first file that has a failing gap of this kind.
+    fn explain_gap(self, kind: CoverageGap) -> Option<String> {
+        let gaps = self.summary.gaps();
+        let file = &gaps.iter().find(|gap| gap.fails && gap.kind == kind)?.subject;
+        let name = shorten_path(file);
+        self.entries.iter().filter(|entry| entry.section != Category::Routine).find_map(|entry| {
+            if entry.is_about_file {
+                let rest = entry.text.strip_prefix(file)?.strip_prefix(' ')?;
+                return Some(format!("{name} {rest}"));
+            }
+            let is_in_file = entry.location.strip_prefix(file)?.starts_with(':');
+            (is_in_file && entry.section == Category::Unknown)
+                .then(|| format!("{name} was not fully checked: {}", entry.text))
+        })
     }
 
     fn describe_pass(self, lead: &str) -> String {
@@ -70,7 +97,10 @@ impl CheckOutcome<'_> {
             warnings.push("an existing error blocks the deployment".to_owned());
         }
         let accepted = self.failures.most_important_accepted();
-        warnings.extend(accepted.map(|(kind, scope)| describe_consequence(kind, scope)));
+        warnings.extend(
+            accepted
+                .map(|(kind, scope)| describe_consequence(kind, scope, self.entries).format("")),
+        );
         warnings.extend(self.summary.mistakes.first().map(describe_mistake));
         let line = PassingLine {
             summary: self.summary,
@@ -120,7 +150,11 @@ fn describe_mistake(mistake: &LikelyMistake) -> String {
     }
 }
 
-fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
+fn describe_consequence(
+    kind: &FailureKind,
+    scope: &FailureScope,
+    entries: &[ReportEntry],
+) -> FailureLine {
     let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
     let shoots = list_shoot_names(&names);
     let objects = match (scope.objects.first(), scope.objects.last()) {
@@ -128,27 +162,51 @@ fn describe_consequence(kind: &FailureKind, scope: &FailureScope) -> String {
         (Some((kind, _)), Some((last, _))) => {
             pluralize(scope.objects.len(), if kind == last { kind } else { "object" })
         }
-        _ => "the input".to_owned(),
+        // An error without an object, such as a syntax error, has only a location.
+        _ => entries
+            .iter()
+            .find(|entry| {
+                entry.section == Category::Error
+                    && entry.subject.is_none()
+                    && !entry.location.is_empty()
+            })
+            .map_or_else(|| "the input".to_owned(), |entry| shorten_path(&entry.location)),
     };
-    let error = scope.profile_error.as_ref().filter(|_| scope.objects.len() == 1);
-    let error = error.map(|error| format!(": {error}")).unwrap_or_default();
     match kind {
-        FailureKind::RemovedInUse(name) => {
-            let entry = describe_entry(&name.entry(), 1);
-            format!("{entry} is removed, but still used by {shoots}")
-        }
-        FailureKind::Rejected => format!("the API server would reject {objects}{error}"),
-        FailureKind::DeletedInUse => format!("the change deletes {objects} while still in use"),
-        FailureKind::NewError => format!("the change adds an error to {objects}{error}"),
-        FailureKind::Risk(RiskKind::ShootRenamed) if !scope.objects.is_empty() => {
-            format!("the change to {objects} can delete {shoots}")
+        FailureKind::RemovedInUse(name) => FailureLine::cause_first(
+            format!("{} is removed", describe_entry(&name.entry(), 1)),
+            ", but ",
+            format!("still used by {shoots}"),
+        ),
+        FailureKind::Rejected => explain(format!("the API server would reject {objects}"), scope),
+        FailureKind::DeletedInUse => FailureLine::cause_first(
+            format!("the change deletes {objects}"),
+            " while ",
+            "still in use".to_owned(),
+        ),
+        FailureKind::NewError => explain(format!("the change adds an error to {objects}"), scope),
+        FailureKind::Risk(RiskKind::Unavailable)
+            if scope.entries.len() == 1 && scope.first_date().is_none() =>
+        {
+            let entry: String =
+                scope.entries.iter().map(|name| describe_entry(&name.entry(), 1)).collect();
+            FailureLine::cause_first(
+                format!("{entry} would not be offered"),
+                ", but ",
+                format!("is used by {shoots}"),
+            )
         }
         FailureKind::Risk(kind) => describe_timed_risk(*kind, scope, &shoots),
     }
 }
 
+fn explain(effect: String, scope: &FailureScope) -> FailureLine {
+    let link = if scope.is_partly_explained { EXAMPLE } else { ": " };
+    FailureLine::effect_first(effect, link, &scope.cause)
+}
+
 /// Adds the time, and the release that leads to the risk.
-fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
+fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> FailureLine {
     let when = match scope.first_date() {
         Some(date) => format!(" after {}", date.date()),
         None if kind.is_update() => " in the next window".to_owned(),
@@ -159,29 +217,24 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> St
         Some((effect, reached)) if effect.risk().is_some() => {
             let clause = describe_release(effect, reached);
             if reached.shoots.len() < scope.shoots.len() {
-                format!("{harm}{when}; for example, {clause}")
+                FailureLine::effect_first(format!("{harm}{when}"), EXAMPLE, &clause)
             } else {
-                format!("{clause}{when}")
+                // The clause names both the release and what it does.
+                FailureLine::cause_first(clause, "", when)
             }
         }
         Some((effect, reached)) if reached.shoots.len() == scope.shoots.len() => {
             let cause = effect.describe(&name_machine_types(&reached.machine_types));
-            format!("{cause}, so {harm}{when}")
+            FailureLine::cause_first(cause, ", so ", format!("{harm}{when}"))
         }
-        _ => format!("{harm}{when}"),
+        _ => explain(format!("{harm}{when}"), scope),
     }
 }
 
 fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
     match kind {
         RiskKind::UpdatesBlocked => format!("{shoots} can no longer be updated"),
-        RiskKind::Unavailable => match scope.entries.first() {
-            Some(name) if scope.entries.len() == 1 => {
-                let entry = describe_entry(&name.entry(), 1);
-                format!("{entry} would not be offered, but is used by {shoots}")
-            }
-            _ => format!("the profile would not offer everything that is used by {shoots}"),
-        },
+        RiskKind::Unavailable => format!("{shoots} could not be created again"),
         RiskKind::NoArtifact => format!("{shoots} would have no provider image"),
         RiskKind::WrongArchitecture => {
             format!("{shoots} would get an image for another architecture")
@@ -192,34 +245,16 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
             format!("{shoots} would get two forced minor upgrades in a row")
         }
         RiskKind::ForcedUpgrade => format!("{shoots} would be upgraded without enough notice"),
-        RiskKind::VariantChanged => match scope.entries.first() {
-            Some(name) if scope.entries.len() == 1 => {
-                format!("{shoots} would get an image for other hardware ({})", name.entry())
-            }
-            _ => format!("{shoots} would get an image for other hardware"),
-        },
+        RiskKind::VariantChanged => format!("{shoots} would get an image for other hardware"),
         RiskKind::FlavorDowngraded => format!("{shoots} would get a less preferred flavor"),
         RiskKind::CapabilityOmitted => {
             format!("{shoots} would get a flavor that omits a capability")
-        }
-        RiskKind::FlavorChanged
-            if scope.causes.iter().eq([&Some(ImpactCause::ReorderedVocabulary)]) =>
-        {
-            format!(
-                "the new order of `machineCapabilities` gives {shoots} a different image flavor"
-            )
         }
         RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
         RiskKind::ArtifactChanged => {
             format!("{shoots} would get a different provider image for the same version")
         }
-        RiskKind::StageSkipped => {
-            let versions = match scope.entries.first() {
-                Some(name) if scope.entries.len() == 1 => describe_entry(&name.entry(), 1),
-                _ => pluralize(scope.entries.len(), "version"),
-            };
-            format!("{versions} would skip a stage of the promotion order")
-        }
+        RiskKind::StageSkipped => "the change skips a stage of the promotion order".to_owned(),
         RiskKind::ShootRemoved => format!("the change deletes {shoots}, which needs approval"),
         RiskKind::ShootHibernated => {
             format!("the change hibernates {shoots}, which needs approval")
@@ -228,6 +263,8 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
             format!("the change removes a pool of {shoots}, which needs approval")
         }
         RiskKind::AccessRemoved
+        | RiskKind::AccessOpened
+        | RiskKind::AudienceChanged
         | RiskKind::NodesFail
         | RiskKind::PoolOutage
         | RiskKind::ProtectionRemoved => describe_harms(&scope.hazards).join("; "),
@@ -235,7 +272,7 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         RiskKind::DeletionRejected => {
             format!("the API server would reject the deletion of {shoots}")
         }
-        RiskKind::ShootRenamed => format!("a rename would delete {shoots}"),
+        RiskKind::ShootRenamed => format!("the change can delete the cluster of {shoots}"),
         RiskKind::PoolRenamed => {
             format!("all nodes of a pool in {shoots} would be drained at once")
         }

@@ -62,6 +62,12 @@ impl PassingLine<'_> {
         let gaps = describe_gaps(summary, is_listed);
         let separator = if clauses.is_empty() && !gaps.is_empty() { ", but" } else { ":" };
         clauses.extend(gaps);
+        let lacks_profile = |gap: &RecordedGap| {
+            gap.kind == CoverageGap::MissingProfile && belongs_in_footer(summary, gap)
+        };
+        if summary.gaps().iter().any(lacks_profile) {
+            clauses.push("not looked up in the profile".to_owned());
+        }
         if clauses.is_empty() {
             let all_clear = self.all_clear.map(str::to_owned);
             clauses.extend(describe_restarts(&summary.timeline).or(all_clear));

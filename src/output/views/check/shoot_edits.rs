@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use serde_json::Value;
 
-use crate::analysis::impact::ImpactEntryKind;
+use crate::analysis::impact::{ImpactEntryKind, VersionStep};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -108,13 +108,13 @@ fn list_predicates(shoot: &EditedShoot) -> Vec<Predicate> {
 fn describe_edit(edit: &ShootEdit) -> Predicate {
     match edit {
         ShootEdit::Added => Predicate::new("are", "added"),
-        ShootEdit::Kubernetes { pool, version } if pool.is_empty() => {
-            Predicate::new("upgrade", format!("to Kubernetes {version}"))
+        ShootEdit::Kubernetes { pool, version, step } if pool.is_empty() => {
+            describe_step("upgrade", format!("to Kubernetes {version}"), *step)
         }
-        ShootEdit::Kubernetes { pool, version } => {
-            Predicate::new("move", format!("pool {pool} to Kubernetes {version}"))
+        ShootEdit::Kubernetes { pool, version, step } => {
+            describe_step("move", format!("pool {pool} to Kubernetes {version}"), *step)
         }
-        ShootEdit::Entry { kind, value } => {
+        ShootEdit::Entry { kind, value, step } => {
             let noun = match kind {
                 ImpactEntryKind::MachineType => "machine type ",
                 ImpactEntryKind::VolumeType => "volume type ",
@@ -122,7 +122,7 @@ fn describe_edit(edit: &ShootEdit) -> Predicate {
                 ImpactEntryKind::Zone => "zones ",
                 _ => "",
             };
-            Predicate::new("move", format!("to {noun}{value}"))
+            describe_step("move", format!("to {noun}{value}"), *step)
         }
         ShootEdit::AddedPool(pool) => Predicate::new("add", format!("pool {pool}")),
         ShootEdit::Resize { pool, size } => {
@@ -132,6 +132,11 @@ fn describe_edit(edit: &ShootEdit) -> Predicate {
         ShootEdit::Wake => Predicate::new("wake", "up"),
         ShootEdit::Field { path, values } => describe_field(path, values),
     }
+}
+
+fn describe_step(verb: &'static str, mut target: String, step: VersionStep) -> Predicate {
+    target.extend(step.classification.map(|classification| format!(" ({classification})")));
+    Predicate::new(if step.is_downgrade { "downgrade" } else { verb }, target)
 }
 
 fn describe_field(path: &str, values: &Revisions<Option<Value>>) -> Predicate {

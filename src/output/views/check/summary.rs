@@ -8,6 +8,8 @@ use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
+use crate::check::rules::shoot::unknown_profile;
+use crate::ops::assessment::EditKey;
 use crate::ops::assessment::{Category, Verdict};
 use crate::ops::changed_files::{ChangedFile, Evidence, Reach};
 use crate::output::views::diff::{
@@ -73,6 +75,7 @@ impl CheckReport {
         report.coverage.extend(dry_run.map(describe_dry_run));
         report.entries = entries;
         self.move_allowed_gaps(&mut report);
+        self.move_unneeded_profiles(&mut report);
         report
     }
 
@@ -92,6 +95,22 @@ impl CheckReport {
                 .all(|gap| !gap.is_allowed || gap.kind == CoverageGap::MissingProfile);
         if lacks_only_profiles && !self.expand {
             report.entries.retain(|entry| entry.section != Category::Unknown);
+        }
+    }
+
+    /// States in the footer that a profile is missing, if no edit depends on it.
+    fn move_unneeded_profiles(&self, report: &mut ChangeReport) {
+        let has_gap = self.summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile);
+        if self.expand || has_gap {
+            return;
+        }
+        let notes = report.entries.extract_if(.., |entry| {
+            entry.section == Category::Note
+                && entry.edits.first().and_then(EditKey::rule) == Some(unknown_profile::RULE.name)
+        });
+        if notes.count() > 0 {
+            let note = "A Shoot's profile is not in the input, but no edited field depends on it";
+            report.coverage.push(note.to_owned());
         }
     }
 

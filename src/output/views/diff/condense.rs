@@ -9,7 +9,7 @@ use crate::analysis::messages::{group_by_key, pluralize};
 use crate::ops::assessment::{Category, EditKey, Timeline};
 
 pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -> Vec<ReportEntry> {
-    let mut entries = fold_mistakes(condense_existing(entries));
+    let mut entries = fold_mistakes(fold_repeated_errors(condense_existing(entries)));
     drop_named_edits(&mut entries);
     attach_to_failures(&mut entries);
     for entry in entries.iter_mut().filter(|entry| entry.section == Category::Routine) {
@@ -22,6 +22,28 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
         }
     }
     entries
+}
+
+/// Lists an error once if several sections of an object repeat it, as with a renamed capability.
+fn fold_repeated_errors(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
+    let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
+        let error = entry.edits.first().filter(|_| entry.section == Category::Error);
+        let error = error
+            .and_then(|key| Some((key.rule()?, key.message()?.split(". ").next()?.to_owned())));
+        ((entry.object.clone(), error.ok_or(index)), entry)
+    });
+    group_by_key(keyed)
+        .into_iter()
+        .map(|(_, mut entries)| {
+            let mut first = entries.remove(0);
+            for mut other in entries {
+                let similar = std::mem::take(&mut other.similar);
+                first.add_similar(vec![other]);
+                first.similar.extend(similar);
+            }
+            first
+        })
+        .collect()
 }
 
 /// Lists a mistake once if its message differs between profiles, as when it names their machine types.

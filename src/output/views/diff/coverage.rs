@@ -7,7 +7,7 @@ use crate::analysis::messages::pluralize;
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::ops::assessment::{RecordedGap, Summary};
 
-/// A longer name is left out of the first line. The entries below it have every name.
+/// A longer name is shortened in the first line. The entries below it have every name.
 const MAX_SUBJECT_CHARS: usize = 60;
 
 /// What the check saw of the change.
@@ -63,20 +63,31 @@ pub(crate) fn describe_gaps(
     kinds.map(describe).collect()
 }
 
-/// Describes the edits that fail because they have no effect. Unlike other gaps, they have a known
+/// Names the files whose edits fail because they have no effect. Unlike other gaps, they have a known
 /// result.
-pub(crate) fn describe_unapplied_files(summary: &Summary) -> Option<String> {
+pub(crate) fn name_unapplied_files(summary: &Summary) -> Option<String> {
     let is_unapplied = |gap: &&RecordedGap| gap.fails && gap.kind == CoverageGap::NotApplied;
     let gaps: Vec<_> = summary.gaps().iter().filter(is_unapplied).collect();
-    (!gaps.is_empty()).then(|| {
-        let files = name_subjects(&gaps, "file");
-        format!("the deployer would not apply the change to {files}")
-    })
+    (!gaps.is_empty()).then(|| name_subjects(&gaps, "file"))
+}
+
+/// Drops the beginning of a long path, up to a directory or field if possible.
+pub(crate) fn shorten_path(path: &str) -> String {
+    let Some((start, _)) = path.char_indices().nth_back(MAX_SUBJECT_CHARS) else {
+        return path.to_owned();
+    };
+    let end = &path[start..];
+    format!(
+        "…{}",
+        end.find('/')
+            .or_else(|| Some(end.find('.')? + 1).filter(|start| *start < end.len() / 2))
+            .map_or(end, |segment| &end[segment..])
+    )
 }
 
 fn name_subjects(gaps: &[&RecordedGap], noun: &str) -> String {
     match gaps {
-        [gap] if gap.subject.chars().count() <= MAX_SUBJECT_CHARS => gap.subject.clone(),
+        [gap] => shorten_path(&gap.subject),
         _ => pluralize(gaps.len(), noun),
     }
 }
@@ -110,7 +121,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
 fn describe_gap(kind: CoverageGap, subject: &str) -> String {
     match kind {
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
-        CoverageGap::UnreadDocument => format!("part of {subject} could not be read"),
+        CoverageGap::UnreadDocument => format!("part of {subject} could not be parsed"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),
         CoverageGap::UnrenderedEdit => {
             format!("an edit to {subject} does not change the rendered output")

@@ -88,6 +88,16 @@ fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> R
         return entry;
     };
     let values = content.clone().map(Some);
+    if !neighbor.hidden_keys.is_empty() {
+        let shown = if context.expand { neighbor.hidden_keys.len() } else { MAX_NAMES };
+        let keys = join_truncated(&neighbor.hidden_keys, shown, shown + 1);
+        entry.add_detail("changed", Some(format!("{keys} (values are not shown)")));
+        if content.is_changed() {
+            entry.diff = diff_values("", &values, context.expand);
+        }
+        // Without its values, the edit cannot be compared with that of another object.
+        return entry;
+    }
     let lines = diff_values("", &values, true).iter().map(ValueDiffLine::line).map(Some).collect();
     entry.edits.push(EditKey::Field { path: role.to_owned(), values: lines });
     entry.diff = diff_values("", &values, context.expand);

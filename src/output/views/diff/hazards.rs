@@ -70,8 +70,32 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
         Harm::AllPoolsTainted => format!(
             "every pool of {shoots} is tainted, so pods without a toleration cannot be scheduled"
         ),
+        Harm::AllowListInverted => {
+            format!("the API server of {shoots} opens to every address that is not listed")
+        }
         Harm::AccessOpened => format!("the API server of {shoots} opens to every address"),
+        Harm::AudienceChanged => {
+            format!("the OIDC login of {shoots} accepts tokens for different audiences")
+        }
         Harm::MonitoringRemoved => format!("{shoots} {loses} monitoring and logging"),
+    }
+}
+
+/// Names the edit that causes a hazard, for the first line of a report.
+pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
+    match hazard.harm {
+        Harm::RangesBlocked(_) => "the rule of the `acl` extension changes",
+        Harm::AccessRestricted(_) => "the `acl` extension gets an allow list",
+        Harm::AllowListInverted => "the `action` of the `acl` extension becomes `DENY`",
+        Harm::AccessOpened => "the `acl` extension no longer restricts access",
+        Harm::LoginRemoved => "the login configuration is removed",
+        Harm::LoginIssuersRemoved(_) => "the authentication ConfigMap drops the issuer",
+        Harm::AudienceChanged => "`audiences` or `clientID` changes",
+        Harm::IssuersDropped(_) => "`serviceAccountConfig` drops the issuer",
+        Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
+        Harm::Setting(_) => hazard.reason.as_deref().unwrap_or("a setting changes"),
+        Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
+        Harm::AllPoolsTainted => "the last pool without a taint gets one",
     }
 }
 
@@ -135,6 +159,8 @@ fn build_anchor(harm: &Harm) -> String {
     String::from(match harm {
         Harm::RangesBlocked(_) | Harm::AccessRestricted(_) | Harm::AccessOpened => "acl",
         Harm::LoginRemoved | Harm::LoginIssuersRemoved(_) => "login",
+        Harm::AllowListInverted => "acl action",
+        Harm::AudienceChanged => "audience",
         Harm::IssuersDropped(_) => "issuers",
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
         Harm::AllPoolsTainted => "taints",

@@ -61,11 +61,23 @@ impl<'a> ChangeDescription<'a> {
             }
             (ImpactDetail::Changed, Some(ImpactEntryKind::AutoUpdate)) => self.automatic_updates(),
             (ImpactDetail::Changed, Some(list)) => {
-                format!("{}: {}", entry_noun(list), self.values())
+                format!("{}: {}{}", entry_noun(list), self.values(), self.version_step())
             }
             _ => self.difference(),
         };
         if pool.is_empty() { text } else { format!("worker pool {pool}: {text}") }
+    }
+
+    fn version_step(&self) -> String {
+        let step = self.change.version_step;
+        match (step.is_downgrade, step.classification) {
+            (true, Some(classification)) => {
+                format!(", which is older and classified as {classification}")
+            }
+            (true, None) => ", which is older".to_owned(),
+            (false, Some(classification)) => format!(", classified as {classification}"),
+            (false, None) => String::new(),
+        }
     }
 
     fn difference(&self) -> String {

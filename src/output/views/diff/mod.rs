@@ -9,6 +9,7 @@ mod condense;
 mod context;
 mod coverage;
 mod entry;
+mod failure_causes;
 mod fields;
 mod findings;
 mod flavor_edits;
@@ -35,8 +36,9 @@ mod timeline;
 mod value_diff;
 
 pub use changes::EditEffects;
-pub(crate) use coverage::{CoverageJson, describe_gaps, describe_unapplied_files};
+pub(crate) use coverage::{CoverageJson, describe_gaps, name_unapplied_files, shorten_path};
 pub(crate) use entry::{EntryDetail, ReportEntry};
+pub(crate) use failure_causes::summarize_cause;
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub(crate) use hazards::{describe_harms, describe_hazards};
 pub(crate) use impacts::describe_entry;

@@ -52,6 +52,14 @@ pub(super) fn describe_impact(
         ..ReportEntry::new(category, object_title(&object, context.sources), finding.message)
     };
     entry.add_detail("reason", impact.effect.explain());
+    let changes_flavor = matches!(
+        impact.effect.kind,
+        ReleaseEffectKind::OtherFlavor(_) | ReleaseEffectKind::WorseFlavor(..)
+    );
+    if changes_flavor && impact.pools.is_empty() {
+        let origin = "the highest earlier version that these machine types can run";
+        entry.add_detail("compared with", Some(origin.to_owned()));
+    }
     if context.expand && !impact.machine_types.is_empty() {
         let names = Vec::from_iter(impact.machine_types.iter().copied());
         entry.add_detail("machine types", Some(names.join(", ")));

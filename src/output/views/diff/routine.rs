@@ -1,5 +1,7 @@
 //! Describes the changes that are not risks. Those that repeat each other share an entry.
 
+use std::collections::HashSet;
+
 use super::availability::changes_availability;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
@@ -9,6 +11,7 @@ use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::impact::{Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::finding::Subject;
 use crate::ops::assessment::{Category, EditKey, ItemContent, unite_pools};
 use crate::ops::diff::{ChangeState, ComparedObject};
 
@@ -22,10 +25,13 @@ enum GroupKey<'a> {
     /// The same effect on different combinations of machine types and images.
     Similar(ImpactKind, &'a [ImpactCause]),
     Availability,
+    /// The effects on machine types and images, in a profile that fails the command.
+    Consequences,
     Alone(usize),
 }
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
+    let failing = list_failing_objects(context);
     let items = context.assessment.items.iter().enumerate();
     let changes = items.filter_map(|(index, item)| {
         let ItemContent::Change(object, change) = item.content else {
@@ -40,8 +46,14 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let key = match (SiblingKey::new(change), change.kind()) {
             _ if context.expand || object.is_shoot() => GroupKey::Alone(index),
             _ if changes_availability(change) => GroupKey::Availability,
-            (Some(key), _) => GroupKey::Siblings(key),
             (None, ImpactKind::Default) if repeats_default_image(object, change) => return None,
+            _ if item.category == Category::Routine
+                && is_consequence(change)
+                && failing.contains(&**object.item.subject()) =>
+            {
+                GroupKey::Consequences
+            }
+            (Some(key), _) => GroupKey::Siblings(key),
             (None, ImpactKind::Default | ImpactKind::Changed) => GroupKey::Alone(index),
             (None, kind) => GroupKey::Similar(kind, &change.causes),
         };
@@ -56,6 +68,15 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
             GroupKey::Availability => entries.push(describe(&changes)),
+            GroupKey::Consequences if changes.len() > 1 => {
+                let title = messages::object_title(&object, context.sources);
+                let text = "further effects on machine types and images (use --expand)";
+                entries.push(ReportEntry {
+                    edits: vec![EditKey::Consequences],
+                    subject: EntrySubject::if_unique(object),
+                    ..ReportEntry::new(category, title, text)
+                });
+            }
             GroupKey::Siblings(_) if is_update || changes.len() > limit => {
                 entries.push(describe(&changes));
             }
@@ -66,6 +87,32 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         }
     }
     entries
+}
+
+fn list_failing_objects(context: ReportContext<'_>) -> HashSet<&Subject> {
+    let failures = context.assessment.items.iter().filter(|item| item.fails);
+    failures
+        .filter_map(|item| match &item.content {
+            ItemContent::Finding(error) if item.category == Category::Error => {
+                Some(&*error.subject)
+            }
+            ItemContent::Risk(risk) => Some(&**risk.object.item.subject()),
+            _ => None,
+        })
+        .collect()
+}
+
+/// Whether a change follows from matching machine types with images, rather than being an edit.
+fn is_consequence(change: &Change<'_>) -> bool {
+    matches!(
+        change.kind(),
+        ImpactKind::Compatible
+            | ImpactKind::Incompatible
+            | ImpactKind::Flavor
+            | ImpactKind::Artifact
+            | ImpactKind::NoArtifact
+            | ImpactKind::Default
+    )
 }
 
 fn count_edits(object: ComparedObject<'_>) -> usize {

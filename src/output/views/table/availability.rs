@@ -56,7 +56,13 @@ fn list_zones(table: &ProfileTable<'_>, row: &TableRow<'_>, value: &CellValue<'_
         }
         let mut zones: Vec<String> = matching.into_iter().flat_map(column_names).collect();
         zones.sort_unstable();
-        Some(format!("{region} ({})", zones.join(", ")))
+        let noun = match zones.as_slice() {
+            [first, ..] if first.parse::<u32>().is_err() => "",
+            // A bare number would read as a count.
+            [_] => "zone ",
+            _ => "zones ",
+        };
+        Some(format!("{region} ({noun}{})", zones.join(", ")))
     };
     table.columns.chunk_by(|left, right| left.group == right.group).filter_map(describe).collect()
 }

@@ -10,6 +10,8 @@ use crate::output::DefinitionEntry;
 use crate::output::views::table::names::{list_flavor_labels, list_footnotes};
 use crate::output::views::table::notation::TableNotation;
 
+/// With more names than this, a row cannot show them all.
+const LARGE_ROW: usize = 40;
 /// Longer lists of names are abbreviated, unless the table is expanded.
 const MAX_NAMES: usize = 6;
 
@@ -55,6 +57,10 @@ impl TableTexts {
         }
         let mut legend = notation.legend(table);
         legend.extend(explain_row_labels(table));
+        if table.rows.iter().any(|row| row.names.len() > LARGE_ROW) {
+            let text = "the number of entries in a row; to find one, use --expand or a filter such as --machine-type";
+            legend.push(DefinitionEntry::symbol("(N)", text));
+        }
         Self {
             cells,
             row_labels: list_row_labels(table),

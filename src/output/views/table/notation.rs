@@ -426,7 +426,7 @@ fn explain_flavor_names(table: &ProfileTable<'_>) -> String {
         }
     }
     format!(
-        "compatible; the selected flavor has these values of {}",
+        "compatible; the selected flavor has these values of {}. Of several compatible flavors, the order in machineCapabilities selects one",
         join_with_and(&Vec::from_iter(names))
     )
 }

@@ -7,4 +7,5 @@ pub(super) mod hunks;
 pub(super) mod inline_files;
 pub(super) mod markers;
 pub(super) mod outline;
+pub(super) mod syntax;
 pub(super) mod value_lines;

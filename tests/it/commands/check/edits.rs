@@ -51,6 +51,7 @@ fn assert_unrendered(dir: &Dir, edits: &[Edit<'_>], expected: &[&str]) {
     let found: Vec<&str> = messages(&report, "input/unrendered-edit")
         .into_iter()
         .map(|message| message.split(" changes").next().unwrap())
+        .map(|subject| subject.split(" (`").next().unwrap())
         .collect();
     assert_eq!(found, expected, "{edits:?}");
 }

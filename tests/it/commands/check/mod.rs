@@ -13,6 +13,7 @@ mod formats;
 #[cfg(unix)]
 mod git_trees;
 mod layouts;
+mod missing_profile;
 mod moved_values;
 mod mutation;
 mod other_tools;

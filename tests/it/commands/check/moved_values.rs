@@ -31,6 +31,9 @@ fn a_key_that_moves_down_is_not_removed() {
 #[ignore = "requires helm"]
 fn a_misspelled_key_is_unused_although_the_object_changes() {
     let report = check_values(&format!("taem: bank\n{OTHER_VALUES}"));
-    assert!(report.contains("the new key in line 1 of chart/values.yaml changes no"), "{report}");
+    assert!(
+        report.contains("the new key in line 1 of chart/values.yaml (`taem`) changes no"),
+        "{report}"
+    );
     assert!(report.starts_with('!') && report.contains("shop → none"), "{report}");
 }

@@ -94,7 +94,7 @@ fn unreadable_documents_are_reported_and_not_compared() {
             let ran = diff(old, new, &[], &["-f", &format]);
             assert_eq!(ran.exit.code(), 2);
             assert!(
-                ran.stdout.contains("could not be read") && ran.stdout.contains(at),
+                ran.stdout.contains("could not be parsed") && ran.stdout.contains(at),
                 "{}",
                 ran.stdout
             );
@@ -131,7 +131,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
             .stdout
-            .split_once("because part of new.yaml could not be read")
+            .split_once("because part of new.yaml could not be parsed")
             .is_some_and(|(_, rest)| rest.contains("1 object changed"))
     );
     // An object with an unreadable name may match any unpaired object. Paired objects are still

@@ -577,7 +577,7 @@ fn harmless_reordering_is_reported_in_one_line() {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:12:11) effect: \
+            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:14:11) effect: \
         none at present"
         ),
         "{text}"

@@ -202,7 +202,7 @@ fn a_small_stack_is_enough() {
         ("lint deep.yaml --format json", "\"documents\": 1"),
         ("render child.yaml --with deep.yaml", "a: b\n"),
         ("render child.yaml --with deep.yaml --format json", "\"a\": {"),
-        ("diff deep.yaml other.yaml", "1 changed"),
+        ("diff deep.yaml other.yaml", "1 object changed"),
         ("table deep.yaml", "gardenlinux"),
         ("add kubernetes 1.34.0 --like 1.33.1 -p deep.yaml --diff", "+    - version: 1.34.0"),
         ("retire kubernetes 1.32.5 -p deep.yaml --diff", "expirationDate"),

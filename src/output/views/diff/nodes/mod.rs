@@ -28,7 +28,7 @@ use effects::{
 };
 pub(crate) use effects::{describe_node_counts, list_shoot_names};
 pub(super) use json::{JsonPoolPlan, pool_plans};
-pub(super) use risks::describe_risk;
+pub(super) use risks::{describe_risk, summarize_cause};
 
 /// The number of causes that an entry lists, unless lists are expanded.
 const MAX_CAUSES: usize = 3;

@@ -1,5 +1,6 @@
 //! Describes the risks of the node plan.
 
+use super::causes::describe_cause;
 use super::effects::{
     describe_node_counts, describe_removed_pools, describe_totals, list_shoot_names,
 };
@@ -30,6 +31,42 @@ pub(in crate::output::views::diff) fn describe_risk<'a>(
     entry.add_detail("risk", Some(kind.code().to_owned()));
     entry.add_detail("accepted", describe_acceptance(context, kind, &assessed.decision));
     described
+}
+
+/// Names the edit that causes a risk, for the first line of a report.
+pub(in crate::output::views::diff) fn summarize_cause(risk: &NodeRisk<'_>) -> String {
+    match risk {
+        NodeRisk::RenamedShoot { created, .. } => {
+            format!(
+                "the rename to {} replaces it with an empty one",
+                created.item.object.qualified()
+            )
+        }
+        NodeRisk::Handover(shoots) => {
+            let unit = shoots[0].former_unit;
+            format!("{} {} no longer deploys the manifest", unit.kind, unit.name)
+        }
+        NodeRisk::RenamedPool { deleted, created } => {
+            format!("pool {} is renamed to {}", deleted.change.name, created.change.name)
+        }
+        NodeRisk::ShrinkingZone(pool) => {
+            format!("pool {} gets more zones without enough nodes for them", pool.change.name)
+        }
+        NodeRisk::ProfileRollout(pools) | NodeRisk::Replacement(pools) => {
+            let change = pools[0].change;
+            describe_cause(change.action_causes().next().unwrap_or(&change.causes[0]), pools[0])
+        }
+        NodeRisk::ImageRollback(rollback, _) => format!(
+            "the manifest has {} {}, but maintenance has updated it to {}",
+            rollback.image, rollback.written, rollback.running
+        ),
+        NodeRisk::RejectedDeletion(obstacle, _) => explain_obstacle(*obstacle).0.to_owned(),
+        NodeRisk::RemovedShoots(_) => "the manifest is removed".to_owned(),
+        NodeRisk::RemovedPools(pools) => {
+            format!("pool {} no longer has any nodes", pools[0].removal.name)
+        }
+        NodeRisk::Hibernation(_) => "`spec.hibernation` changes".to_owned(),
+    }
 }
 
 fn locate_entry<'a>(

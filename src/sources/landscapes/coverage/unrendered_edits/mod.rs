@@ -10,6 +10,7 @@ use std::cell::OnceCell;
 use std::collections::HashSet;
 use std::ops::Range;
 
+use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::config::file::LandscapeConfig;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::sort::StableSort as _;
@@ -126,8 +127,27 @@ fn describe_edits(
     } else {
         "edit to"
     };
+    let keys = if file.is_template { String::new() } else { name_keys(&file.change, &lines) };
     let lines = describe_lines(&lines);
-    Some((first, format!("the {noun} {lines} of {name}")))
+    Some((first, format!("the {noun} {lines} of {name}{keys}")))
+}
+
+/// Lists the keys that the lines set, in parentheses. Their values may be secret.
+fn name_keys(change: &TextChange, lines: &[Range<usize>]) -> String {
+    let mut keys: Vec<_> = lines
+        .iter()
+        .flat_map(|range| &change.new.code[range.clone()])
+        .filter_map(|line| match line.trim().strip_suffix(':') {
+            Some(section) => Some(section),
+            // The padding of Base64 text looks like an assignment.
+            None if line.ends_with('=') => None,
+            None => Some(ValueLine::parse(line)?.key),
+        })
+        .filter(|key| !key.is_empty() && !key.contains(' '))
+        .map(quoted)
+        .collect();
+    keys.dedup();
+    if keys.is_empty() { String::new() } else { format!(" ({})", join_truncated(&keys, 2, 3)) }
 }
 
 /// Whether a single line has a new key, in a hunk that also drops one.

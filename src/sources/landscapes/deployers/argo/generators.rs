@@ -17,6 +17,7 @@ use crate::sources::landscapes::deployers::fields::{find_unknown_field, merge};
 use crate::sources::landscapes::deployers::interface::SourceContext;
 use crate::sources::landscapes::deployers::unit::SourceRevision;
 use crate::sources::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::sources::landscapes::files::syntax::SyntaxError;
 use crate::sources::repository::{is_hidden, is_within, split_path};
 
 /// Limits the parameter sets that the generators of one ApplicationSet produce along the way.
@@ -139,7 +140,12 @@ impl<'r> GeneratorRunner<'r> {
                 let items = tree.read(file).ok();
                 let items = items.and_then(|_| parse_items(&tree.read_lossy(file)));
                 let mut items = items.unwrap_or_else(|| {
-                    self.unknown.get_or_insert(Unknown::ParameterFile(file.to_owned()));
+                    self.unknown.get_or_insert_with(|| {
+                        match SyntaxError::find(&tree.read_lossy(file)) {
+                            Some(error) => Unknown::ParameterSyntax(file.to_owned(), error),
+                            None => Unknown::ParameterFile(file.to_owned()),
+                        }
+                    });
                     vec![Parameters::new()]
                 });
                 if items.is_empty() && !tree.read_lossy(file).contains('[') {

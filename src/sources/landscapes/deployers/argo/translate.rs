@@ -152,9 +152,16 @@ impl UnitBuilder<'_> {
     }
 
     fn add_gap(&mut self, unknown: &Unknown, cause: &Value, scope: GapScope) {
+        let owner = self.owner.describe();
+        let (file, problem) = match unknown {
+            Unknown::ParameterSyntax(file, error) => {
+                (file, format!("has {error}; {owner} was not rendered"))
+            }
+            _ => (&self.owner.file, format!("was not rendered: {owner} {unknown}")),
+        };
         self.unit.gaps.push(UnitGap {
-            file: self.owner.file.clone(),
-            problem: format!("was not rendered: {} {unknown}", self.owner.describe()),
+            file: file.clone(),
+            problem,
             help: unknown.help().to_owned(),
             cause: json!([unknown.to_string(), cause]),
             scope,

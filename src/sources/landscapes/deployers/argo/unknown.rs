@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::sources::landscapes::files::syntax::SyntaxError;
+
 const USE_RENDERED: &str = "render the objects in your pipeline, and use `cpcap check --rendered`";
 
 /// Completes a sentence that starts with the Application or ApplicationSet.
@@ -17,6 +19,8 @@ pub(super) enum Unknown {
     Helm(String),
     MissingParameter(String),
     ParameterFile(String),
+    /// A file of a git generator that is not valid YAML, and the error.
+    ParameterSyntax(String, SyntaxError),
     DuplicateName(String),
     /// A mistake that Argo CD reports too.
     Invalid(&'static str),
@@ -39,6 +43,7 @@ impl Unknown {
             Self::Template(_)
                 | Self::MissingParameter(_)
                 | Self::ParameterFile(_)
+                | Self::ParameterSyntax(..)
                 | Self::DuplicateName(_)
                 | Self::Invalid(_)
                 | Self::TooLarge
@@ -49,6 +54,7 @@ impl Unknown {
         match self {
             Self::MissingParameter(_)
             | Self::ParameterFile(_)
+            | Self::ParameterSyntax(..)
             | Self::DuplicateName(_)
             | Self::Invalid(_) => "correct the mistake",
             Self::OtherRepository(_) => {
@@ -78,6 +84,7 @@ impl fmt::Display for Unknown {
             Self::ParameterFile(path) => {
                 write!(f, "reads {path}, which is not a map or a list of maps")
             }
+            Self::ParameterSyntax(path, error) => write!(f, "reads {path}, which has {error}"),
             Self::DuplicateName(name) => write!(f, "generates the name `{name}` more than once"),
             Self::Invalid(problem) => f.write_str(problem),
             Self::TooLarge => f.write_str("generates too much to check"),

@@ -4,6 +4,7 @@ use crate::base::config::file::NAME;
 use crate::base::coverage::{GapCode, NOT_APPLIED};
 use crate::base::source::{GapEffect, InputGap};
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
+use crate::sources::landscapes::files::syntax::SyntaxError;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 
 impl ManifestLoader<'_> {
@@ -30,7 +31,11 @@ impl ManifestLoader<'_> {
         let next = self.cache.gaps.len();
         let position = *self.cache.gap_positions.entry(path.to_owned()).or_insert(next);
         if position == next {
-            self.add_note(path, code, String::new(), "");
+            // A file that cannot be parsed is annotated at its error.
+            let error =
+                is_blocking.then(|| SyntaxError::find(&self.head.read_lossy(path))).flatten();
+            let error = error.filter(|error| problem.contains(&error.to_string()));
+            self.add_note_at(path, error.map_or(1, |error| error.line), code, String::new(), "");
         }
         let name = self.display_name(path);
         let gap = &mut self.cache.gaps[position];

@@ -8,7 +8,8 @@ use std::sync::Arc;
 use crate::analysis::landscape::InputFile;
 use crate::base::model::object::GROUP;
 use crate::base::source::FileId;
-use crate::sources::landscapes::error::SourceFailure;
+use crate::host::process::ProcessError;
+use crate::sources::landscapes::error::{RenderError, SourceFailure};
 use crate::sources::landscapes::files::content::contains_gardener_objects;
 use crate::sources::landscapes::loading::loader::cache::OutputKey;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision};
@@ -58,7 +59,15 @@ impl ManifestLoader<'_> {
         }
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
             Ok(output) => output,
-            Err(error) => {
+            Err(mut error) => {
+                // Helm names only the chart, which many releases may share.
+                if let RenderError::Renderer(_, ProcessError::Failed(message)) = &mut error
+                    && let Some(values) = job.values_files.last()
+                    && !message.is_empty()
+                    && !message.contains(values)
+                {
+                    *message += &format!(" (with {})", self.display_name(values));
+                }
                 let is_changed =
                     is_changed || job.definitions.iter().any(|path| self.has_changed_data(path));
                 // Such a source hides no Shoot, so its failure matters only if the change edits it.
@@ -147,7 +156,12 @@ impl ManifestLoader<'_> {
         let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
         let mut seen = HashSet::new();
         let has_secrets = job.may_hold_secrets(revision.tree);
-        let paths = entry.into_iter().chain(&job.definitions).chain(inputs);
+        // A later file overrides an earlier one, and a deployer's values override the chart's.
+        let mut groups = [job.definitions.as_slice(), inputs];
+        if job.renderer == Renderer::Helm {
+            groups.reverse();
+        }
+        let paths = entry.into_iter().chain(groups.into_iter().flatten());
         let mut files = Vec::new();
         for path in paths.filter(|path| seen.insert(*path)) {
             let revision =

@@ -1,0 +1,20 @@
+apiVersion: core.gardener.cloud/v1beta1
+kind: Shoot
+metadata: {name: web, namespace: garden-shop}
+spec:
+  cloudProfile: {kind: CloudProfile, name: example}
+  credentialsBindingName: account
+  region: eu
+  networking: {type: calico, nodes: 10.250.0.0/16}
+  maintenance: {autoUpdate: {kubernetesVersion: false, machineImageVersion: false}}
+  kubernetes:
+    version: 1.33.9
+    kubeAPIServer: {structuredAuthentication: {configMapName: login}}
+  provider:
+    type: example
+    workers:
+    - name: main
+      minimum: 2
+      maximum: 3
+      zones: [eu-a]
+      machine: {type: large, architecture: amd64, image: {name: linux, version: 2.0.0}}
