@@ -25,6 +25,8 @@ pub(crate) struct ShootRisk<'a> {
     pub effect: String,
     /// Why it happens, such as the rejection of an update.
     pub reason: Option<String>,
+    /// The values or the rejection behind it in one clause, for the first line of a report.
+    pub short_reason: Option<String>,
     /// The profile entries involved, most specific first. The edit to one of them is the cause.
     pub entries: Vec<ImpactEntry<'a>>,
     /// The location to look at in the new revision.
@@ -43,6 +45,7 @@ impl<'a> ShootRisk<'a> {
             date: None,
             effect: release.effect.describe(&name_machine_types(&release.machine_types)),
             reason: release.effect.explain(),
+            short_reason: None,
             entries: Vec::new(),
             place: release.place,
             pools: Vec::new(),

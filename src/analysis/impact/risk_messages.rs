@@ -29,6 +29,7 @@ pub(super) fn describe_regression<'a>(
         date: located.regression.date,
         effect: describe_effect(located),
         reason: describe_reason(located, profile),
+        short_reason: summarize_reason(located, profile),
         place: entries.first().and_then(|entry| find_version(profile, entry)),
         entries,
         pools: vec![located.affected],
@@ -120,10 +121,12 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             describe_target(*update),
             format_value_changes(&change.values)
         ),
-        Harm::FlavorChanged(version, Revisions { old, new }) => {
-            let (old, new) = (describe_flavors(old, new), describe_flavors(new, old));
-            let version = format_version(*version);
-            format!("flavor changed for {version}: {old} → {new}")
+        Harm::FlavorChanged(version, flavors) => {
+            format!(
+                "flavor changed for {}: {}",
+                format_version(*version),
+                describe_flavor_change(flavors)
+            )
         }
         Harm::ArtifactChanged(version, ..) => {
             format!("provider image changed for {}", format_version(*version))
@@ -132,6 +135,10 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             format!("{} has a swapped provider image", describe_target(*update))
         }
     }
+}
+
+fn describe_flavor_change(Revisions { old, new }: &Revisions<Vec<FlavorValues<'_>>>) -> String {
+    format!("{} → {}", describe_flavors(old, new), describe_flavors(new, old))
 }
 
 /// Omits the capabilities that a single flavor shares with the `other` one.
@@ -144,6 +151,25 @@ fn describe_flavors(flavors: &[FlavorValues<'_>], other: &[FlavorValues<'_>]) ->
         }
     }
     ChangeValue::from_flavors(flavors)
+}
+
+fn summarize_reason<'a>(
+    located: &PoolRegression<'a>,
+    profile: &ProfileRevision<'a>,
+) -> Option<String> {
+    match &located.regression.harm {
+        Harm::Blocked(cause) => Some(describe_rejection(cause)),
+        Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => {
+            Some(format!("`{}` is mapped for {other} too", format_fields(fields)))
+        }
+        Harm::FlavorChanged(_, flavors) => {
+            describe_reason(located, profile).or_else(|| Some(describe_flavor_change(flavors)))
+        }
+        Harm::WrongArchitecture(..) | Harm::ArtifactChanged(..) | Harm::ArtifactSwapped(..) => {
+            describe_reason(located, profile)
+        }
+        _ => None,
+    }
 }
 
 /// Returns why it happens, unless the effect says that already.

@@ -19,6 +19,8 @@ pub(crate) struct ShootReference {
     pub kinds: &'static [&'static str],
     /// What the object is to the Shoot.
     pub role: &'static str,
+    /// The key of a ConfigMap whose format is known, and has no credentials.
+    pub parsed_key: Option<&'static str>,
     /// Text that identifies such an object in a file that was not rendered.
     pub marker: Option<&'static str>,
 }
@@ -29,6 +31,7 @@ impl ShootReference {
         path: "spec.credentialsBindingName",
         kinds: &[CREDENTIALS_BINDING],
         role: "binding",
+        parsed_key: None,
         marker: Some("kind: CredentialsBinding"),
     };
     pub(crate) const SECRET_BINDING: Self = Self {
@@ -36,6 +39,7 @@ impl ShootReference {
         path: "spec.secretBindingName",
         kinds: &[SECRET_BINDING],
         role: "binding",
+        parsed_key: None,
         marker: Some("kind: SecretBinding"),
     };
     pub(crate) const AUDIT_POLICY: Self = Self {
@@ -43,6 +47,7 @@ impl ShootReference {
         path: "spec.kubernetes.kubeAPIServer.auditConfig.auditPolicy.configMapRef.name",
         kinds: &[CONFIG_MAP],
         role: "audit policy",
+        parsed_key: Some("policy"),
         marker: Some("apiVersion: audit.k8s.io/"),
     };
     pub(crate) const AUTHENTICATION: Self = Self {
@@ -50,6 +55,7 @@ impl ShootReference {
         path: "spec.kubernetes.kubeAPIServer.structuredAuthentication.configMapName",
         kinds: &[CONFIG_MAP],
         role: "authentication configuration",
+        parsed_key: Some("config.yaml"),
         marker: Some("kind: AuthenticationConfiguration"),
     };
 
@@ -64,6 +70,7 @@ impl ShootReference {
             path: "spec.kubernetes.kubeAPIServer.structuredAuthorization.configMapName",
             kinds: &[CONFIG_MAP],
             role: "authorization configuration",
+            parsed_key: Some("config.yaml"),
             marker: Some("kind: AuthorizationConfiguration"),
         },
         Self {
@@ -71,6 +78,7 @@ impl ShootReference {
             path: "spec.kubernetes.kubeAPIServer.structuredAuthorization.kubeconfigs[].secretName",
             kinds: &[SECRET],
             role: "authorizer kubeconfig",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -78,6 +86,7 @@ impl ShootReference {
             path: "spec.kubernetes.kubeAPIServer.admissionPlugins[].kubeconfigSecretName",
             kinds: &[SECRET],
             role: "admission plugin kubeconfig",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -85,6 +94,7 @@ impl ShootReference {
             path: "spec.dns.providers[].secretName",
             kinds: &[SECRET],
             role: "DNS credential",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -92,6 +102,7 @@ impl ShootReference {
             path: "spec.dns.providers[].credentialsRef.name",
             kinds: &[SECRET, WORKLOAD_IDENTITY],
             role: "DNS credential",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -99,6 +110,7 @@ impl ShootReference {
             path: "spec.resources[].resourceRef.name",
             kinds: &[CONFIG_MAP, SECRET, WORKLOAD_IDENTITY],
             role: "referenced resource",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -106,6 +118,7 @@ impl ShootReference {
             path: "credentialsRef.name",
             kinds: &[SECRET, WORKLOAD_IDENTITY],
             role: "infrastructure credential",
+            parsed_key: None,
             marker: None,
         },
         Self {
@@ -113,6 +126,7 @@ impl ShootReference {
             path: "secretRef.name",
             kinds: &[SECRET],
             role: "infrastructure credential",
+            parsed_key: None,
             marker: None,
         },
     ];

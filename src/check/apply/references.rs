@@ -37,7 +37,10 @@ pub(crate) fn check_reference_order(
                 format!("{}. At that point, {name} does not exist", dry_run_order::CAUSE),
             )
         } else if let Some(reason) = describe_delay(user, supplier, sources) {
-            (&apply_order::RULE, format!("the new {name} has to exist first, but {reason}"))
+            (
+                &apply_order::RULE,
+                format!("the new {name} has to be applied first, but is not: {reason}"),
+            )
         } else {
             continue;
         };

@@ -141,7 +141,11 @@ impl Assessment<'_> {
     }
 }
 
-fn find_gap(item: &AssessedItem<'_>, sources: &Sources) -> Option<(CoverageGap, String)> {
+/// Returns what an item leaves unchecked, and the name of the file, object or field.
+pub(super) fn find_gap(
+    item: &AssessedItem<'_>,
+    sources: &Sources,
+) -> Option<(CoverageGap, String)> {
     match &item.content {
         ItemContent::Finding(finding) => {
             item.gap.map(|kind| (kind, name_gap(kind, finding, sources)))

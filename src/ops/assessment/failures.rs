@@ -3,18 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::causes::RiskEffect;
+use super::coverage::find_gap;
 use super::edit_keys::EntryName;
 use super::releases::ReleaseTotals;
 use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
 use crate::analysis::impact::{AffectedPool, ShootRisk};
 use crate::base::config::risk::RiskKind;
+use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
-use crate::base::source::Place;
+use crate::base::source::{Place, Sources};
 use crate::ops::changed_files::DELETED_IN_USE;
 
-/// The errors and risks of one or more landscapes, by consequence.
+/// The errors, risks and failing gaps of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Failures {
     failing: Consequences,
@@ -26,7 +28,8 @@ pub(crate) struct Failures {
 type Consequences = BTreeMap<(FailureKind, bool), FailureScope>;
 
 /// Describes the cause of an item, or of one effect of a risk.
-pub(crate) type DescribeCause<'a> = fn(&AssessedItem<'a>, Option<&RiskEffect<'a>>) -> String;
+pub(crate) type DescribeCause<'a> =
+    fn(&AssessedItem<'a>, Option<&RiskEffect<'a>>, &Sources) -> String;
 
 /// Most important first, except that the loss of a cluster precedes everything else.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,9 +41,18 @@ pub(crate) enum FailureKind {
     Risk(RiskKind),
     /// An error that does not keep the API server from accepting the object.
     NewError,
+    /// The deployer does not apply an edit.
+    NotApplied,
+    /// Something that decides the result could not be checked.
+    Unknown(CoverageGap),
 }
 
 impl FailureKind {
+    /// Whether the change is known to be rejected or to harm a Shoot.
+    fn is_harm(&self) -> bool {
+        !matches!(self, Self::NewError | Self::NotApplied | Self::Unknown(_))
+    }
+
     fn deletes_cluster(&self) -> bool {
         matches!(self, Self::Risk(RiskKind::ShootRenamed | RiskKind::ShootRemoved))
     }
@@ -113,7 +125,11 @@ impl FailureScope {
 }
 
 impl Failures {
-    pub(crate) fn new<'a>(assessment: &Assessment<'a>, describe_cause: DescribeCause<'a>) -> Self {
+    pub(crate) fn new<'a>(
+        assessment: &Assessment<'a>,
+        sources: &Sources,
+        describe_cause: DescribeCause<'a>,
+    ) -> Self {
         let mut failures = Self::default();
         let rejections = assessment
             .comparison
@@ -143,13 +159,20 @@ impl Failures {
                 for effect in &risk.effects {
                     let is_later = risk.kind.is_update() && effect.risk.date.is_some();
                     let key = (FailureKind::Risk(risk.kind), is_later);
-                    let cause = describe_cause(item, Some(effect));
+                    let cause = describe_cause(item, Some(effect), sources);
                     let scope =
                         FailureScope::for_risk(assessment.policy.landscape, effect.risk, cause);
                     add_scope(consequences, key, scope);
                 }
+            } else if let Some((gap, _)) = find_gap(item, sources) {
+                let kind = match gap {
+                    CoverageGap::NotApplied => FailureKind::NotApplied,
+                    _ => FailureKind::Unknown(gap),
+                };
+                let scope = FailureScope::new(describe_cause(item, None, sources));
+                add_scope(consequences, (kind, false), scope);
             } else if let Some((kind, scope)) =
-                find_consequence(assessment, item, &rejections, describe_cause(item, None))
+                find_consequence(assessment, item, &rejections, describe_cause(item, None, sources))
             {
                 add_scope(consequences, (kind, false), scope);
             }
@@ -188,7 +211,7 @@ fn add_scope(consequences: &mut Consequences, key: (FailureKind, bool), scope: F
 /// Returns the earliest harm, and of several at the same time the most severe one.
 fn find_earliest(consequences: &Consequences) -> Option<(&FailureKind, &FailureScope)> {
     consequences.iter().map(|((kind, _), scope)| (kind, scope)).min_by_key(|(kind, scope)| {
-        (!kind.deletes_cluster(), **kind == FailureKind::NewError, scope.first_date(), *kind)
+        (!kind.deletes_cluster(), !kind.is_harm(), scope.first_date(), *kind)
     })
 }
 

@@ -58,6 +58,8 @@ struct Dependency<'a> {
     edit: NeighborEdit<'a>,
     /// What the object is to the Shoot.
     role: &'static str,
+    /// See [`ShootReference::parsed_key`].
+    parsed_key: Option<&'static str>,
     shoot: InputObject<'a>,
 }
 
@@ -163,7 +165,14 @@ fn find_references<'a>(
                 }
             };
             if let Some((object, edit)) = change {
-                found.push(Dependency { object, old, edit, role: target.reference.role, shoot });
+                found.push(Dependency {
+                    object,
+                    old,
+                    edit,
+                    role: target.reference.role,
+                    parsed_key: target.reference.parsed_key,
+                    shoot,
+                });
             }
         }
     }
@@ -246,7 +255,7 @@ fn find_memberships<'a>(neighbors: &Neighbors<'a>, base: &ObjectIndex<'a>) -> Ve
                 Some(old) if is_member(old) => edit,
                 _ => continue,
             };
-            found.push(Dependency { object, old, edit, role: "project", shoot });
+            found.push(Dependency { object, old, edit, role: "project", parsed_key: None, shoot });
         }
     }
     found.extend(find_extension_users(neighbors, base, &registrations));
@@ -292,6 +301,7 @@ fn find_extension_users<'a>(
                 old: base.counterpart(*object),
                 edit,
                 role: "registration of an extension",
+                parsed_key: None,
                 shoot,
             });
         }
@@ -323,7 +333,7 @@ fn describe_edit(
         NeighborEdit::Removed => (
             Category::Error,
             DELETED_IN_USE,
-            format!("removed, but it is still the {role} of {shoots}"),
+            format!("is removed, but is still the {role} of {shoots}"),
         ),
         NeighborEdit::Unregistered(name) => (
             // Without an export, a registration that is not in the input may take over.
@@ -333,7 +343,7 @@ fn describe_edit(
             },
             DELETED_IN_USE,
             format!(
-                "the type {} is no longer registered, but is still used by {shoots}",
+                "no longer registers the type {}, which is still used by {shoots}",
                 quoted(name)
             ),
         ),
@@ -442,13 +452,7 @@ fn may_show_value(dependency: &Dependency<'_>, path: &str) -> bool {
     if dependency.object.kind != CONFIG_MAP || !is_data {
         return true;
     }
-    match dependency.role {
-        "audit policy" => path == "data.policy",
-        "authentication configuration" | "authorization configuration" => {
-            path == "data.config.yaml"
-        }
-        _ => false,
-    }
+    dependency.parsed_key.is_some_and(|key| path.strip_prefix("data.") == Some(key))
 }
 
 /// Returns the part of an object that has the given paths, which are at most two keys long.

@@ -54,7 +54,7 @@ impl EditReview {
         let report = ChangeReport::from_assessment(assessment, sources, false);
         let outcome = CheckOutcome {
             summary,
-            failures: &Failures::new(assessment, summarize_cause),
+            failures: &Failures::new(assessment, sources, summarize_cause),
             entries: &report.entries,
             touches_objects: true,
             ignores_templates: false,

@@ -674,8 +674,12 @@ fn two_mistakes_do_not_hide_each_other() {
                             (other.rule, &other.field, other.place)
                                 == (cause.rule, &cause.field, cause.place)
                         });
-                        // The example's own mistake is not among the new findings.
-                        let Some(cause_finding) = cause_finding else { continue };
+                        let Some(cause_finding) = cause_finding else {
+                            // `together` has only the errors.
+                            let severity = cpcap::rules::find(cause.rule).unwrap().severity;
+                            assert_ne!(severity, Severity::Error, "{} is not reported", cause.rule);
+                            continue;
+                        };
                         let this = identify_finding(finding);
                         let that = identify_finding(cause_finding);
                         let crosses = |a: &BTreeSet<Key>, b: &BTreeSet<Key>| {

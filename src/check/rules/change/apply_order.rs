@@ -69,7 +69,8 @@ pub(crate) fn report_deadlock(
     help: &str,
     out: &mut Vec<Finding>,
 ) {
-    let prefix = format!("this object needs the rest of the change, but {reason}. Until then");
+    let prefix =
+        format!("the rest of the change has to be applied first, but is not: {reason}. Until then");
     let report = match rejection {
         Some(rejection) => {
             let message = format!("{prefix}, {}", rejection.message);

@@ -12,7 +12,8 @@ rule!(
     "An object needs another part of the same change, so Flux's dry run rejects it."
 );
 
-pub(crate) const CAUSE: &str = "Flux applies nothing, because it dry-runs every object before the rest of the change is applied";
+pub(crate) const CAUSE: &str =
+    "the change must be split, because Flux dry-runs every object before it applies any";
 
 /// Advises to merge each of `steps` separately.
 pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {

@@ -37,7 +37,7 @@ fn report<K>(rejected: RejectedVersion<'_, K>) -> FindingBuilder {
         version.version.span,
         rejected.path.field("expirationDate"),
         format!(
-            "{} overrides a parent version, so it must set `expirationDate`{lifecycle}",
+            "{} must set `expirationDate`{lifecycle}, because it overrides a parent version",
             rejected.owner.version(*version.version)
         ),
     )

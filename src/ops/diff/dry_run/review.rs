@@ -232,10 +232,8 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         if self.confirm_prediction(answer, |error| error.rule == rule) {
             return;
         }
-        let message = format!(
-            "Flux applies nothing, because it dry-runs every object before the rest of the change \
-             is applied. The API server rejected the dry run: {answer}"
-        );
+        let message =
+            format!("{}. The API server rejected the dry run: {answer}", dry_run_order::CAUSE);
         let help = format!("split the change, and merge {dependency} in an earlier pull request");
         self.add_error(rule, self.locate(answer), message, Some(help));
     }

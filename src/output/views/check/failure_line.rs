@@ -7,46 +7,62 @@ const MIN_CAUSE_CHARS: usize = 50;
 /// A message can end before any of these, and still be true.
 const CLAUSE_ENDS: [&str; 4] = [": ", "; ", ", so ", ", because "];
 
-/// What a change does, and why.
-pub(super) struct FailureLine {
-    effect: String,
-    cause: String,
-    order: Order,
-}
-
-/// Which part comes first, and the text between the two.
-enum Order {
-    EffectFirst(&'static str),
-    CauseFirst(&'static str),
+/// What a change does, and why. `link` is the text between the two.
+pub(super) enum FailureLine {
+    EffectFirst {
+        effect: String,
+        link: &'static str,
+        cause: String,
+    },
+    CauseFirst {
+        cause: String,
+        link: &'static str,
+        effect: String,
+    },
+    /// The cause is the subject, as in "linux 1.1.0 moves 1 pool to a less preferred flavor".
+    Sentence(String),
 }
 
 impl FailureLine {
     pub(super) fn effect_first(effect: String, link: &'static str, cause: &str) -> Self {
-        Self { effect, cause: cause.to_owned(), order: Order::EffectFirst(link) }
+        let line = cause.lines().next().unwrap_or_default();
+        let sentence = line.split(". ").next().unwrap_or_default();
+        Self::EffectFirst { effect, link, cause: sentence.to_owned() }
     }
 
     pub(super) fn cause_first(cause: String, link: &'static str, effect: String) -> Self {
-        Self { effect, cause, order: Order::CauseFirst(link) }
+        Self::CauseFirst { cause, link, effect }
     }
 
-    /// Shortens a trailing cause so that `suffix` fits too.
+    /// Whether the line and `suffix` need no shortening.
+    pub(super) fn fits(&self, suffix: &str) -> bool {
+        self.count_excess(suffix) == 0
+    }
+
+    /// Shortens the cause so that `suffix` fits too.
     pub(super) fn format(&self, suffix: &str) -> String {
-        let Self { effect, cause, order } = self;
-        match order {
-            Order::CauseFirst(link) => format!("{cause}{link}{effect}{suffix}"),
-            Order::EffectFirst(link) => {
-                let used = effect.chars().count() + link.len() + suffix.len();
-                let cause = shorten(cause, MAX_CHARS.saturating_sub(used).max(MIN_CAUSE_CHARS));
-                format!("{effect}{link}{cause}{suffix}")
-            }
+        self.join(self.count_excess(suffix)) + suffix
+    }
+
+    fn count_excess(&self, suffix: &str) -> usize {
+        (self.join(0).chars().count() + suffix.len()).saturating_sub(MAX_CHARS)
+    }
+
+    /// Joins the parts, and takes `excess` characters from the cause.
+    fn join(&self, excess: usize) -> String {
+        let trim = |cause: &str| {
+            shorten(cause, cause.chars().count().saturating_sub(excess).max(MIN_CAUSE_CHARS))
+        };
+        match self {
+            Self::EffectFirst { effect, link, cause } => format!("{effect}{link}{}", trim(cause)),
+            Self::CauseFirst { cause, link, effect } => format!("{}{link}{effect}", trim(cause)),
+            Self::Sentence(sentence) => trim(sentence),
         }
     }
 }
 
-/// Returns the first sentence, or as many of its clauses or words as fit.
-fn shorten(message: &str, max_chars: usize) -> String {
-    let line = message.lines().next().unwrap_or_default();
-    let sentence = line.split(". ").next().unwrap_or_default();
+/// Returns as many clauses or words as fit.
+fn shorten(sentence: &str, max_chars: usize) -> String {
     let Some((limit, _)) = sentence.char_indices().nth(max_chars) else {
         return sentence.to_owned();
     };
@@ -70,7 +86,8 @@ mod tests {
 
     #[test]
     fn shortens_to_a_sentence_a_clause_or_words() {
-        assert_eq!(shorten("1.33 is gone. Add it", 50), "1.33 is gone");
+        let line = FailureLine::effect_first("rejected".to_owned(), ": ", "1.33 is gone. Add it");
+        assert_eq!(line.format(""), "rejected: 1.33 is gone");
         assert_eq!(shorten("the zone is gone, so the pool is invalid", 30), "the zone is gone");
         assert_eq!(shorten("the key `a: b` is not known here", 20), "the key `a: b` is …");
         assert_eq!(shorten("ääääää", 3), "äää …");

@@ -5,13 +5,12 @@ use super::passing_line::PassingLine;
 use crate::analysis::impact::name_machine_types;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
-use crate::base::coverage::CoverageGap;
 use crate::ops::assessment::{
     Category, FailureKind, FailureScope, Failures, LikelyMistake, Summary, Verdict,
 };
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
-    describe_hazards, describe_release, list_shoot_names, name_unapplied_files, shorten_path,
+    describe_hazards, describe_release, list_shoot_names, shorten_path,
 };
 
 /// Introduces a cause that explains only a part of the effect.
@@ -49,46 +48,27 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_failure(self) -> String {
-        let unapplied = name_unapplied_files(self.summary);
-        let unknown =
-            describe_gaps(self.summary, |gap| gap.fails && gap.kind != CoverageGap::NotApplied);
         let problems = self.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure);
-        let suffix = match problems.count() + unknown.len() + usize::from(unapplied.is_some()) {
+        let gaps = describe_gaps(self.summary, |gap| gap.fails);
+        let suffix = match problems.count() + gaps.len() {
             0 | 1 => String::new(),
             count => format!(" ({count} problems in all)"),
         };
-        if let Some((kind, scope)) = self.failures.most_important() {
-            return describe_consequence(kind, scope, self.entries).format(&suffix);
+        match self.failures.most_important() {
+            Some((kind, scope)) => self.format_consequence(kind, scope, &suffix),
+            None => format!("the policy does not permit the change{suffix}"),
         }
-        if let Some(files) = unapplied {
-            let effect = "the deployer would not apply the change".to_owned();
-            let line = match self.explain_gap(CoverageGap::NotApplied) {
-                Some(reason) => FailureLine::effect_first(effect, ": ", &reason),
-                None => FailureLine::effect_first(effect, " to ", &files),
-            };
-            return line.format(&suffix);
-        }
-        let effect = "the result is unknown".to_owned();
-        let unread = [CoverageGap::UnreadFile, CoverageGap::UnreadDocument];
-        let reason = unread.into_iter().find_map(|kind| self.explain_gap(kind));
-        let reason = reason.or_else(|| unknown.into_iter().next()).unwrap_or_default();
-        FailureLine::effect_first(effect, ", because ", &reason).format(&suffix)
     }
 
-    /// Returns what the report says about the first file that has a failing gap of this kind.
-    fn explain_gap(self, kind: CoverageGap) -> Option<String> {
-        let gaps = self.summary.gaps();
-        let file = &gaps.iter().find(|gap| gap.fails && gap.kind == kind)?.subject;
-        let name = shorten_path(file);
-        self.entries.iter().filter(|entry| entry.section != Category::Routine).find_map(|entry| {
-            if entry.is_about_file {
-                let rest = entry.text.strip_prefix(file)?.strip_prefix(' ')?;
-                return Some(format!("{name} {rest}"));
-            }
-            let is_in_file = entry.location.strip_prefix(file)?.starts_with(':');
-            (is_in_file && entry.section == Category::Unknown)
-                .then(|| format!("{name} was not fully checked: {}", entry.text))
-        })
+    /// Counts several Shoots instead of naming them if that leaves room for the cause.
+    fn format_consequence(self, kind: &FailureKind, scope: &FailureScope, suffix: &str) -> String {
+        let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
+        let line = describe_consequence(kind, scope, &list_shoot_names(&names), self.entries);
+        if names.len() < 2 || line.fits(suffix) {
+            return line.format(suffix);
+        }
+        let count = pluralize(names.len(), "Shoot");
+        describe_consequence(kind, scope, &count, self.entries).format(suffix)
     }
 
     fn describe_pass(self, lead: &str) -> String {
@@ -97,10 +77,7 @@ impl CheckOutcome<'_> {
             warnings.push("an existing error blocks the deployment".to_owned());
         }
         let accepted = self.failures.most_important_accepted();
-        warnings.extend(
-            accepted
-                .map(|(kind, scope)| describe_consequence(kind, scope, self.entries).format("")),
-        );
+        warnings.extend(accepted.map(|(kind, scope)| self.format_consequence(kind, scope, "")));
         warnings.extend(self.summary.mistakes.first().map(describe_mistake));
         let line = PassingLine {
             summary: self.summary,
@@ -153,10 +130,9 @@ fn describe_mistake(mistake: &LikelyMistake) -> String {
 fn describe_consequence(
     kind: &FailureKind,
     scope: &FailureScope,
+    shoots: &str,
     entries: &[ReportEntry],
 ) -> FailureLine {
-    let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
-    let shoots = list_shoot_names(&names);
     let objects = match (scope.objects.first(), scope.objects.last()) {
         (Some((kind, name)), _) if scope.objects.len() == 1 => format!("{kind} {name}"),
         (Some((kind, _)), Some((last, _))) => {
@@ -179,11 +155,13 @@ fn describe_consequence(
             format!("still used by {shoots}"),
         ),
         FailureKind::Rejected => explain(format!("the API server would reject {objects}"), scope),
-        FailureKind::DeletedInUse => FailureLine::cause_first(
-            format!("the change deletes {objects}"),
-            " while ",
-            "still in use".to_owned(),
-        ),
+        FailureKind::DeletedInUse => {
+            explain("the change deletes something in use".to_owned(), scope)
+        }
+        FailureKind::NotApplied => {
+            explain("the deployer would not apply the change".to_owned(), scope)
+        }
+        FailureKind::Unknown(_) => explain("the result is unknown".to_owned(), scope),
         FailureKind::NewError => explain(format!("the change adds an error to {objects}"), scope),
         FailureKind::Risk(RiskKind::Unavailable)
             if scope.entries.len() == 1 && scope.first_date().is_none() =>
@@ -196,7 +174,7 @@ fn describe_consequence(
                 format!("is used by {shoots}"),
             )
         }
-        FailureKind::Risk(kind) => describe_timed_risk(*kind, scope, &shoots),
+        FailureKind::Risk(kind) => describe_timed_risk(*kind, scope, shoots),
     }
 }
 
@@ -219,8 +197,7 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Fa
             if reached.shoots.len() < scope.shoots.len() {
                 FailureLine::effect_first(format!("{harm}{when}"), EXAMPLE, &clause)
             } else {
-                // The clause names both the release and what it does.
-                FailureLine::cause_first(clause, "", when)
+                FailureLine::Sentence(format!("{clause}{when}"))
             }
         }
         Some((effect, reached)) if reached.shoots.len() == scope.shoots.len() => {

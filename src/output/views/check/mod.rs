@@ -69,7 +69,7 @@ impl CheckReport {
         let summary = &assessment.summary;
         let name = assessment.policy.landscape;
         let entries = diff::list_entries(assessment, sources, self.expand);
-        let failures = Failures::new(assessment, diff::summarize_cause);
+        let failures = Failures::new(assessment, sources, diff::summarize_cause);
         let counts = assessment.comparison.coverage.clone().unwrap_or_default();
         if let Some(name) = name {
             let outcome = CheckOutcome {

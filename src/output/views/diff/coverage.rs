@@ -63,14 +63,6 @@ pub(crate) fn describe_gaps(
     kinds.map(describe).collect()
 }
 
-/// Names the files whose edits fail because they have no effect. Unlike other gaps, they have a known
-/// result.
-pub(crate) fn name_unapplied_files(summary: &Summary) -> Option<String> {
-    let is_unapplied = |gap: &&RecordedGap| gap.fails && gap.kind == CoverageGap::NotApplied;
-    let gaps: Vec<_> = summary.gaps().iter().filter(is_unapplied).collect();
-    (!gaps.is_empty()).then(|| name_subjects(&gaps, "file"))
-}
-
 /// Drops the beginning of a long path, up to a directory or field if possible.
 pub(crate) fn shorten_path(path: &str) -> String {
     let Some((start, _)) = path.char_indices().nth_back(MAX_SUBJECT_CHARS) else {

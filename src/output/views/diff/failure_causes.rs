@@ -1,31 +1,91 @@
-//! Names the cause of an error or a risk, for the first line of a report.
+//! Names the cause of an error, a risk or an unknown result, for the first line of a report.
 
+use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause};
+use super::messages::{describe_question, object_name};
+use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
 use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::join_truncated;
 use crate::base::config::risk::RiskKind;
-use crate::ops::assessment::{AssessedItem, AssessedRisk, ItemContent, RiskEffect};
-use crate::ops::diff::ComparedObject;
+use crate::base::finding::Finding;
+use crate::base::source::Sources;
+use crate::ops::assessment::{AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect};
+use crate::ops::changed_files::DELETED_IN_USE;
+use crate::ops::diff::{ComparedObject, OpenQuestion, OpenReason};
 
-/// Returns an empty text for the items that are neither errors nor risks.
+/// Returns an empty text for the items that cannot fail a check.
 pub(crate) fn summarize_cause<'a>(
     item: &AssessedItem<'a>,
     effect: Option<&RiskEffect<'a>>,
+    sources: &Sources,
 ) -> String {
     match &item.content {
+        ItemContent::Finding(finding) if item.category == Category::Unknown => {
+            summarize_gap(finding, sources)
+        }
+        ItemContent::Finding(finding) if finding.rule == DELETED_IN_USE => {
+            format!(
+                "{} {} {}",
+                finding.subject.kind(),
+                finding.subject.qualified(),
+                finding.message
+            )
+        }
+        ItemContent::Question(question) => summarize_question(question, sources),
+        ItemContent::Change(object, _) if object.is_removed_in_use() => {
+            let users: Vec<_> = object.lost.all().map(|user| user.object.qualified()).collect();
+            let users = join_truncated(&users, 1, 2);
+            format!("{} is still the profile of {users}", object_name(object.item))
+        }
         ItemContent::Finding(finding) => finding.message.clone(),
         ItemContent::Risk(risk) => summarize_risk(risk, effect.unwrap_or(&risk.effects[0])),
         ItemContent::NodeRisk(node) => nodes::summarize_cause(&node.risk),
         ItemContent::Hazard(hazard) => hazards::summarize_cause(hazard).to_owned(),
         ItemContent::SkippedStage(stage, _) => stage.finding.message.clone(),
         ItemContent::Change(object, change) => describe_edit(*object, change),
-        ItemContent::Question(_)
-        | ItemContent::Object(_)
+        ItemContent::Object(_)
         | ItemContent::NodeStep(_)
         | ItemContent::Release(..)
         | ItemContent::Field(..) => String::new(),
+    }
+}
+
+fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
+    let Finding { subject, message, .. } = finding;
+    if subject.kind.is_some() {
+        return format!("for {} {}, {message}", subject.kind(), subject.qualified());
+    }
+    if is_about_repository(finding) {
+        let file = sources.get(finding.place.file).name();
+        return message.replacen(file, &shorten_path(file), 1);
+    }
+    format!("at {}, {message}", shorten_path(&sources.place_of(finding.place)))
+}
+
+fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
+    let subject = format!("{} {}", question.subject.kind(), question.subject.qualified());
+    match &question.why {
+        OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
+            format!("the users of {subject} must be deleted before its entries are removed")
+        }
+        OpenReason::NoShoots { .. } => format!(
+            "the input has no Shoots for {subject}, which may use the removed entries; pass them with --stored or --live"
+        ),
+        OpenReason::MissingProfiles(profiles) => format!(
+            "Shoots may use {subject} through {}, which the input lacks",
+            join_truncated(profiles, 1, 2)
+        ),
+        OpenReason::UnnamedVersions { versions, .. } => format!(
+            "{subject} loses {}, which Shoots without a full version may use",
+            join_truncated(versions, 1, 2)
+        ),
+        OpenReason::Unreadable(fields) => format!(
+            "{subject} depends on a placeholder or an unreadable value in {}",
+            join_truncated(fields, 1, 2)
+        ),
+        OpenReason::Pairing(_) | OpenReason::Reference => describe_question(question, sources),
     }
 }
 
@@ -33,23 +93,24 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
     let risk = effect.risk;
     let cause = effect.changes.first().and_then(|change| change.causes.first().copied());
     let entry = risk.entries.first().map(ToString::to_string);
-    match (risk.kind, &entry, &risk.reason) {
+    match (risk.kind, &entry, &risk.short_reason) {
         (RiskKind::NoArtifact, Some(entry), _) if !risk.pools.is_empty() => {
             let regions = collect_distinct(risk.pools.iter().map(|pool| pool.region));
             let regions = join_truncated(&regions, 1, 2);
             return format!("`providerConfig` has no matching image of {entry} in {regions}");
         }
         (RiskKind::WrongArchitecture | RiskKind::ArtifactChanged, Some(entry), Some(reason)) => {
-            let clause = reason.split("; ").next().unwrap_or(reason);
-            return format!("in {entry}, {clause}");
+            return format!("in {entry}, {reason}");
+        }
+        (RiskKind::FlavorChanged, Some(entry), Some(reason)) if assessed.edit.is_none() => {
+            let cause = cause.and_then(describe_cause).map(|cause| format!(", because {cause}"));
+            return format!("in {entry}, {reason}{}", cause.unwrap_or_default());
         }
         // The rejection says more than the edit, unless that is a removal.
-        (RiskKind::UpdatesBlocked, ..) if !assessed.edit.is_some_and(Change::is_removed) => {
-            return risk
-                .effect
-                .split_once(": ")
-                .map_or(&*risk.effect, |(_, reason)| reason)
-                .to_owned();
+        (RiskKind::UpdatesBlocked, _, Some(reason))
+            if !assessed.edit.is_some_and(Change::is_removed) =>
+        {
+            return reason.clone();
         }
         _ => {}
     }

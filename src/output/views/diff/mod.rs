@@ -36,7 +36,7 @@ mod timeline;
 mod value_diff;
 
 pub use changes::EditEffects;
-pub(crate) use coverage::{CoverageJson, describe_gaps, name_unapplied_files, shorten_path};
+pub(crate) use coverage::{CoverageJson, describe_gaps, shorten_path};
 pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use failure_causes::summarize_cause;
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};

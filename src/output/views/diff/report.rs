@@ -153,7 +153,7 @@ pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> V
 
 /// Whether a finding concerns a whole file or the repository. It then has no position and no
 /// landscape, and its message names its subject.
-fn is_about_repository(finding: &Finding) -> bool {
+pub(super) fn is_about_repository(finding: &Finding) -> bool {
     finding.rule == UNRENDERED.name
         || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }

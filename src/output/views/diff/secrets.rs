@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::base::revisions::Revisions;
+use crate::base::sanitize::hide_url_logins;
 use crate::edit::names_credential;
 
 const HIDDEN: &str = "(hidden)";
@@ -28,10 +29,8 @@ fn is_secret_path(path: &str) -> bool {
 /// a credential.
 fn contains_secret(text: &str) -> bool {
     let assigns_secret = |part: &str| part.strip_suffix([':', '=']).is_some_and(names_credential);
-    let has_user =
-        |url: &str| url.split(['/', ' ', '\n']).next().is_some_and(|host| host.contains('@'));
     text.contains("PRIVATE KEY-----")
-        || text.split("://").skip(1).any(has_user)
+        || hide_url_logins(text) != text
         || text.split_inclusive([':', '=']).any(assigns_secret)
 }
 

@@ -48,7 +48,7 @@ pub(crate) fn unsupported_field(object: &Value, file: &str, path: &str, value: &
     let kind = string_at(object, "/kind");
     let name = string_at(object, "/metadata/name");
     UnitGap {
-        file: file.to_owned(),
+        file: file.to_owned(), line: None,
         problem: format!(
             "sets `spec.{path}` of the {kind} `{name}`, and cpcap does not know its effect"
         ),

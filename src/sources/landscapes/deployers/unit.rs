@@ -117,6 +117,8 @@ pub(crate) trait UnitPolicy {
 #[derive(Clone, Debug)]
 pub(crate) struct UnitGap {
     pub file: String,
+    /// The line to edit, if it is known.
+    pub line: Option<usize>,
     /// Completes a sentence that starts with the file name.
     pub problem: String,
     pub help: String,

@@ -244,7 +244,7 @@ fn remove_superseded(loader: &mut ManifestLoader<'_>, manifests: &mut [InputFile
 pub(crate) fn list_secret_gaps(names: &BTreeSet<String>, variables: &Variables) -> Vec<UnitGap> {
     let secrets = names.iter().filter_map(|name| variables.secrets.get_key_value(name));
     let gaps = secrets.map(|(name, secret)| UnitGap {
-        file: secret.file.clone(),
+        file: secret.file.clone(), line: None,
         problem: format!(
             "sets the variable `{name}` of a Gardener object, but values from Secrets are not substituted"
         ),

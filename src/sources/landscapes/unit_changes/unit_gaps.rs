@@ -200,7 +200,7 @@ fn report_unit_gap(
         }
     };
     if is_blocking || matches!(gap.scope, GapScope::Unrendered(_)) {
-        loader.add_gap(&gap.file, &gap.problem, &gap.help, is_blocking);
+        loader.add_unit_gap(gap, is_blocking);
     }
 }
 

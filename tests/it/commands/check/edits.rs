@@ -51,7 +51,6 @@ fn assert_unrendered(dir: &Dir, edits: &[Edit<'_>], expected: &[&str]) {
     let found: Vec<&str> = messages(&report, "input/unrendered-edit")
         .into_iter()
         .map(|message| message.split(" changes").next().unwrap())
-        .map(|subject| subject.split(" (`").next().unwrap())
         .collect();
     assert_eq!(found, expected, "{edits:?}");
 }
@@ -86,13 +85,16 @@ fn edits_to_a_chart_are_traced_by_line() {
         ),
         (
             &[("live.yaml", "1.33.4\nmaximun: 5", "1.33.5\nmaximun: 6")],
-            &["the edit to line 3 of live.yaml"],
+            &["the edit to line 3 of live.yaml (`maximun`)"],
         ),
         (
             &[("live.yaml", "name: web\n", "name: web\npurpos: testing\n")],
-            &["the edit to line 2 of live.yaml"],
+            &["the edit to line 2 of live.yaml (`purpos`)"],
         ),
-        (&[live, (DEFAULTS, "1.32.9", "1.33.5")], &["the edit to line 2 of chart/values.yaml"]),
+        (
+            &[live, (DEFAULTS, "1.32.9", "1.33.5")],
+            &["the edit to line 2 of chart/values.yaml (`version`)"],
+        ),
         // Formatting.
         (
             &[
@@ -161,7 +163,7 @@ fn patches_and_variables_without_effect_are_named() {
             ("live/kustomization.yaml", "patches:\n", patch),
             ("base/web.yaml", "maximum: 3", "maximum: 4"),
         ],
-        &["the edit to lines 5-6 of live/kustomization.yaml"],
+        &["the edit to lines 5-6 of live/kustomization.yaml (`target`, `patch`)"],
     );
     let entry = "patches:\n- {path: purpose.yaml, target: {kind: Shoot, name: wbe}}\n";
     let patch = "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {name: any}\nspec: {purpose: testing}\n";
@@ -170,7 +172,7 @@ fn patches_and_variables_without_effect_are_named() {
         &[("live/kustomization.yaml", "patches:\n", entry), ("live/purpose.yaml", "", patch)],
         &[
             "the edit to line 5 of live/kustomization.yaml",
-            "the edit to lines 1-4 of live/purpose.yaml",
+            "the edit to lines 1-4 of live/purpose.yaml (`apiVersion`, `kind` and 2 more)",
         ],
     );
     assert_unrendered(
@@ -180,7 +182,7 @@ fn patches_and_variables_without_effect_are_named() {
             "\"4\"\n  UNUSED: text\n  DOMAIN: shop",
             "\"5\"\n  UNUSED: other\n  DOMAIN: store",
         )],
-        &["the edit to line 7 of cluster/flux.yaml"],
+        &["the edit to line 7 of cluster/flux.yaml (`UNUSED`)"],
     );
 }
 
@@ -202,7 +204,7 @@ fn a_misspelled_key_is_found_although_another_landscape_has_its_value() {
     let right = "1.33.4\nmaximum: 7";
     let wrong = "1.33.4\nmaximun: 7";
     let edits = [("a.yaml", "1.32.9", right), ("b.yaml", "1.32.9", wrong)];
-    assert_unrendered(&dir, &edits, &["the edit to line 2 of b.yaml"]);
+    assert_unrendered(&dir, &edits, &["the edit to line 2 of b.yaml (`maximun`)"]);
 
     for file in ["a.yaml", "b.yaml"] {
         dir.write(file, format!("version: {wrong}\n"));
@@ -241,6 +243,8 @@ fn a_placeholder_in_both_revisions_is_named_once() {
     let dir = repository(&[("garden/web.yaml", &placeholder("OLD"))]);
     dir.write("garden/web.yaml", placeholder("NEW"));
     let report = dir.run(&["check", "--base", "main"]).stdout;
-    let count = report.matches("spec.kubernetes.version").count();
-    assert_eq!(count, 1, "{report}");
+    let (headline, entries) = report.split_once("\n\n").unwrap();
+    for part in [headline, entries] {
+        assert_eq!(part.matches("spec.kubernetes.version").count(), 1, "{report}");
+    }
 }

@@ -231,7 +231,7 @@ fn describe_handover(shoots: &[&EndangeredShoot<'_>]) -> String {
 fn explain_obstacle(obstacle: DeletionObstacle) -> (&'static str, &'static str) {
     match obstacle {
         DeletionObstacle::NoConfirmation => (
-            "it is not confirmed",
+            "it lacks the annotation that confirms a deletion",
             "first add the annotation `confirmation.gardener.cloud/deletion: \"true\"`, and remove \
              the manifest in a later change",
         ),

@@ -34,6 +34,7 @@ impl Defect {
         };
         UnitGap {
             file: owner.file.clone(),
+            line: None,
             problem: format!("has {subject}, which cannot sync because {}", self.reason),
             help: self.help.to_owned(),
             cause: json!(["defect", self.reason]),
@@ -100,8 +101,9 @@ pub(super) fn check_source(
         .find(|other| other.open(context).is_ok_and(|other| !is_same_revision(revision, &other)))?;
     let [chart, values] =
         [own.revision, other.revision].map(|name| if name.is_empty() { "HEAD" } else { name });
-    let reason =
-        format!("its chart is at `{chart}` and its values are at `{values}` of one repository");
+    let reason = format!(
+        "it reads one repository at two revisions: the chart at `{chart}` and the values at `{values}`"
+    );
     Some(Defect::new(reason, "use the same `targetRevision` for both"))
 }
 

@@ -37,6 +37,7 @@ pub(super) fn apply(
     let values: Vec<_> = pointers.iter().map(|path| application.object.pointer(path)).collect();
     unit.gaps.push(UnitGap {
         file: owner.file.clone(),
+        line: None,
         problem: format!(
             "sets `{setting}`, so the edit may not reach the existing Application `{}`",
             application.name()

@@ -126,6 +126,7 @@ impl UnitPolicy for SyncPolicy {
         let unknown = self.find_unknown(key, object)?;
         Some(UnitGap {
             file: self.file.clone(),
+            line: None,
             problem: format!(
                 "deploys {} `{}` with the Argo CD Application `{}`, which {unknown}",
                 key.kind,

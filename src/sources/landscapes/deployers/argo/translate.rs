@@ -153,14 +153,15 @@ impl UnitBuilder<'_> {
 
     fn add_gap(&mut self, unknown: &Unknown, cause: &Value, scope: GapScope) {
         let owner = self.owner.describe();
-        let (file, problem) = match unknown {
+        let (file, line, problem) = match unknown {
             Unknown::ParameterSyntax(file, error) => {
-                (file, format!("has {error}; {owner} was not rendered"))
+                (file, Some(error.line), format!("has {error}; {owner} was not rendered"))
             }
-            _ => (&self.owner.file, format!("was not rendered: {owner} {unknown}")),
+            _ => (&self.owner.file, None, format!("was not rendered: {owner} {unknown}")),
         };
         self.unit.gaps.push(UnitGap {
             file: file.clone(),
+            line,
             problem,
             help: unknown.help().to_owned(),
             cause: json!([unknown.to_string(), cause]),
@@ -200,7 +201,7 @@ impl UnitBuilder<'_> {
         let unknown_fields = find_unknown_fields(&application.object, file, fields::APPLICATION);
         unit.gaps.extend(unknown_fields);
         unit.gaps.push(UnitGap {
-            file: file.clone(),
+            file: file.clone(), line: None,
             problem: format!(
                 "changes the destination of the Argo CD Application `{}`, which may now deploy to another garden",
                 application.name()

@@ -111,6 +111,7 @@ impl Deployer for Flux {
         };
         unit.gaps.push(UnitGap {
             file: definition.file.clone(),
+            line: None,
             problem: format!(
                 "changes `kubeConfig` of {}, which may now deploy to another garden",
                 definition.describe()

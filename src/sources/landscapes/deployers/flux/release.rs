@@ -136,7 +136,7 @@ pub(super) fn translate(
     }
     let storage = spec["storageNamespace"].as_str().unwrap_or(&unit.apply.id.namespace);
     unit.gaps.push(UnitGap {
-        file: file.clone(),
+        file: file.clone(), line: None,
         problem: format!(
             "changes the release name or a namespace of {}, so Flux uninstalls it and deletes its objects",
             definition.describe()
@@ -171,6 +171,7 @@ fn find_cached_chart(
     let inputs = job.inputs.iter().map(|input| input.path.clone());
     Some(UnitGap {
         file,
+        line: None,
         problem: format!(
             "keeps its `version`, so {} does not get the edits to the chart and its values files",
             definition.describe()

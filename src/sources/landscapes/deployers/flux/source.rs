@@ -252,7 +252,7 @@ impl<'c> FluxSource<'c> {
         } else if reference.name != OWN_SOURCE || source.finder.find(&own_source()).is_some() {
             let ObjectReference { kind, namespace, name } = reference;
             source.gaps.push(UnitGap {
-                file: definition.file.clone(),
+                file: definition.file.clone(), line: None,
                 problem: format!(
                     "makes {} read the {kind} `{namespace}/{name}`, which is not defined in the repository",
                     definition.describe()
@@ -282,7 +282,7 @@ impl<'c> FluxSource<'c> {
         let mut add = |problem: String, help: &str, cause: Value, scope| {
             let file = file.to_owned();
             let help = help.to_owned();
-            self.gaps.push(UnitGap { file, problem, help, cause, scope });
+            self.gaps.push(UnitGap { file, line: None, problem, help, cause, scope });
         };
         let subject = definition.describe();
         let location = json!([url, spec["ref"], spec["prefix"]]);
@@ -319,6 +319,7 @@ impl<'c> FluxSource<'c> {
                 let other = self.finder.find(&repository).map(|other| &other.object["spec"]);
                 self.gaps.push(UnitGap {
                     file: file.to_owned(),
+                    line: None,
                     problem: format!(
                         "includes `{to}` from the GitRepository `{}`, which was not read",
                         repository.name
@@ -358,6 +359,7 @@ impl<'c> FluxSource<'c> {
 pub(super) fn find_unknown_path(path: &str, definition: &Definition) -> Option<UnitGap> {
     path.contains("${").then(|| UnitGap {
         file: definition.file.clone(),
+        line: None,
         problem: format!(
             "has {}, whose path depends on an unknown variable",
             definition.describe()

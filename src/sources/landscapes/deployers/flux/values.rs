@@ -83,6 +83,7 @@ pub(super) fn add_variables(
                 is_unknown = true;
                 unit.gaps.push(UnitGap {
                     file: definition.file.clone(),
+                    line: None,
                     problem: format!(
                         "has {}, which needs the {} `{}`, but that is not in the repository",
                         definition.describe(),
@@ -176,7 +177,7 @@ pub(super) fn add_values(
             (None, _) => {
                 is_complete = false;
                 unit.gaps.push(UnitGap {
-                    file: files.first().unwrap_or(&definition.file).clone(),
+                    file: files.first().unwrap_or(&definition.file).clone(), line: None,
                     problem: format!(
                         "was used without the values that HelmRelease `{}` reads from {} `{}`, which are encrypted or not in the repository",
                         definition.name, reference.kind, reference.name

@@ -3,8 +3,8 @@
 use crate::base::config::file::NAME;
 use crate::base::coverage::{GapCode, NOT_APPLIED};
 use crate::base::source::{GapEffect, InputGap};
+use crate::sources::landscapes::deployers::UnitGap;
 use crate::sources::landscapes::error::{RenderError, SourceFailure};
-use crate::sources::landscapes::files::syntax::SyntaxError;
 use crate::sources::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 
 impl ManifestLoader<'_> {
@@ -28,15 +28,7 @@ impl ManifestLoader<'_> {
         help: &str,
         is_blocking: bool,
     ) -> &mut InputGap {
-        let next = self.cache.gaps.len();
-        let position = *self.cache.gap_positions.entry(path.to_owned()).or_insert(next);
-        if position == next {
-            // A file that cannot be parsed is annotated at its error.
-            let error =
-                is_blocking.then(|| SyntaxError::find(&self.head.read_lossy(path))).flatten();
-            let error = error.filter(|error| problem.contains(&error.to_string()));
-            self.add_note_at(path, error.map_or(1, |error| error.line), code, String::new(), "");
-        }
+        let position = self.place_gap(path, 1);
         let name = self.display_name(path);
         let gap = &mut self.cache.gaps[position];
         let effect = if is_blocking { GapEffect::Blocking } else { GapEffect::MayHideUsers };
@@ -54,6 +46,22 @@ impl ManifestLoader<'_> {
             }
         }
         gap
+    }
+
+    /// Records the gap of a deployment unit, at its line.
+    pub(crate) fn add_unit_gap(&mut self, gap: &UnitGap, is_blocking: bool) {
+        self.place_gap(&gap.file, gap.line.unwrap_or(1));
+        self.add_gap(&gap.file, &gap.problem, &gap.help, is_blocking);
+    }
+
+    /// Returns the position of the gap of `path`. A new one is empty, and points at `line`.
+    fn place_gap(&mut self, path: &str, line: usize) -> usize {
+        let next = self.cache.gaps.len();
+        let position = *self.cache.gap_positions.entry(path.to_owned()).or_insert(next);
+        if position == next {
+            self.add_note_at(path, line, UNRENDERED, String::new(), "");
+        }
+        position
     }
 
     /// Records a remark about `path` that does not affect the verdict.
