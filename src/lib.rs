@@ -28,12 +28,12 @@
 
 pub mod analysis;
 pub mod base;
-pub mod check;
 #[doc(hidden)]
 pub mod cli;
 mod edit;
 pub mod gardener;
 mod host;
+mod linter;
 #[doc(hidden)]
 pub mod lsp;
 pub mod ops;
@@ -45,9 +45,9 @@ mod compat;
 
 pub use analysis::{impact, resolution, uses};
 pub use base::{config, finding, model, source};
-pub use check::{fix, lint};
 pub use compat::*;
 pub use gardener::{effective, maintenance, matching};
+pub use linter::{fix, lint};
 pub use ops::{diff, maintain, resolve, retire};
 
 /// The URL of a rule's documentation, if `CPCAP_DOCS_URL` was set at compile time.

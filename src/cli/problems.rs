@@ -8,8 +8,8 @@ use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::describe_uncertainty;
 use crate::host::{CliResult, Exit, Io};
+use crate::linter::lint::describe_uncertainty;
 use crate::sources::runner::{self, InputRequest, LoadedInputs};
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as

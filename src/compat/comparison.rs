@@ -7,9 +7,9 @@ use crate::analysis::impact::{
 use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::check::apply::Decisions;
-use crate::check::rules;
-use crate::check::rules::change::version_drift;
+use crate::linter::apply::Decisions;
+use crate::linter::rules;
+use crate::linter::rules::change::version_drift;
 use crate::ops::diff::{
     ChangedObject, Comparison, Diagnostic, DiagnosticKind, Diagnostics, Diff, FieldEdit, NO_SHOOTS,
     NodePlan, ObjectDetails, SideEffect,

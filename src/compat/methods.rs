@@ -22,9 +22,6 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
-use crate::check::lint::namespaced::ChildFindings;
-use crate::check::rules::shoot::view::ShootView;
-use crate::check::rules::{FindingBuilder, ValidatedPart};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::{DeadEndVersion, Maintenance, MaintenancePlan};
 use crate::gardener::matching::{Matcher, QueriedSide, Query};
@@ -34,6 +31,9 @@ use crate::gardener::provider::lookup::{
     Artifact, ArtifactLookup, Catalog, NoArtifact, RegionalArtifacts,
 };
 use crate::gardener::shoot::{AdmittedShoot, ProfileCatalog};
+use crate::linter::lint::namespaced::ChildFindings;
+use crate::linter::rules::shoot::view::ShootView;
+use crate::linter::rules::{FindingBuilder, ValidatedPart};
 use crate::output::views::match_::MatchView;
 
 #[doc(hidden)]

@@ -11,11 +11,19 @@ mod verdict;
 pub use crate::{
     analysis::messages as words,
     base::threads,
-    check::rules,
     gardener::{capability, merge, provider, shoot},
+    linter::rules,
     ops::{add, migrate},
     output::{findings as report, pages as page, schemas as editor},
 };
+
+/// Linting and automatic fixes. The same modules are at the crate root.
+pub mod check {
+    pub use crate::linter::fix;
+    pub use crate::linter::lint;
+    #[doc(hidden)]
+    pub use crate::linter::{apply, rules, suppress};
+}
 
 #[doc(hidden)]
 pub mod yaml {
@@ -62,5 +70,5 @@ pub mod landscape {
 #[doc(hidden)]
 pub mod suppress {
     pub use crate::base::config::baseline::{self, Baseline};
-    pub use crate::check::suppress::*;
+    pub use crate::linter::suppress::*;
 }

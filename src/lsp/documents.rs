@@ -18,7 +18,7 @@ use super::server::{
 };
 use crate::base::model::time::Time;
 use crate::base::source::FileId;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::lsp::features::{self, ActionRequest, DocumentAnalysis, DocumentUris, FileRewrites};
 use crate::lsp::{config, uris};
 

@@ -23,7 +23,7 @@ use serde_json::Value as Json;
 
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::lsp::capabilities::ClientSupport;
 use crate::lsp::features::{self, DocumentUris, HintOptions};
 use crate::lsp::folder::{LoadedFolder, ServerEnvironment};

@@ -9,8 +9,8 @@ use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
 use crate::host::Io;
+use crate::linter::lint::{DecodingCheck, UnreadableUser, describe_uncertainty};
 use crate::sources::flags::STDIN;
 use crate::sources::inputs::UnreadablePath;
 

@@ -13,11 +13,11 @@ use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::release::GardenerRelease;
 use crate::base::source::LONGEST;
-use crate::check::rules;
-use crate::check::rules::suggestions::{did_you_mean, selectors};
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::gardener::provider;
 use crate::host::{CliError, CliResult};
+use crate::linter::rules;
+use crate::linter::rules::suggestions::{did_you_mean, selectors};
 use crate::output::views::verbs::RbacSubject;
 
 /// An invalid option value.

@@ -15,8 +15,8 @@ use crate::base::finding::{Edit, Finding};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::source::Span;
-use crate::check::fix::{Patch, is_kept};
 use crate::edit::layout::detect_newline;
+use crate::linter::fix::{Patch, is_kept};
 use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 
 /// A code action request.

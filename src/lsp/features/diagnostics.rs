@@ -10,7 +10,7 @@ use super::{PositionConverter, PositionEncoding};
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_prose;
 use crate::base::source::{FileId, Source, Sources, Span};
-use crate::check::rules::{self, RuleRole};
+use crate::linter::rules::{self, RuleRole};
 
 /// The diagnostics of one file. Secondary locations become related information.
 #[must_use]

@@ -10,8 +10,8 @@ use super::workspace_edit::DocumentUris;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
-use crate::check::rules;
-use crate::check::suppress::SuppressionIndex;
+use crate::linter::rules;
+use crate::linter::suppress::SuppressionIndex;
 
 /// The links in a file. Without a documentation URL, a rule link carries the rule name in `data`
 /// and is resolved later.

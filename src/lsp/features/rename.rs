@@ -13,9 +13,9 @@ use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::source::{FileId, Sources};
-use crate::check::fix::Patch;
-use crate::check::lint::lint_as_update;
 use crate::edit::quote_like;
+use crate::linter::fix::Patch;
+use crate::linter::lint::lint_as_update;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]

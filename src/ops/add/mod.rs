@@ -27,7 +27,7 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
-use crate::check::lint::introduced_errors;
+use crate::linter::lint::introduced_errors;
 use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::diff::Diff;
 pub use crate::ops::editing::EditInputs;

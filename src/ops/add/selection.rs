@@ -12,8 +12,8 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::check::lint::describe_uncertainty;
 use crate::gardener::provider::part::Webhook;
+use crate::linter::lint::describe_uncertainty;
 use crate::ops::editing::{EditError, find_version, require_editable};
 
 /// Returns the profile and the version to copy. A CloudProfile takes precedence over the

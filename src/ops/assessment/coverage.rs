@@ -9,7 +9,7 @@ use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::rules::schema::unknown_field;
+use crate::linter::rules::schema::unknown_field;
 use crate::ops::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::ops::diff::{ChangeState, OpenReason};
 use crate::ops::duplicates::Duplicates;

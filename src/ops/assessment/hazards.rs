@@ -11,7 +11,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Subject};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
-use crate::check::rules::shoot::hazards::find_hazard_kind;
+use crate::linter::rules::shoot::hazards::find_hazard_kind;
 use crate::ops::diff::{ComparedObject, Harm, ShootHazards, read_purpose};
 
 /// The Shoots that suffer each harm, as `namespace/name`.

@@ -3,11 +3,11 @@
 use super::{Assessment, Category, ItemContent, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
-use crate::check::rules::Rule;
-use crate::check::rules::design::{boolean_values, implausible_machine_type};
-use crate::check::rules::provider::{misnamed_artifact, regional_fallback, shared_artifact};
-use crate::check::rules::schema::memory_without_unit;
-use crate::check::rules::size::near_limit;
+use crate::linter::rules::Rule;
+use crate::linter::rules::design::{boolean_values, implausible_machine_type};
+use crate::linter::rules::provider::{misnamed_artifact, regional_fallback, shared_artifact};
+use crate::linter::rules::schema::memory_without_unit;
+use crate::linter::rules::size::near_limit;
 
 /// The rules whose warnings are summarized by their first sentence.
 static SUMMARIZED_RULES: [&Rule; 3] =

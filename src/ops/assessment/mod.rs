@@ -31,7 +31,7 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
-use crate::check::rules::yaml::unrendered_template;
+use crate::linter::rules::yaml::unrendered_template;
 use crate::ops::diff::{
     ChangeState, ComparedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
     OpenQuestion, OpenReason,

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use crate::analysis::impact::{Change, ImpactEntryKind, ImpactKind};
 use crate::base::finding::Finding;
 use crate::base::source::{Place, Sources};
-use crate::check::rules::change::removed_in_use;
+use crate::linter::rules::change::removed_in_use;
 use crate::ops::diff::{ComparedObject, Diff, OpenReason};
 
 /// Identifies the error about a removed entry. Profiles that are rendered from one values file share

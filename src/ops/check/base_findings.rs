@@ -7,7 +7,7 @@ use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
 use crate::base::finding::{Finding, Subject};
 use crate::base::source::{FileId, Sources};
-use crate::check::base_findings::{ManifestState, find_in_base};
+use crate::linter::base_findings::{ManifestState, find_in_base};
 
 fn name_object(subject: &Subject) -> String {
     format!("{} {}", subject.kind(), subject.qualified())

@@ -13,7 +13,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Sources, Substitution};
 use crate::base::yaml;
-use crate::check::lint::check_syntax;
+use crate::linter::lint::check_syntax;
 
 impl LintComparison {
     /// An error that the base has too still keeps the edited file from being applied.

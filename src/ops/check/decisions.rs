@@ -6,8 +6,8 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::CoverageGap;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::{FileId, Sources};
-use crate::check::apply::ManifestId;
-use crate::check::lint::{Decision, ObjectDecision};
+use crate::linter::apply::ManifestId;
+use crate::linter::lint::{Decision, ObjectDecision};
 use crate::ops::diff::{ChangeState, Comparison};
 
 pub(super) fn index_decisions(

@@ -10,8 +10,8 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Severity};
-use crate::check::lint::stored::{add_stored_findings, find_stored_release_findings};
-use crate::check::lint::{
+use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
+use crate::linter::lint::{
     Condition, DecisionLookup, LintOutcome, LintRequest, SkippedDocument, take_upgrade_findings,
 };
 

@@ -9,9 +9,9 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::apply::{DeploymentPath, is_rejection};
-use crate::check::lint::Condition;
-use crate::check::rules::schema::unknown_field;
+use crate::linter::apply::{DeploymentPath, is_rejection};
+use crate::linter::lint::Condition;
+use crate::linter::rules::schema::unknown_field;
 use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
 

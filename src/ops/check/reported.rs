@@ -6,8 +6,8 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Place};
-use crate::check::rules::yaml::unrendered_template;
-use crate::check::rules::{self, RuleRole};
+use crate::linter::rules::yaml::unrendered_template;
+use crate::linter::rules::{self, RuleRole};
 use crate::ops::diff::{ChangeState, Comparison};
 
 pub(super) struct ReportedFindings {

@@ -27,7 +27,7 @@ use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::check::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
+use crate::linter::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::ops::diff::hazards::add_hazards;
 
 /// Owns what the result of [`analyze_pairs`] borrows.

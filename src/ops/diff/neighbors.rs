@@ -4,9 +4,9 @@ use super::pairing::PairedRevisions;
 use crate::analysis::neighbors::Neighbors;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
-use crate::check::apply::{check_reference_order, is_rejection};
-use crate::check::neighbors::{NeighborScope, check_neighbors};
-use crate::check::suppress::set_anchors;
+use crate::linter::apply::{check_reference_order, is_rejection};
+use crate::linter::neighbors::{NeighborScope, check_neighbors};
+use crate::linter::suppress::set_anchors;
 
 pub(super) fn find_rejections(
     paired: &PairedRevisions<'_>,

@@ -18,7 +18,7 @@ use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::check::apply::rejections_caused_by;
+use crate::linter::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{
     BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,

@@ -10,7 +10,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::qualified_name;
 use crate::base::revisions::Revisions;
-use crate::check::rules::size::client_side_apply;
+use crate::linter::rules::size::client_side_apply;
 use crate::ops::assessment::{Assessment, Category, ItemContent, LandscapePolicy};
 use crate::ops::check::{CheckRequest, CheckStorage, check_change};
 use crate::ops::diff::{ChangeState, Comparison};

@@ -24,7 +24,7 @@ use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Source, Sources};
-use crate::check::lint::lint_with_context;
+use crate::linter::lint::lint_with_context;
 
 /// The maximum number of existing errors listed per profile.
 const MAX_LISTED_ERRORS: usize = 3;

@@ -11,12 +11,12 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Source, Sources};
-use crate::check::apply::lint_applied;
-use crate::check::lint::LintOutcome;
-use crate::check::rules::size::client_side_apply;
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::Catalog;
+use crate::linter::apply::lint_applied;
+use crate::linter::lint::LintOutcome;
+use crate::linter::rules::size::client_side_apply;
 
 /// The result of verifying a migration.
 #[derive(Debug)]

@@ -15,9 +15,9 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
-use crate::check::apply::StoredForms;
-use crate::check::lint::LintRequest;
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
+use crate::linter::apply::StoredForms;
+use crate::linter::lint::LintRequest;
 use crate::ops::maintain::DocumentLocation;
 use crate::ops::resolve::{
     AdmissionResult, AppliedDefaults, KUBERNETES, ResolvedPool, ResolvedShoot, ShootRejection,

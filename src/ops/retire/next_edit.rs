@@ -10,8 +10,8 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::{introduced_errors, lint_as_update};
 use crate::edit::find_dropped_comments;
+use crate::linter::lint::{introduced_errors, lint_as_update};
 use crate::ops::editing::{EditedFiles, expiration_date, find_version};
 
 /// See the fields of [`super::Retirement`].

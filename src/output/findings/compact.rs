@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingDisplayOptions;
 use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
 use crate::output::{Document, StyledText, TextStyle};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingDisplayOptions;
 
 /// Returns a unique fingerprint per finding. Duplicates get a sequence number.

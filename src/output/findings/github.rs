@@ -6,7 +6,7 @@ use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_text;
 use crate::base::source::Sources;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message};
 

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::Sources;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::fingerprint::compute_fingerprints;
 use crate::output::findings::origins::{locate_in_repository, name_file};
 use crate::output::findings::{FindingDisplayOptions, full_message};

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use crate::base::finding::{Finding, Label, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::compact;
 use crate::output::findings::shoot_groups::group_across_shoots;

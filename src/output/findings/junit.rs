@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use crate::base::finding::Finding;
 use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::findings::{FindingDisplayOptions, full_message};
 
 pub(super) fn write(

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{Place, Sources};
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::output::add_landscape_to_title;
 use crate::output::findings::{FindingDisplayOptions, format_counts, summary};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};

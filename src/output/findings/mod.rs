@@ -27,7 +27,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::lint::{FixCounts, Fixable, LintOutcome, Summary};
+use crate::linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
 use crate::output::{Document, TerminalOptions};
 
 use crate::output::runner_commands::escape_runner_commands;

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Severity};
 use crate::base::sort::StableSort as _;
-use crate::check::lint::{Fixable, LintOutcome};
+use crate::linter::lint::{Fixable, LintOutcome};
 use crate::output::findings::{FindingDisplayOptions, describe_fixable};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 

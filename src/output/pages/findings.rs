@@ -7,7 +7,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_prose;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::lint::FilteredCounts;
+use crate::linter::lint::FilteredCounts;
 use crate::output::TerminalOptions;
 use crate::output::excerpt::ExcerptRenderer;
 use crate::output::findings::{format_counts, group_similar, partition_labels};

@@ -15,7 +15,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::lint::{FilteredCounts, LintOutcome, LintVerdict};
+use crate::linter::lint::{FilteredCounts, LintOutcome, LintVerdict};
 use crate::ops::maintain::VersionCalendar;
 use crate::output::add_landscape_to_title;
 use crate::output::html::render_message;

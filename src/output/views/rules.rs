@@ -4,7 +4,7 @@ use comfy_table::presets::ASCII_MARKDOWN;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::check::rules::Rule;
+use crate::linter::rules::Rule;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.

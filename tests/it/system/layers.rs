@@ -30,7 +30,7 @@ fn modules() -> BTreeMap<String, String> {
 
 /// Each layer may import only those before it.
 const LAYERS: [&str; 11] = [
-    "base", "gardener", "analysis", "edit", "check", "ops", "output", "host", "sources", "lsp",
+    "base", "gardener", "analysis", "edit", "linter", "ops", "output", "host", "sources", "lsp",
     "cli",
 ];
 

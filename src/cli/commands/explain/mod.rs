@@ -4,10 +4,10 @@
 pub(in crate::cli) mod args;
 
 use crate::base::config::risk::{RISK_NAMES, RiskKind};
-use crate::check::rules;
-use crate::check::rules::suggestions::did_you_mean;
 use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::linter::rules;
+use crate::linter::rules::suggestions::did_you_mean;
 use crate::output::views::risks::{risk_index, risk_page};
 use crate::output::wrap::{LongWordPolicy, wrap_text};
 use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};

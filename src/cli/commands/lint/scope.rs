@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::base::model::object::ObjectKind;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::sources::runner::LoadedInputs;
 
 /// Removes the findings about Shoots that are neither named nor users of a named profile.

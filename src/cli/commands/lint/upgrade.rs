@@ -4,12 +4,12 @@ use super::args::LintArgs;
 use crate::base::config::Settings;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Sources;
-use crate::check::apply::lint_applied;
-use crate::check::lint::stored::{
+use crate::host::{CliError, CliResult, Io, progress};
+use crate::linter::apply::lint_applied;
+use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
-use crate::check::lint::{LintOutcome, sort_findings, take_upgrade_findings};
-use crate::host::{CliError, CliResult, Io, progress};
+use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 use crate::sources::runner::LoadedInputs;
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use super::args::LintArgs;
 use crate::base::config::file::ManifestSource;
-use crate::check::lint::LintOutcome;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult};
+use crate::linter::lint::LintOutcome;
 use crate::sources::runner::LoadedInputs;
 
 /// Fails if a path names a values file, and no object was validated.

@@ -2,8 +2,8 @@
 
 pub(in crate::cli) mod args;
 
-use crate::check::rules::{self, Rule};
 use crate::host::{CliResult, Exit, Io};
+use crate::linter::rules::{self, Rule};
 use crate::output::TerminalOptions;
 use crate::output::views;
 

@@ -8,8 +8,8 @@ use schemars::transform::{RecursiveTransform, Transform};
 
 use crate::base::config::baseline::BaselineFile;
 use crate::base::config::file::Schema;
-use crate::check::rules;
 use crate::host::{CliResult, Exit, Io};
+use crate::linter::rules;
 use crate::output::findings::JsonReport;
 use crate::output::schemas;
 use crate::output::views;

@@ -14,8 +14,8 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
-use crate::check::rules::{FindingBuilder, Rule};
-use crate::check::suppress::{SuppressionIndex, set_anchors};
+use crate::linter::rules::{FindingBuilder, Rule};
+use crate::linter::suppress::{SuppressionIndex, set_anchors};
 use crate::ops::assessment::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 
 pub(crate) use comparison::compare_landscapes;

@@ -13,10 +13,10 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::check::rules::FindingBuilder;
-use crate::check::rules::change::landscape_mismatch;
 use crate::gardener::capability::traits;
 use crate::gardener::maintenance::just_after;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::change::landscape_mismatch;
 use crate::ops::assessment::{LikelyMistake, SkippedStage};
 
 /// The usual words in landscape names, from the first stage to the last.

@@ -13,8 +13,8 @@ use crate::analysis::neighbors::object::SHOOT;
 use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::source::{Place, Span};
-use crate::check::apply::is_rejection;
-use crate::check::rules::change::dry_run_order;
+use crate::linter::apply::is_rejection;
+use crate::linter::rules::change::dry_run_order;
 use crate::ops::diff::pairing::PairedRevisions;
 use crate::ops::diff::results::diagnostics::Diagnostic;
 

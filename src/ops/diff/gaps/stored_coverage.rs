@@ -9,7 +9,7 @@ use crate::analysis::namesakes::{StoredNamesakes, advise_key, describe_candidate
 use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::source::Sources;
-use crate::check::apply::OutdatedExports;
+use crate::linter::apply::OutdatedExports;
 use crate::ops::diff::pairs::deletions::decide_deletion;
 use crate::ops::diff::pairs::objects::ObjectPair;
 use crate::ops::diff::results::diagnostics::{Diagnostic, Diagnostics};

@@ -16,7 +16,6 @@ use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::base::threads;
-use crate::check::apply::KeptFields;
 use crate::gardener::apply::{ShootVersions, VersionField, field_at, has_unresolved_versions};
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::nodes::{
@@ -28,6 +27,7 @@ use crate::gardener::shoot::unmanaged::read_shoot;
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
+use crate::linter::apply::KeptFields;
 use crate::ops::diff::pairs::deletions::decide_deletion;
 use crate::ops::diff::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};

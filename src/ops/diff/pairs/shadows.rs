@@ -11,8 +11,8 @@ use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
-use crate::check::lint::LintRequest;
-use crate::check::rules::{self, RuleRole};
+use crate::linter::lint::LintRequest;
+use crate::linter::rules::{self, RuleRole};
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::pairs::objects::ObjectPair;
 

@@ -11,8 +11,8 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{NodeValue, YamlDocument};
-use crate::check::lint;
-use crate::check::rules::yaml::{IGNORED_CONTENT, unrendered_template};
+use crate::linter::lint;
+use crate::linter::rules::yaml::{IGNORED_CONTENT, unrendered_template};
 use crate::ops::diff::ParsedRevisions;
 
 /// The documents that are left out of a comparison.

@@ -10,13 +10,13 @@ use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
-use crate::check::apply::{
+use crate::linter::apply::{
     Decisions, DriftedVersions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection,
     list_decisions, simulate_changes, simulate_over_base,
 };
-use crate::check::lint;
-use crate::check::rules::{self, RuleRole};
-use crate::check::suppress::set_anchors;
+use crate::linter::lint;
+use crate::linter::rules::{self, RuleRole};
+use crate::linter::suppress::set_anchors;
 use crate::ops::diff::ChangeState;
 use crate::ops::diff::pairs::objects::ObjectPair;
 use crate::ops::diff::pairs::stored_shoots::{SimulatedShoots, select_shoots};

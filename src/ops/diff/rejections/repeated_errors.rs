@@ -9,8 +9,8 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::{FieldPath, element};
 use crate::base::source::{FileId, Span};
-use crate::check::rules::change::{field_conflict, version_drift};
-use crate::check::rules::{self, RuleRole};
+use crate::linter::rules::change::{field_conflict, version_drift};
+use crate::linter::rules::{self, RuleRole};
 use crate::ops::diff::{ChangedObject, ObjectDetails};
 
 const DISABLED_GATE: &str = "lifecycle/disabled-gate";

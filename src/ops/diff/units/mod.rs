@@ -23,8 +23,8 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
 use crate::base::yaml::YamlDocument;
-use crate::check::apply::KeptFields;
 use crate::gardener::apply::FieldOverlay;
+use crate::linter::apply::KeptFields;
 use crate::ops::diff::results::diagnostics::Diagnostic;
 
 pub(super) use handovers::find_endangered_shoots;

@@ -5,10 +5,10 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::units::{LandscapeUnits, Membership};
-use crate::check::apply::KeptFields;
-use crate::check::rules::change::version_drift;
 use crate::gardener::apply::{ShootVersions, VersionField};
 use crate::gardener::maintenance::Cluster;
+use crate::linter::apply::KeptFields;
+use crate::linter::rules::change::version_drift;
 
 /// Reports one version for each Shoot in which the change introduces such a conflict.
 pub(super) fn report_pinned_versions(

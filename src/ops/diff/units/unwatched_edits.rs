@@ -8,8 +8,8 @@ use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::source::units::{LandscapeUnits, UnitMember};
-use crate::check::apply::KeptFields;
 use crate::gardener::apply::FieldOverlay;
+use crate::linter::apply::KeptFields;
 
 /// Such an edit is still validated, because the next sync sends it.
 pub(super) fn report_waiting_edits(

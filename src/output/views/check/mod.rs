@@ -13,7 +13,7 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::ops::assessment::{Assessment, Category, Failures, Summary};
 use crate::ops::changed_files::ChangedFile;
 use crate::ops::diff::DryRunResult;

@@ -8,7 +8,7 @@ use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
-use crate::check::rules::shoot::unknown_profile;
+use crate::linter::rules::shoot::unknown_profile;
 use crate::ops::assessment::EditKey;
 use crate::ops::assessment::{Category, Verdict};
 use crate::ops::changed_files::{ChangedFile, Evidence, Reach};

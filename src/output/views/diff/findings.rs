@@ -10,7 +10,7 @@ use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::qualified_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::lint::LintOutcome;
+use crate::linter::lint::LintOutcome;
 use crate::ops::assessment::{AssessedItem, Category};
 use crate::output::findings::FindingFormat;
 

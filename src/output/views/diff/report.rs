@@ -18,8 +18,8 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::check::rules;
 use crate::gardener::nodes::NodeAction;
+use crate::linter::rules;
 use crate::ops::assessment::{AssessedItem, Assessment, Category, EditKey, ItemContent};
 use crate::ops::changed_files::DELETED_IN_USE;
 use crate::ops::diff::{

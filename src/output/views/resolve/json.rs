@@ -9,9 +9,9 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::yaml::AnnotationStep;
-use crate::check::rules::shoot::violations::error_type_name;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::shoot::{DefaultSource, DefaultedField};
+use crate::linter::rules::shoot::violations::error_type_name;
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedValue, ShootRejection};
 use crate::output::views::resolve::messages;
 

@@ -6,7 +6,7 @@ use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::file::NAME;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
-use crate::check::suppress::{SuppressionIndex, SuppressionScope};
+use crate::linter::suppress::{SuppressionIndex, SuppressionScope};
 use crate::ops::changed_files::PolicyChange;
 use crate::sources::landscapes::loading::loader::ManifestLoader;
 use crate::sources::landscapes::loading::manifests::LandscapeManifests;

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::base::yaml;
-use crate::check::rules::yaml::parse_failure;
+use crate::linter::rules::yaml::parse_failure;
 
 #[derive(Clone, Debug)]
 pub(crate) struct SyntaxError {

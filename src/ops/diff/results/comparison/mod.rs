@@ -8,7 +8,7 @@ use crate::analysis::impact::{Change, ObjectImpact, ReleaseImpact, ShootRisk, Sh
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::check::apply::Decisions;
+use crate::linter::apply::Decisions;
 use crate::ops::diff::NeighborHazard;
 use crate::ops::diff::results::diagnostics::Diagnostics;
 use crate::ops::diff::results::edited_value::FieldEdit;

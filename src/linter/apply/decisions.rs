@@ -1,0 +1,73 @@
+//! Records the objects for which the simulation, and not `lint`, says what the API server does.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
+use crate::base::source::FileId;
+use crate::linter::apply::object::{ApplyRequest, object_name};
+use crate::linter::apply::simulation::{ObjectChange, Simulation};
+use crate::linter::apply::store::ApplyStatus;
+use crate::linter::lint::Decision;
+use crate::linter::rules::change::removed_in_use;
+
+/// Identifies a manifest without borrowing it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct ManifestId(FileId, usize, FieldPath);
+
+impl ManifestId {
+    pub(crate) fn new(manifest: &DecodedObject<'_>) -> Self {
+        let (file, document, item) = manifest.object_id();
+        Self(file, document, item.clone())
+    }
+}
+
+pub(crate) type Decisions = HashMap<ManifestId, Decision>;
+
+/// `changes` are those that were simulated.
+pub(crate) fn list_decisions<'a>(
+    simulation: &Simulation<'a>,
+    changes: &[ObjectChange<'a>],
+) -> Decisions {
+    let results = &simulation.objects;
+    let mut decisions = Decisions::new();
+    let profiles: Vec<_> = results
+        .iter()
+        .filter(|result| !result.is_shoot() && changes[result.request.id].is_changed)
+        .collect();
+    for result in results.iter().filter(|result| changes[result.request.id].is_changed) {
+        // Only `lint` has then seen the object together with the new profiles.
+        let precedes_profile = || {
+            profiles.iter().any(|profile| {
+                profile.request.kind() < result.request.kind()
+                    && (profile.is_rejected() || profile.pass > result.pass)
+            })
+        };
+        let exists = simulation.before.get(result.request.id).is_some();
+        let decision = match result.status {
+            ApplyStatus::Unchanged if result.is_shoot() => Decision::NoRequest,
+            ApplyStatus::Unchanged => continue,
+            _ if !(exists && result.is_shoot()) && precedes_profile() => continue,
+            _ if exists => Decision::Update,
+            _ => Decision::Create,
+        };
+        decisions.insert(ManifestId::new(result.request.manifest), decision);
+    }
+    let kept: HashSet<_> = profiles
+        .iter()
+        .filter(|profile| {
+            profile.findings.iter().any(|error| error.rule == removed_in_use::RULE.name)
+        })
+        .map(|profile| object_name(profile.request.manifest))
+        .collect();
+    for (id, change) in changes.iter().enumerate() {
+        if let Some(manifest) = change.new.filter(|_| !change.is_changed)
+            && manifest.object.kind == ObjectKind::NamespacedCloudProfile
+            && (ApplyRequest { id, manifest }).refers_to_any(&kept)
+        {
+            decisions.insert(ManifestId::new(manifest), Decision::ParentKept);
+        }
+    }
+    decisions
+}

@@ -1,0 +1,224 @@
+//! Reports Shoot versions that change, or may change, although the manifest does not change them.
+
+use std::collections::HashMap;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::placeholders::has_placeholder;
+use crate::analysis::messages::quoted;
+use crate::base::diagnostic::SideEffect;
+use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
+use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
+use crate::linter::apply::admission::find_rejection;
+use crate::linter::apply::kept::KeptFields;
+use crate::linter::apply::passes::AppliedObject;
+use crate::linter::apply::store::{ApplyStatus, Store};
+use crate::linter::rules::change::{implicit_update, rejected_on_reapply, version_drift};
+
+/// The versions in manifests that have drifted, and how certain that is.
+#[derive(Debug, Default)]
+pub(crate) struct DriftedVersions(HashMap<(&'static str, Place), SideEffect>);
+
+impl DriftedVersions {
+    fn insert(
+        &mut self,
+        manifest: &DecodedObject<'_>,
+        field: &VersionField<'_>,
+        effect: SideEffect,
+    ) {
+        let place = Place { file: manifest.file, span: field.version.span };
+        self.0.insert((version_drift::RULE.name, place), effect);
+    }
+
+    /// Returns the drift that a finding of the simulation reports.
+    pub(crate) fn get(&self, finding: &Finding) -> Option<SideEffect> {
+        self.0.get(&(finding.rule, finding.place)).copied()
+    }
+}
+
+/// An unreadable value may decide whether an apply changes the Shoot, and whether it is admitted.
+fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
+    !shoot.unread.hides_any(["spec".into()])
+}
+
+/// Compares each Shoot manifest with the versions stored `before` and `after` the change. Returns
+/// the versions that differ from an export.
+pub(super) fn report_version_changes<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    after: &Store<'a>,
+) -> DriftedVersions {
+    let mut drifted = DriftedVersions::default();
+    for result in results.iter_mut().filter(|result| result.is_shoot()) {
+        let id = result.request.id;
+        let manifest = result.request.manifest;
+        let export = before.export(id);
+        let Some((old, new)) = before.get(id).zip(after.get(id)) else {
+            continue;
+        };
+        if export.is_none()
+            && (!has_unresolved_versions(manifest.cursor())
+                || !result.is_rejected() && old.overlay == new.overlay)
+        {
+            continue;
+        }
+        let is_predictable = has_readable_spec(old.base) && has_readable_spec(manifest);
+        let applied = old.last_applied.map(|manifest| ShootVersions::read(manifest.cursor()));
+        let kept = KeptFields::for_object(manifest, before.sources);
+        let contents = [old.content(), new.content()];
+        let [old, new] = contents.each_ref().map(|content| ShootVersions::read(content.cursor()));
+        for field in &ShootVersions::read(manifest.cursor()).fields {
+            let Some(stored) = old.get(field).filter(|stored| stored.is_complete()) else {
+                continue;
+            };
+            let is_edited = applied.as_ref().is_some_and(|applied| {
+                applied
+                    .get(field)
+                    .is_none_or(|old| (old.image, *old.version) != (field.image, *field.version))
+            });
+            if is_edited || kept.contains(field.path().steps()) {
+                continue;
+            }
+            if export.is_some() && has_placeholder(manifest.source, field.version.span) {
+                if version_drift::has_outdated_default(field, stored) {
+                    drifted.insert(manifest, field, SideEffect::LikelyDrift);
+                }
+                version_drift::report_placeholder(manifest, field, stored, &mut result.findings);
+            } else if field.is_partial() {
+                implicit_update::explain_rejection(field, *stored.version, &mut result.findings);
+                if let Some(resolved) = new
+                    .get(field)
+                    .filter(|resolved| is_predictable && *resolved.version != *stored.version)
+                {
+                    implicit_update::report(
+                        manifest,
+                        field,
+                        [*stored.version, *resolved.version],
+                        &mut result.findings,
+                    );
+                }
+            } else if let Some(export) =
+                export.filter(|_| field.is_complete() && *field.version != *stored.version)
+            {
+                drifted.insert(manifest, field, SideEffect::VersionDrift);
+                version_drift::report_actual(
+                    manifest,
+                    field,
+                    (export, stored),
+                    &mut result.findings,
+                );
+            }
+        }
+    }
+    drifted
+}
+
+/// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.
+pub(super) fn report_likely_drift<'a>(
+    results: &mut [AppliedObject<'a>],
+    before: &Store<'a>,
+    drifted: &mut DriftedVersions,
+) {
+    let mut shoots = HashMap::new();
+    let mut ids = Vec::new();
+    for result in results {
+        let id = result.request.id;
+        let is_assumed = before.get(id).is_some_and(|stored| {
+            stored.base.object.meta.uid().is_none() && stored.base.is_decoded()
+        }) && result.request.manifest.is_decoded()
+            && before.export(id).is_none();
+        if result.is_shoot() && result.status == ApplyStatus::Stored && is_assumed {
+            ids.push(id);
+            shoots.insert(id, result);
+        }
+    }
+    before.forecast_updates(&ids, &mut |id, updates| {
+        let Some(result) = shoots.get_mut(&id) else {
+            return;
+        };
+        let manifest = result.request.manifest;
+        let pinned = ShootVersions::read(manifest.cursor());
+        let outdated = updates.iter().filter_map(|(stored, target)| {
+            let field = pinned
+                .get(stored)
+                .filter(|field| (field.image, *field.version) == (stored.image, *stored.version))?;
+            Some((field, *target))
+        });
+        let kept = KeptFields::for_object(manifest, before.sources);
+        for (field, target) in outdated.filter(|(field, _)| !kept.contains(field.path().steps())) {
+            drifted.insert(manifest, field, SideEffect::LikelyDrift);
+            version_drift::report_likely(
+                manifest,
+                field,
+                target,
+                before.mode_of(manifest),
+                before.sources,
+                &mut result.findings,
+            );
+        }
+    });
+}
+
+/// Applies Shoots once more, as the next deployment will, and returns the resulting state.
+///
+/// Only two things can change: a partial version whose profile was stored in a later pass, and a
+/// `cloudProfileName` that the API server has dropped.
+pub(super) fn reapply_shoots<'a>(
+    results: &mut [AppliedObject<'a>],
+    store: &Store<'a>,
+) -> Store<'a> {
+    let was_retried = results.iter().any(|result| result.pass > 1 && !result.is_rejected());
+    let shoots: Vec<_> = results
+        .iter_mut()
+        .filter(|result| result.is_shoot() && !result.is_rejected())
+        .filter(|result| {
+            let shoot = result.request.manifest.cursor();
+            result.status == ApplyStatus::Stored
+                && shoot.field("spec").field("cloudProfileName").is_set()
+                || was_retried && has_unresolved_versions(shoot)
+        })
+        .collect();
+    let requests: Vec<_> = shoots.iter().map(|result| result.request).collect();
+    let mut next = store.clone();
+    for (result, response) in shoots.into_iter().zip(next.apply(&requests)) {
+        if let Some(rejection) = find_rejection(&response.findings) {
+            rejected_on_reapply::report(result.request.manifest, rejection, &mut result.findings);
+        }
+    }
+    next
+}
+
+/// Where a rejected profile points to a Shoot's partial version, says which version that
+/// Shoot is assumed to run.
+pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+    let profiles = results.iter_mut().filter(|result| result.is_rejected() && !result.is_shoot());
+    let mut labels: HashMap<Place, Vec<&mut String>> = HashMap::new();
+    for label in
+        profiles.flat_map(|result| &mut result.findings).flat_map(|finding| &mut finding.related)
+    {
+        labels.entry(label.place).or_default().push(&mut label.text);
+    }
+    if labels.is_empty() {
+        return;
+    }
+    for (_, shoot) in store
+        .iter()
+        .filter(|(_, object)| object.kind() == ObjectKind::Shoot && object.has_resolved_versions())
+    {
+        let content = shoot.content();
+        let written = ShootVersions::read(shoot.base.cursor());
+        for stored in &ShootVersions::read(content.cursor()).fields {
+            let place = Place { file: shoot.base.file, span: stored.version.span };
+            for text in labels.remove(&place).unwrap_or_default() {
+                if let Some(written) = written.get(stored).filter(|field| field.is_partial()) {
+                    *text += &format!(
+                        ": {} resolves to {} in the old profile",
+                        quoted(*written.version),
+                        quoted(*stored.version)
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! Applies the forecast of the next maintenance window to stored Shoots.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use crate::analysis::Snapshot;
+use crate::analysis::forecast::{ForecastSubject, Forecaster};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::shoot::Shoot;
+use crate::gardener::apply::{ShootVersions, VersionField};
+use crate::gardener::shoot::validation::plan_cleanup;
+use crate::linter::apply::defaulting::readable_profile;
+use crate::linter::apply::object::{MaterializedObjects, MergedRequest};
+use crate::linter::apply::store::{BATCH_SIZE, Store};
+use crate::linter::lint;
+
+/// A version field, and the version to which maintenance updates it.
+pub(super) type VersionUpdate<'t> = (VersionField<'t>, &'t str);
+
+impl Store<'_> {
+    /// Maintains every Shoot once. The controller sends all updates of a Shoot in one request, so
+    /// none of them takes effect if admission rejects it.
+    pub fn run_maintenance(&mut self) {
+        let shoots = self.iter().filter(|(_, object)| object.kind() == ObjectKind::Shoot);
+        let ids: Vec<usize> = shoots.map(|(id, _)| id).collect();
+        let mut requests = Vec::new();
+        self.forecast_updates(&ids, &mut |id, updates| {
+            let Some(stored) = self.get(id) else { return };
+
+            let mut updated = stored.clone();
+            let mut overlay = stored.overlay_copy();
+            for (field, target) in updates {
+                overlay.set(field.path(), (*target).into());
+                updated.foreign_fields.push(field.managed_path());
+            }
+            updated.overlay = Some(Arc::new(overlay.clone()));
+            let content = updated.content();
+            let manifest = content.cursor();
+            let deployment = self.sources.deployment();
+            overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment));
+            updated.overlay = Some(Arc::new(overlay));
+            requests.push(MergedRequest::new(id, updated, Some(stored.content())));
+        });
+        for (request, object) in requests.iter().zip(self.with_defaults(&requests, true)) {
+            self.set(request.id, Some(object));
+        }
+    }
+
+    /// Calls `visit` for each of the given Shoots that the next window would update.
+    pub(super) fn forecast_updates(
+        &self,
+        ids: &[usize],
+        visit: &mut dyn FnMut(usize, &[VersionUpdate<'_>]),
+    ) {
+        for batch in ids.chunks(BATCH_SIZE) {
+            let (ids, shoots): (Vec<usize>, _) =
+                batch.iter().filter_map(|&id| Some((id, self.get(id)?.content()))).unzip();
+            let shoots = MaterializedObjects(shoots);
+            let profiles = self.profiles();
+            let shoots = shoots.landscape();
+            let profiles = profiles.landscape();
+            let snapshot =
+                Snapshot::new(&shoots, &profiles, self.sources, &self.settings.provider_rules);
+            let matchers = snapshot.referred().matchers(self.settings.preview);
+            let now = self.settings.now;
+            let planners = lint::build_planners(&matchers, now);
+            let catalogs = lint::build_catalogs(&matchers, now);
+            let mut forecasters = HashMap::new();
+            for (index, (profile, _)) in &matchers {
+                // Whether the provider's webhook accepts a window depends on `providerConfig`.
+                if profile.has_readable_provider_config()
+                    && let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index))
+                {
+                    let forecaster =
+                        Forecaster::new(profile, plans.maintenance(), catalog, (now, now));
+                    forecasters.insert(*index, forecaster);
+                }
+            }
+            for (id, item) in ids.into_iter().zip(&shoots.items) {
+                let shoot = &Shoot::read(item.cursor());
+                let Some(window) = readable_profile(&snapshot, item)
+                    .and_then(|index| forecasters.get(&index))
+                    .and_then(|forecaster| {
+                        forecaster.forecast_next_window(ForecastSubject { item, shoot })
+                    })
+                else {
+                    continue;
+                };
+                let maintained = window.resulting_cluster();
+                let updates: Vec<_> = ShootVersions::read(item.cursor())
+                    .fields
+                    .into_iter()
+                    .filter_map(|field| Some((field, field.value_in(&maintained)?)))
+                    .filter(|(field, target)| *field.version != *target)
+                    .collect();
+                if !updates.is_empty() {
+                    visit(id, &updates);
+                }
+            }
+        }
+    }
+}

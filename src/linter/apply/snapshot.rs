@@ -1,0 +1,72 @@
+//! Applies the manifests of a snapshot to their stored objects, for `resolve` and `report`.
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::base::config::{Operation, Settings};
+use crate::base::model::object::ObjectKind;
+use crate::linter::apply::object::MaterializedObjects;
+use crate::linter::apply::update::{replace_rejections, simulate_update};
+use crate::linter::lint::{LintOutcome, LintedUpdate, lint_snapshot};
+
+/// The stored objects that have a manifest in a snapshot.
+pub(crate) struct StoredForms<'a> {
+    objects: Vec<DecodedObject<'a>>,
+    /// Empty, because a snapshot has no old revision.
+    pairs: StoredObjects<'a>,
+}
+
+/// The result of applying the input of a snapshot.
+pub(crate) struct AppliedSnapshot<'a> {
+    /// The findings of `lint`, with the API server's rejections of the updates.
+    pub outcome: LintOutcome,
+    /// The Shoots that the manifests of stored Shoots ask for, even if they are rejected.
+    pub shoots: MaterializedObjects<'a>,
+}
+
+impl<'a> StoredForms<'a> {
+    /// There are none if the settings simulate a create.
+    pub(crate) fn new(snapshot: &Snapshot<'a>, settings: &Settings) -> Self {
+        let forms = snapshot.other_forms().filter(|form| {
+            settings.operation == Operation::Update && form.is_stored_state(snapshot.sources)
+        });
+        Self {
+            objects: forms.map(|form| form.with_content(None)).collect(),
+            pairs: StoredObjects::default(),
+        }
+    }
+
+    /// Lints the input of `snapshot`, and applies its manifests.
+    pub(crate) fn apply<'s>(
+        &'s self,
+        snapshot: &Snapshot<'a>,
+        settings: &'s Settings,
+        progress: &mut dyn FnMut(usize, usize),
+    ) -> AppliedSnapshot<'s> {
+        let update = LintedUpdate {
+            input: snapshot.input,
+            context: snapshot.context,
+            old: Landscape::empty(),
+            pairs: &self.pairs,
+            exports: &self.objects,
+        };
+        let simulation = (!self.objects.is_empty())
+            .then(|| simulate_update(&update, snapshot.sources, settings));
+        let shoots = simulation.as_ref().map(|simulation| {
+            let mut requests: Vec<_> =
+                simulation.objects.iter().map(|object| object.request).collect();
+            requests.retain(|request| {
+                request.kind() == ObjectKind::Shoot && simulation.export(request.id).is_some()
+            });
+            simulation.defaulted(&requests)
+        });
+        let old = Landscape::empty();
+        let pairs = &self.pairs;
+        let outcome = lint_snapshot(snapshot, old, pairs, settings, progress, |findings| {
+            if let Some(simulation) = simulation {
+                replace_rejections(simulation, findings);
+            }
+        });
+        AppliedSnapshot { outcome, shoots: shoots.unwrap_or_default() }
+    }
+}

@@ -1,0 +1,173 @@
+//! Connects the store to `lint --old` and to the commands that edit manifests.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::{Finding, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{FileId, Sources};
+use crate::linter::apply::admission::is_rejection;
+use crate::linter::apply::object::object_name;
+use crate::linter::apply::simulation::{ObjectChange, Simulation, simulate_changes};
+use crate::linter::apply::store::{ApplyStatus, Store};
+use crate::linter::apply::uncompared::report_uncompared_shoots;
+use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
+use crate::linter::rules::change::version_drift;
+use crate::linter::rules::size::client_side_apply;
+use crate::linter::rules::{self, RuleCheck};
+
+/// Lints `input`. The rejections of objects that differ from `old` come from applying them.
+#[must_use]
+pub fn lint_applied(
+    sources: &Sources,
+    input: &[InputFile],
+    context: &[InputFile],
+    old: &[InputFile],
+    settings: &Settings,
+    progress: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
+    let [input, context, old] = files.each_ref().map(Vec::from_iter);
+    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
+    lint_through_store(request, progress)
+}
+
+fn lint_through_store(
+    request: LintRequest<'_>,
+    progress: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let sources = request.sources;
+    let settings = request.settings;
+    let deployment = sources.deployment();
+    // The lint pipeline validates an update as a replacement by itself.
+    let needs_store = settings.operation == Operation::Update
+        && (!deployment.stored_files.is_empty()
+            || !request.old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
+    let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
+        if needs_store {
+            replace_rejections(simulate_update(update, sources, settings), findings);
+            report_uncompared_shoots(update, sources, findings);
+        }
+    };
+    request.run_with(progress, &revise)
+}
+
+/// Returns the errors that applying `edited` newly causes, in any object.
+///
+/// `files` are all files before the edit, and `is_replaced` selects those that `edited` replaces.
+#[must_use]
+pub fn rejections_caused_by(
+    sources: &Sources,
+    files: &[ParsedFile<'_>],
+    edited: &[&ParsedFile<'_>],
+    is_replaced: impl Fn(FileId) -> bool,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
+    let (old, context): (Vec<&ParsedFile<'_>>, Vec<_>) =
+        files.iter().partition(|file| is_replaced(file.file));
+    let errors = |input: &[&ParsedFile<'_>]| {
+        let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
+        let mut findings = lint_through_store(request, &mut |_, _| {}).findings;
+        findings.retain(|finding| finding.severity == Severity::Error);
+        findings
+    };
+    let after = errors(edited);
+    if after.is_empty() { after } else { lint::introduced_errors(&errors(&old), after) }
+}
+
+pub(super) fn simulate_update<'a>(
+    update: &LintedUpdate<'a>,
+    sources: &'a Sources,
+    settings: &'a Settings,
+) -> Simulation<'a> {
+    let mut store = Store::new(sources, settings);
+    store.operation_if_absent = Operation::Update;
+    let is_incomplete = update.input.hides_objects || update.context.hides_objects;
+    simulate_changes(store, &object_changes(update), update.exports, is_incomplete)
+}
+
+pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Finding>) {
+    let is_from_store = |finding: &Finding| {
+        is_rejection(finding)
+            || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, RuleCheck::Apply))
+    };
+    let validated = simulation.objects.iter().filter(|object| {
+        object.status != ApplyStatus::Unchanged || simulation.export(object.request.id).is_some()
+    });
+    let subjects: HashSet<_> =
+        validated.map(|object| object.request.manifest.subject_id()).collect();
+    let rejections = simulation.objects.iter().flat_map(|object| &object.findings);
+    let oversized: HashSet<_> = rejections
+        .filter(|finding| finding.rule == client_side_apply::RULE.name)
+        .map(|finding| finding.place)
+        .collect();
+    findings.retain(|finding| {
+        finding.rule != client_side_apply::RULE.name || !oversized.contains(&finding.place)
+    });
+    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
+    let superseded = findings.extract_if(.., |finding| {
+        subjects.contains(&finding.subject_id()) && is_from_store(finding)
+    });
+    let fixes: HashMap<_, _> = superseded.map(|finding| (key(&finding), finding.fix)).collect();
+    findings.append(&mut simulation.findings);
+    findings.append(&mut simulation.possible_users);
+    // The API server validates some fields twice.
+    let mut seen = HashSet::new();
+    for mut finding in simulation
+        .objects
+        .into_iter()
+        .flat_map(|object| object.findings)
+        .filter(is_from_store)
+        .filter(|finding| seen.insert((key(finding), finding.message.clone())))
+    {
+        // Only the store knows the running version.
+        if finding.rule != version_drift::RULE.name {
+            finding.fix = fixes.get(&key(&finding)).cloned().flatten();
+        }
+        findings.push(finding);
+    }
+}
+
+fn object_changes<'a>(update: &LintedUpdate<'a>) -> Vec<ObjectChange<'a>> {
+    // `--old` may cover only some kinds. Objects of the others are assumed to exist already.
+    let old_kinds: Vec<_> = ObjectKind::ALL
+        .into_iter()
+        .filter(|kind| {
+            update.old.items.iter().any(|old| old.object.kind == *kind || old.source.was_searched())
+                && !update.old.hides_objects
+                && update.pairs.ambiguous.is_empty()
+        })
+        .collect();
+    let exported: HashSet<_> = update.exports.iter().map(object_name).collect();
+    let mut paired = HashSet::new();
+    let mut changes = Vec::new();
+    for new in &update.input.items {
+        let old = update.pairs.of(new);
+        paired.extend(old.map(DecodedObject::object_id));
+        let is_known = old.is_some()
+            || old_kinds.contains(&new.object.kind)
+            || exported.contains(&object_name(new));
+        changes.push(if is_known && new.document.readable() {
+            ObjectChange {
+                old,
+                new: Some(new),
+                is_changed: old.is_none_or(|old| !old.is_equivalent(new)),
+                is_selected: true,
+            }
+        } else {
+            ObjectChange::context(new)
+        });
+    }
+    // Old Shoots got their defaults from these profiles.
+    let unpaired = update
+        .old
+        .items
+        .iter()
+        .filter(|old| old.body.profile().is_some() && !paired.contains(&old.object_id()));
+    changes.extend(unpaired.map(|old| ObjectChange { new: None, ..ObjectChange::context(old) }));
+    changes.extend(update.context.items.iter().map(ObjectChange::context));
+    changes
+}

@@ -1,0 +1,203 @@
+//! Runs the rules for profile updates that conflict with existing users.
+
+use std::collections::{BTreeMap, HashSet};
+
+use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
+use crate::analysis::resolution::parents::{DefaultedChild, as_namespaced};
+use crate::analysis::uses::in_use::{
+    UsageConflict, depends_on_shoots, may_conflict, unavailable_version_conflicts,
+};
+use crate::analysis::uses::required_fields::is_fully_readable;
+use crate::analysis::uses::{ProfileUses, unchecked};
+use crate::analysis::{Snapshot, Uncertainty, messages};
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::release::Behavior;
+use crate::linter::lint::{UnreadableUser, describe_uncertainty};
+use crate::linter::rules::change::made_unavailable;
+use crate::linter::rules::{self, ReferencesView, RuleCheck};
+
+/// The conflicts of all updated profiles.
+#[derive(Default)]
+pub(super) struct UpdateConflicts<'a> {
+    in_use: ConflictsByProfile<'a>,
+    pinned_pools: ConflictsByProfile<'a>,
+    unavailable: ConflictsByProfile<'a>,
+    /// The Shoots that may use a removed entry through a missing profile or a partial version.
+    pub(super) possible_users: Vec<UnreadableUser>,
+}
+
+impl<'a> UpdateConflicts<'a> {
+    pub(super) fn new(
+        snapshot: &Snapshot<'a>,
+        stored: &'a Landscape<'a>,
+        pairs: &StoredObjects<'a>,
+        settings: &Settings,
+    ) -> Self {
+        let may_override_lifecycles = |item: &DecodedObject<'_>| {
+            settings.gates.lifecycle
+                && as_namespaced(item).is_some()
+                && item.release().has(Behavior::LifecycleOverrides)
+        };
+        let may_have_conflicts = |item: &'a DecodedObject<'a>| {
+            item.body.profile().is_some_and(|new| {
+                let old = pairs.of(item).and_then(|old| old.body.profile());
+                old.is_some_and(|old| may_conflict(old, new) || may_override_lifecycles(item))
+            })
+        };
+        let input: &'a Landscape<'a> = snapshot.input;
+        let context: &'a Landscape<'a> = snapshot.context;
+        if !input.items.iter().chain(&context.items).any(may_have_conflicts) {
+            return Self::default();
+        }
+        let before =
+            Snapshot::new(stored, snapshot.context, snapshot.sources, &settings.provider_rules);
+        let stored_profile = |profile: &'a DecodedObject<'a>| pairs.of(profile).unwrap_or(profile);
+        let mut conflicts_by_profile = BTreeMap::new();
+        let mut pinned_pools = BTreeMap::new();
+        let mut unavailable = BTreeMap::new();
+        let mut possible_users = Vec::new();
+        for uses in snapshot.uses_as_written().profiles.iter().filter(|uses| uses.asked) {
+            let Some(old) = pairs.of(uses.item) else {
+                continue;
+            };
+            let versions = before.stored_versions(uses, stored_profile, settings.now);
+            let conflicts =
+                snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
+            if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
+                if may_override_lifecycles(uses.item)
+                    && let Ok(parent) = snapshot.parent_of(uses.item)
+                {
+                    let (new, _) =
+                        DefaultedChild::for_run(specs.1.clone(), Some(specs.0), settings);
+                    let users = unavailable_version_conflicts(
+                        (specs.0, &new.profile),
+                        parent,
+                        uses,
+                        &versions,
+                        settings.now,
+                    );
+                    unavailable.insert(uses.item.object_id(), (old, users));
+                }
+                let pools = unchecked::find_pinned_pools(
+                    specs.0,
+                    specs.1,
+                    uses,
+                    snapshot.sources.deployment(),
+                    settings.now,
+                );
+                if !pools.is_empty() {
+                    pinned_pools.insert(uses.item.object_id(), (old, pools));
+                }
+                possible_users
+                    .extend(find_possible_users(snapshot, specs, uses, &conflicts, settings));
+            }
+            if !conflicts.is_empty() {
+                conflicts_by_profile.insert(uses.item.object_id(), (old, conflicts));
+            }
+        }
+        // Every candidate of an ambiguous reference yields the same entry.
+        possible_users
+            .dedup_by(|a, b| (a.place, &a.what, &a.profile) == (b.place, &b.what, &b.profile));
+        let ambiguities = snapshot.ties();
+        if !ambiguities.all.is_empty() {
+            keep_certain(&mut conflicts_by_profile, ambiguities);
+            keep_certain(&mut pinned_pools, ambiguities);
+            keep_certain(&mut unavailable, ambiguities);
+        }
+        Self { in_use: conflicts_by_profile, pinned_pools, unavailable, possible_users }
+    }
+
+    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
+        if let Some((_, users)) = self.unavailable.get(&item.object_id()) {
+            made_unavailable::report_users(item, users, out);
+        }
+        let [conflicts, pools] =
+            [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
+        let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
+            return;
+        };
+        let view = ReferencesView {
+            profile,
+            stored,
+            in_use: conflicts.map_or(&[], |(_, conflicts)| conflicts),
+            pinned_pools: pools.map_or(&[], |(_, pools)| pools),
+        };
+        for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+            if let RuleCheck::References(check) = rule.check {
+                check(&view, &mut rule.reporter_of(item, out));
+            }
+        }
+    }
+}
+
+/// The stored profile and the conflicts, by updated profile.
+type ConflictsByProfile<'a> =
+    BTreeMap<ObjectId<'a>, (&'a DecodedObject<'a>, Vec<UsageConflict<'a>>)>;
+
+/// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
+fn keep_certain<'a>(
+    conflicts_by_profile: &mut ConflictsByProfile<'a>,
+    ambiguities: &ProfileAmbiguities<'a>,
+) {
+    let has_conflict = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
+        let conflicts =
+            conflicts_by_profile.get(&profile.object_id()).map(|(_, conflicts)| conflicts);
+        let is_same = |other: &UsageConflict<'a>| {
+            other.what == conflict.what && other.user.is_same_object(conflict.user)
+        };
+        conflicts.is_some_and(|conflicts| conflicts.iter().any(is_same))
+    };
+    let is_uncertain = |conflict: &UsageConflict<'a>| {
+        let ambiguity = ambiguities.for_user(conflict.user);
+        ambiguity.is_some_and(|ambiguity| {
+            !ambiguity.profiles.iter().all(|profile| has_conflict(profile, conflict))
+        })
+    };
+    let uncertain: Vec<Vec<bool>> = conflicts_by_profile
+        .values()
+        .map(|(_, conflicts)| conflicts.iter().map(is_uncertain).collect())
+        .collect();
+    for ((_, conflicts), uncertain) in conflicts_by_profile.values_mut().zip(uncertain) {
+        let mut uncertain = uncertain.into_iter();
+        conflicts.retain(|_| !uncertain.next().unwrap_or_default());
+    }
+    conflicts_by_profile.retain(|_, (_, conflicts)| !conflicts.is_empty());
+}
+
+fn find_possible_users<'a>(
+    snapshot: &Snapshot<'a>,
+    (old, new): (&CloudProfile<'a>, &CloudProfile<'a>),
+    uses: &ProfileUses<'a>,
+    conflicts: &[UsageConflict<'a>],
+    settings: &Settings,
+) -> Vec<UnreadableUser> {
+    if !uses.item.unread.is_settled()
+        || !depends_on_shoots(old, new, !new.machine_capabilities.is_empty())
+    {
+        return Vec::new();
+    }
+    let parent = snapshot.parent_of(uses.item).ok().map(|parent| &parent.profile);
+    let definite: HashSet<_> = conflicts.iter().map(|conflict| conflict.user.object_id()).collect();
+    let mut partial = unchecked::find_partial_version_users((old, new), parent, uses, settings.now);
+    // Shoots with a conflict or an unreadable field are already reported.
+    partial.retain(|shoot| !definite.contains(&shoot.object_id()) && is_fully_readable(shoot));
+    let orphans = snapshot.orphaned_shoots(uses.item).into_iter().map(Uncertainty::MissingProfile);
+    orphans
+        .chain(partial.into_iter().map(Uncertainty::PartialVersion))
+        .chain(snapshot.ties().of(uses.item).map(Uncertainty::AmbiguousProfile))
+        .filter_map(|reason| {
+            Some(UnreadableUser {
+                place: match &reason {
+                    Uncertainty::AmbiguousProfile(ambiguity) => ambiguity.users.first()?.name_at(),
+                    _ => reason.place()?,
+                },
+                what: describe_uncertainty(&reason, snapshot.sources),
+                profile: messages::describe_object(uses.item),
+            })
+        })
+        .collect()
+}

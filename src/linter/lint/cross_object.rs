@@ -1,0 +1,101 @@
+//! Checks that involve several objects: duplicates, ambiguous updates and unreadable users.
+
+use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::messages;
+use crate::analysis::uses::required_fields::{self, RequiredFields};
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::finding::Finding;
+use crate::base::source::FileId;
+use crate::base::yaml::YamlDocument;
+use crate::linter::lint::UnreadableUser;
+use crate::linter::rules::{self, RuleCheck};
+
+/// Reports objects that could update any of several stored objects.
+pub(super) fn report_ambiguous_updates(
+    [landscape, stored]: [&Landscape<'_>; 2],
+    pairs: &StoredObjects<'_>,
+    out: &mut Vec<Finding>,
+) {
+    // An unreadable object might resolve the ambiguity, and is reported anyway.
+    if landscape.hides_objects || stored.hides_objects {
+        return;
+    }
+    for group in &pairs.ambiguous {
+        let Some(item) = group.new.first() else {
+            continue;
+        };
+        // So might an unreadable field.
+        let mut objects = group.old.iter().chain(&group.new);
+        if objects.any(|item| !item.unread.is_empty()) {
+            continue;
+        }
+        for rule in rules::all() {
+            if let RuleCheck::Pairing(check) = rule.check {
+                check(group, &mut rule.reporter_of(item, out));
+            }
+        }
+    }
+}
+
+/// Reports objects that a file defines more than once.
+pub(super) fn report_duplicates(
+    landscape: &Landscape<'_>,
+    is_linted: impl Fn(FileId, &YamlDocument<'_>) -> bool,
+    out: &mut Vec<Finding>,
+) {
+    for (item, last) in landscape.repeated() {
+        if !is_linted(item.file, item.document) || !is_linted(last.file, last.document) {
+            continue;
+        }
+        for rule in rules::all() {
+            if let RuleCheck::Repeated(check) = rule.check {
+                check(item, last, &mut rule.reporter_of(item, out));
+            }
+        }
+    }
+}
+
+/// Finds the unreadable documents and fields that may refer to an entry that an update removes.
+pub(super) fn find_unreadable_users<'a>(
+    snapshot: &Snapshot<'a>,
+    pairs: &StoredObjects<'a>,
+) -> Vec<UnreadableUser> {
+    let landscape = snapshot.input;
+    let find_change = |item: &'a DecodedObject<'a>| {
+        item.body.profile()?;
+        let required = RequiredFields::for_change(pairs.of(item)?, item);
+        (!required.is_empty()).then_some((item, required))
+    };
+    let shrinking: Vec<_> = landscape.items.iter().filter_map(find_change).collect();
+    let Some((first, _)) = shrinking.first() else {
+        return Vec::new();
+    };
+    let mut users = Vec::new();
+    for (profile, required) in &shrinking {
+        for (user, path) in snapshot.unreadable_users(profile, required) {
+            users.push(UnreadableUser {
+                place: required_fields::field_location(user, &path),
+                what: format!(
+                    "cannot determine {} of {}",
+                    required_fields::field_label(user, &path),
+                    messages::describe_object(user)
+                ),
+                profile: messages::describe_object(profile),
+            });
+        }
+    }
+    // Syntax errors in the input are already reported as findings.
+    let mut problems = landscape.input_problems();
+    problems.retain(|problem| matches!(problem, Uncertainty::UnknownKind(_)));
+    problems
+        .extend(snapshot.context.input_problems().into_iter().filter(Uncertainty::hides_objects));
+    for place in problems.iter().filter_map(Uncertainty::place) {
+        users.push(UnreadableUser {
+            place,
+            what: "the document is unreadable".to_owned(),
+            profile: messages::describe_object(first),
+        });
+    }
+    users
+}

@@ -1,0 +1,610 @@
+//! The lint pipeline: decodes the input, runs the rules on each object and collects the findings.
+
+mod conflicts;
+mod cross_object;
+pub(crate) mod decisions;
+mod decoding;
+pub mod namespaced;
+mod outcome;
+mod patched_fields;
+mod postprocess;
+mod provider;
+mod public;
+mod request;
+mod shoot;
+mod shoot_forecast;
+mod shoot_hazards;
+mod shoot_validation;
+mod stages;
+pub(crate) mod stored;
+mod uncertainty;
+mod unreadable;
+mod update;
+mod upgrade;
+mod verdicts;
+
+use std::borrow::Cow;
+use std::cell::LazyCell;
+use std::collections::{BTreeSet, HashSet};
+use std::sync::LazyLock;
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::duplicate_keys;
+use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::unreadable_fields::ALL_UNREADABLE;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::extension::{self, ProfileExtension};
+use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::uses::dependents::ShootsByProfile;
+use crate::base::config::{Operation, Settings};
+use crate::base::deployment::ApplyMode;
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
+use crate::base::source::{FileId, Sources, Span};
+use crate::base::threads;
+use crate::base::yaml::YamlDocument;
+use crate::gardener::capability::{Vocabulary, worker};
+use crate::gardener::effective;
+use crate::gardener::matching::Matcher;
+use crate::gardener::merge::DroppedVersions;
+use crate::linter::lint::conflicts::UpdateConflicts;
+use crate::linter::lint::decoding::{
+    find_broken_templates, run_document_rules, run_other_kind_rules,
+};
+use crate::linter::lint::patched_fields::ShootPatches;
+use crate::linter::lint::unreadable::UnreadableParts;
+use crate::linter::rules::{
+    self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
+};
+
+pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
+pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
+pub use outcome::{
+    FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
+    UnreadableUser,
+};
+pub(crate) use postprocess::sort_findings;
+pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
+pub(crate) use request::{LintRequest, LintedUpdate};
+pub(crate) use shoot::{build_catalogs, build_planners};
+pub use uncertainty::describe_uncertainty;
+pub(crate) use update::{introduced_errors, lint_as_update};
+pub(crate) use upgrade::take_upgrade_findings;
+pub use verdicts::{FilteredCounts, LintVerdict, LintVerdicts};
+
+/// The rules that apply to every kind, selected once rather than for each object.
+static OBJECT_RULES: LazyLock<Vec<&'static Rule>> = LazyLock::new(|| {
+    rules::by_check(|check| matches!(check, RuleCheck::Object(_) | RuleCheck::Used(_)))
+});
+
+/// The number of objects that a thread validates per batch.
+const BATCH_SIZE: usize = 64;
+
+/// Lints the input of a snapshot. `pairs` maps its objects to the `stored` objects they replace.
+/// `revise` may change the findings before they are filtered and counted.
+pub(crate) fn lint_snapshot<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &StoredObjects<'a>,
+    settings: &Settings,
+    progress: &mut dyn FnMut(usize, usize),
+    revise: impl FnOnce(&mut Vec<Finding>),
+) -> LintOutcome {
+    let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
+    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, progress);
+    revise(&mut checked.findings);
+    let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
+    checked.findings.retain(|finding| !is_stored(finding));
+    summarize_findings(checked, snapshot, stored, pairs, settings)
+}
+
+/// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
+pub(crate) fn validate_objects<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &StoredObjects<'a>,
+    projects: &ProjectNames<'_>,
+    settings: &Settings,
+) -> Vec<Finding> {
+    check_snapshot(snapshot, stored, pairs, projects, None, settings, &mut |_, _| {}).findings
+}
+
+fn check_snapshot<'a>(
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &StoredObjects<'a>,
+    projects: &ProjectNames<'_>,
+    decisions: Option<DecisionLookup<'_>>,
+    settings: &Settings,
+    progress: &mut dyn FnMut(usize, usize),
+) -> BatchResult {
+    let landscape = snapshot.input;
+    let context = snapshot.context;
+    let sources = snapshot.sources;
+    let templates = find_broken_templates(landscape.files().iter().copied());
+    let is_rendered =
+        |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
+    let mut findings = lint_documents(landscape, is_rendered, settings);
+    if sources.deployment().target_kubernetes.is_some() {
+        rules::schema::kustomize_patch::warn_about_unchecked_upgrade(&mut findings);
+    }
+    cross_object::report_ambiguous_updates([landscape, stored], pairs, &mut findings);
+    cross_object::report_duplicates(landscape, is_rendered, &mut findings);
+
+    let referred = snapshot.referred_including(&stored.items);
+    let matchers = referred.matchers(settings.preview);
+    let creation_settings =
+        decisions.map(|_| Settings { operation: Operation::Create, ..settings.clone() });
+    let run = LintContext {
+        sources,
+        parents: snapshot.parents(),
+        dependents: &ShootsByProfile::from_snapshot(snapshot),
+        conflicts: &UpdateConflicts::new(snapshot, stored, pairs, settings),
+        shoots: shoot::ShootLintContext {
+            ambiguities: snapshot.ties(),
+            profiles: &referred,
+            catalogs: &shoot::build_catalogs(&matchers, settings.now),
+            maintenance: &shoot::build_planners(&matchers, settings.now),
+            image_lookups: &shoot::build_image_lookups(&referred),
+            projects,
+            hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
+        },
+        patches: &ShootPatches::new(&landscape.patches),
+        hides_stored: stored.hides_objects,
+        settings,
+        creation_settings: creation_settings.as_ref().unwrap_or(settings),
+    };
+    let mut items = landscape.all();
+    items.retain(|item| is_rendered(item.file, item.document));
+    let batches = threads::parallel_map(
+        &items,
+        threads::MOST,
+        BATCH_SIZE,
+        |items| {
+            let mut out = BatchResult::default();
+            for item in items {
+                let start = out.findings.len();
+                if !lint_object(item, pairs.of(item), run, &mut out.findings) {
+                    out.partial.push((item.file, item.document.index));
+                }
+                if let Some(decision) = decisions.map(|decide| decide(item)) {
+                    add_conditions(
+                        item,
+                        decision,
+                        &out.findings[start..],
+                        run,
+                        &mut out.conditions,
+                    );
+                    if decision.is_new_shoot {
+                        for warning in find_creation_warnings(item, &out.findings[start..], run) {
+                            out.conditions.insert(&warning, Condition::NewShoot);
+                            out.findings.push(warning);
+                        }
+                    }
+                }
+            }
+            out
+        },
+        progress,
+    );
+    let mut partial = Vec::from_iter(templates);
+    partial.extend(partly_checked_documents(landscape));
+    let mut conditions = Conditions::default();
+    for mut batch in batches {
+        conditions.append(batch.conditions);
+        findings.append(&mut batch.findings);
+        partial.extend(batch.partial);
+    }
+    rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
+
+    BatchResult {
+        findings,
+        conditions,
+        partial,
+        possible_users: run.conflicts.possible_users.clone(),
+    }
+}
+
+/// Filters, sorts and counts the findings.
+fn summarize_findings<'a>(
+    checked: BatchResult,
+    snapshot: &Snapshot<'a>,
+    stored: &'a Landscape<'a>,
+    pairs: &StoredObjects<'a>,
+    settings: &Settings,
+) -> LintOutcome {
+    let partial = BTreeSet::from_iter(checked.partial);
+    let mut outcome =
+        postprocess::build_outcome(snapshot, stored, &partial, checked.findings, settings);
+    outcome.unread_users = cross_object::find_unreadable_users(snapshot, pairs);
+    outcome.unread_users.extend(checked.possible_users);
+    outcome.ambiguous = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
+    outcome
+}
+
+/// Checks YAML syntax, documents of other kinds and Kustomize patches.
+fn lint_documents(
+    landscape: &Landscape<'_>,
+    is_rendered: impl Fn(FileId, &YamlDocument<'_>) -> bool,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for file in landscape.files() {
+        run_document_rules(file, &mut findings);
+    }
+    for other in landscape.others.iter().chain(&landscape.lists) {
+        if is_rendered(other.file, other.document) {
+            run_other_kind_rules(other, &mut findings);
+        }
+    }
+    for item in &landscape.patches {
+        if is_rendered(item.file, item.document) {
+            lint_patch(item, settings, &mut findings);
+        }
+    }
+    findings
+}
+
+/// The documents that not all rules can run on: broken ones, patches and misspelled kinds.
+fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
+    let broken = landscape.files().iter().flat_map(|file| {
+        file.documents
+            .iter()
+            .filter(|document| document.incomplete || !document.readable())
+            .map(|document| (file.file, document.index))
+    });
+    let patches = landscape.patches.iter().map(|patch| (patch.file, patch.document.index));
+    let unknown = landscape
+        .others
+        .iter()
+        .filter(|other| other.what.may_be_ours())
+        .map(|other| (other.file, other.document.index));
+    broken.chain(patches).chain(unknown).collect()
+}
+
+/// The result of one batch of objects.
+#[derive(Default)]
+struct BatchResult {
+    findings: Vec<Finding>,
+    conditions: Conditions,
+    /// The documents that were only partly validated.
+    partial: Vec<(FileId, usize)>,
+    possible_users: Vec<UnreadableUser>,
+}
+
+/// The data shared by all objects in a lint run.
+#[derive(Clone, Copy)]
+struct LintContext<'a> {
+    sources: &'a Sources,
+    parents: &'a ParentIndex<'a>,
+    dependents: &'a ShootsByProfile<'a>,
+    conflicts: &'a UpdateConflicts<'a>,
+    shoots: shoot::ShootLintContext<'a>,
+    patches: &'a ShootPatches<'a>,
+    /// Whether an unreadable document may contain a stored object.
+    hides_stored: bool,
+    settings: &'a Settings,
+    /// The settings for a Shoot that a change creates.
+    creation_settings: &'a Settings,
+}
+
+/// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
+fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Finding>) {
+    let view =
+        ObjectView { item, old: None, part: None, apply_mode: ApplyMode::default(), settings };
+    let mut findings = Vec::new();
+    for rule in rules::all().filter(|rule| rule.applies(true)) {
+        if let RuleCheck::Object(check) = rule.check {
+            check(&view, &mut rule.reporter_of(item, &mut findings));
+        }
+    }
+    drop_follow_up_errors(&mut findings, item, &item.refused);
+    out.append(&mut findings);
+}
+
+/// Lints one object. Returns `false` if a rejection or missing information cut validation short.
+fn lint_object<'a>(
+    item: &'a DecodedObject<'a>,
+    old: Option<&'a DecodedObject<'a>>,
+    run: LintContext<'a>,
+    out: &mut Vec<Finding>,
+) -> bool {
+    let settings = run.settings;
+    let mut is_complete = true;
+    let mut findings = Vec::new();
+    let parent = match &item.body {
+        ObjectSpec::NamespacedCloudProfile(child) => run.parents.find(item, child, run.sources),
+        ObjectSpec::CloudProfile(_) | ObjectSpec::Shoot(_) => None,
+    };
+    let extension = run.parents.provided(item, run.sources);
+    let part = extension.as_ref().and_then(|extension| extension.decoded(item));
+    let view = ObjectView { item, old, part, apply_mode: item.apply_mode(run.sources), settings };
+    let rejected = run_object_rules(item, &view, run, &mut findings);
+    let unread = extension::unreadable_profile_fields(item, extension.as_ref());
+    let unread_parent = parent.map(|matched| matched.parent.unread());
+    let stored = old.map(|old| &old.unread);
+    let mut unreadable = UnreadableParts {
+        own: &unread,
+        parent: unread_parent.as_ref(),
+        stored,
+        rejected: &rejected,
+        item,
+    };
+    if old.is_none() && run.hides_stored {
+        unreadable.stored = Some(&ALL_UNREADABLE);
+    }
+    // The parent is unknown if it is ambiguous or may be in an unreadable document.
+    let is_parent_unknown = parent.is_none() && run.shoots.hides_profiles
+        || run.shoots.ambiguities.for_user(item).is_some();
+    if is_parent_unknown && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
+        unreadable.parent = Some(&ALL_UNREADABLE);
+    }
+    let mut profile_findings = Vec::new();
+    match &item.body {
+        ObjectSpec::CloudProfile(written) => {
+            let old = old.and_then(|item| match &item.body {
+                ObjectSpec::CloudProfile(profile) => Some(StoredProfile { item, profile }),
+                ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
+            });
+            profile_findings =
+                lint_cloud_profile(item, written, extension.as_ref(), old, unreadable, settings);
+        }
+        ObjectSpec::NamespacedCloudProfile(child) => {
+            let validated = namespaced::validate_child(
+                item,
+                child,
+                extension.as_ref(),
+                old,
+                (parent, run.parents),
+                settings,
+            );
+            is_complete = parent.is_some() && validated.stage.is_none();
+            let texts = [Some(item), parent.map(|matched| matched.parent.item)];
+            findings.append(&mut validated.deduplicated(texts));
+        }
+        ObjectSpec::Shoot(_) => {
+            if let Some(written) = item.shoot() {
+                is_complete = run.shoots.has_readable_profile(item, &written);
+                let input = (run.sources.deployment(), &rejected);
+                shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut findings);
+            }
+        }
+    }
+    drop_follow_up_errors(&mut findings, item, &rejected);
+    unreadable.retain_certain(&mut findings);
+    for findings in [&mut findings, &mut profile_findings] {
+        rules::provider::uncertain_rejection::downgrade_profile_errors(item, old, findings);
+    }
+    // Computed once, because it scans all decoding problems.
+    let decoding_stage =
+        extension.as_ref().and_then(|extension| extension.stage_of_decoding(item, false));
+    for finding in
+        findings.iter_mut().filter(|finding| decoding::is_in_provider_config(finding, item))
+    {
+        finding.origin = Origin::Provider;
+        finding.stage = decoding_stage;
+    }
+    findings.append(&mut profile_findings);
+
+    rules::change::repeated_merge_key::report(item, view.apply_mode, &mut findings);
+    stages::defer_later_stages(findings, out);
+    is_complete && unreadable.is_empty()
+}
+
+/// Records which of an object's `findings` do not apply to the change.
+fn add_conditions<'a>(
+    item: &'a DecodedObject<'a>,
+    decision: ObjectDecision,
+    findings: &[Finding],
+    run: LintContext<'a>,
+    conditions: &mut Conditions,
+) {
+    let on_update = LazyCell::new(|| {
+        let mut findings = Vec::new();
+        lint_object(item, Some(item), run, &mut findings);
+        findings.retain(decisions::is_rejection);
+        findings
+    });
+    for rejection in findings.iter().filter(|finding| decisions::is_rejection(finding)) {
+        let is_same =
+            |other: &Finding| other.rule == rejection.rule && other.place == rejection.place;
+        if let Some(condition) =
+            decision.find_condition(item, rejection, || on_update.iter().any(is_same))
+        {
+            conditions.insert(rejection, condition);
+        }
+    }
+}
+
+/// Returns the warnings that a Shoot gets in addition to the `known` ones if it is created.
+fn find_creation_warnings<'a>(
+    item: &'a DecodedObject<'a>,
+    known: &[Finding],
+    run: LintContext<'a>,
+) -> Vec<Finding> {
+    let mut warnings = Vec::new();
+    lint_object(item, None, LintContext { settings: run.creation_settings, ..run }, &mut warnings);
+    warnings.retain(|warning| {
+        warning.severity == Severity::Warning
+            && !known.iter().any(|other| other.rule == warning.rule && other.place == warning.place)
+    });
+    warnings
+}
+
+/// Runs the rules that apply to every kind, and returns the fields that could not be decoded.
+fn run_object_rules<'a>(
+    item: &'a DecodedObject<'a>,
+    view: &ObjectView<'_>,
+    run: LintContext<'a>,
+    findings: &mut Vec<Finding>,
+) -> RejectedFields {
+    let incomplete = item.document.incomplete;
+    let part = view.part;
+    let used = ProfileUsageView {
+        item,
+        shoots: run.dependents.shoots_of(item),
+        now: run.settings.now,
+        previous_release: run.sources.deployment().previous_release,
+    };
+    for rule in OBJECT_RULES.iter().filter(|rule| rule.applies(incomplete)) {
+        let mut reporter = rule.reporter_of(item, findings);
+        match rule.check {
+            RuleCheck::Object(check) => check(view, &mut reporter),
+            RuleCheck::Used(check) => check(&used, &mut reporter),
+            _ => {}
+        }
+    }
+    run.conflicts.report(item, findings);
+    // Do not also report a misspelled field as missing.
+    let misspelled = findings
+        .iter()
+        .filter_map(|finding| finding.meant.as_ref())
+        .map(|path| relative_path(path, item));
+    let provider_fields =
+        part.map_or(&[][..], |part| &part.problems).iter().map(|problem| problem.field.clone());
+    // The same goes for a field that a duplicate key overwrites, or that a patch adds.
+    let replaced = duplicate_keys::overwritten_fields(item.document, item.object.node);
+    item.refused.and(
+        misspelled.chain(provider_fields).chain(replaced).chain(run.patches.added_fields(item)),
+    )
+}
+
+fn lint_cloud_profile<'a>(
+    item: &'a DecodedObject<'a>,
+    written: &CloudProfile<'a>,
+    extension: Option<&ProfileExtension<'a>>,
+    old: Option<StoredProfile<'_>>,
+    unreadable: UnreadableParts<'_>,
+    settings: &Settings,
+) -> Vec<Finding> {
+    let mut profile = written.clone();
+    if let Some(extension) = extension {
+        extension.mutate(&mut profile);
+    }
+    let overwrites = extension
+        .is_some_and(|extension| extension.provider.derive.is_some() && !extension.in_deletion)
+        && !profile.machine_capabilities.is_empty();
+    let mutated = overwrites.then(|| profile.clone());
+    let lacking_flavors =
+        Vocabulary::new(&profile.machine_capabilities).lacking(&profile.machine_images);
+    let mut rejected = Cow::Borrowed(unreadable.rejected);
+    let mut unread = Cow::Borrowed(unreadable.own);
+    effective::default(&mut profile);
+    if settings.operation == Operation::Create {
+        let dropped = DroppedVersions::on_create(&profile, settings.now);
+        dropped.take_from(&mut profile);
+        rejected = Cow::Owned(rejected.without(&dropped));
+        unread = Cow::Owned(unread.without(&dropped));
+    } else if let Some(old) = old {
+        effective::canonicalise(&mut profile, !old.profile.machine_capabilities.is_empty());
+    }
+    let vocabulary = Vocabulary::new(&profile.machine_capabilities);
+    let mut stored = profile.clone();
+    effective::canonicalise(&mut stored, false);
+    if settings.preview.worker_capabilities {
+        worker::add_to(&mut stored);
+    }
+    let matcher = Matcher::new(&stored);
+    let part = ValidatedPart::CloudProfile;
+    let matcher = Some(&matcher);
+    let vocabulary = &vocabulary;
+    let rejected = &*rejected;
+    let view = ProfileView {
+        item,
+        profile: &profile,
+        written,
+        lacking_flavors,
+        refused: rejected,
+        vocabulary,
+        matcher,
+        old,
+        part,
+        settings,
+    };
+    let rewriting = extension.map(|extension| {
+        let changed = mutated.as_ref().map(|mutated| (written, mutated));
+        provider::describe_rewrite(extension, item, changed)
+    });
+    let mut findings = Vec::new();
+    for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+        let mut reporter = rule.reporter_of(item, &mut findings).rewritten(rewriting.as_ref());
+        match (&rule.check, old) {
+            (
+                RuleCheck::CloudProfile(check)
+                | RuleCheck::Effective(check)
+                | RuleCheck::Spec(check),
+                _,
+            ) => {
+                check(&view, &mut reporter);
+            }
+            (RuleCheck::ProfileUpdate(check), Some(old)) => check(&view, &old, &mut reporter),
+            _ => {}
+        }
+    }
+    if let Some(extension) = extension {
+        // Extensions also receive the worker capability definitions.
+        let core = settings.preview.worker_capabilities.then(|| {
+            let mut core = profile.clone();
+            worker::add_to(&mut core);
+            core
+        });
+        let extended = core.as_ref().map(|core| Vocabulary::new(&core.machine_capabilities));
+        let view = ProfileView {
+            profile: core.as_ref().unwrap_or(&profile),
+            vocabulary: extended.as_ref().unwrap_or(vocabulary),
+            ..view
+        };
+        findings.extend(provider::validate_profile_config(&view, extension, mutated.as_ref()));
+    }
+    drop_follow_up_errors(&mut findings, item, rejected);
+    UnreadableParts { own: &unread, ..unreadable }.retain_certain(&mut findings);
+    findings
+}
+
+/// Drops follow-up errors of values that strict decoding rejects, such as "missing" for a list that
+/// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
+/// path are dropped.
+fn drop_follow_up_errors(
+    findings: &mut Vec<Finding>,
+    item: &DecodedObject<'_>,
+    rejected: &RejectedFields,
+) {
+    let is_unreadable = |problem: &&ShapeProblem| {
+        matches!(
+            problem.kind,
+            ShapeKind::WrongType { found: ActualValue::List | ActualValue::Map, .. }
+        )
+    };
+    let spans: HashSet<Span> =
+        item.shape.iter().filter(is_unreadable).map(|problem| problem.span).collect();
+    let covers = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
+    let follows = |finding: &Finding| {
+        spans.contains(&finding.place.span)
+            || covers(&finding.field)
+            || finding.needs.iter().any(covers)
+    };
+    findings.retain(|finding| {
+        finding.origin == Origin::Decode
+            || !follows(finding)
+            || unreadable::is_about_presence(finding, item)
+    });
+}
+
+/// Makes a path relative to its object by removing any `items[n]` prefix.
+fn relative_path(path: &FieldPath, item: &DecodedObject<'_>) -> FieldPath {
+    FieldPath::of(path.below(&item.object.prefix).unwrap_or(path.steps()))
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    DecodingCheck as Reading, FilteredCounts as Hidden, LintOutcome as Outcome,
+    LintVerdict as Answer, LintVerdicts as Answers, ParserCounts as Readers,
+    SkippedDocument as Skipped, UnreadableUser as UnreadUser, check_syntax as texts,
+    check_unknown_kinds as unknown, lint_paired as lint_known, lint_parsed as lint_read,
+    lint_with_context as lint_among, lint_with_progress as lint_watched,
+};

@@ -1,0 +1,485 @@
+//! Validates a NamespacedCloudProfile in the API server's order: first alone, then against its
+//! parent.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use super::provider;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::first_unreadable_field;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
+use crate::base::config::{Operation, Settings};
+use crate::base::finding::{self, Finding, Origin, Severity};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::namespaced::NamespacedCloudProfile;
+use crate::base::source::{FileId, Place, Span};
+use crate::gardener::capability::{Vocabulary, worker};
+use crate::gardener::matching::Matcher;
+use crate::gardener::merge::{DroppedVersions, PreviousState};
+use crate::linter::rules::namespaced::overrides;
+use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
+use crate::linter::rules::{
+    self, AdmissionView, NamespacedView, ParentContext, ProfileView, Rule, RuleCheck, ValidatedPart,
+};
+
+/// The admission step that rejects a NamespacedCloudProfile.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChildAdmissionStep {
+    /// The parent is not found.
+    Parent,
+    /// A Kubernetes version override is invalid.
+    Kubernetes,
+    /// A machine image override or addition is invalid.
+    Overrides,
+    /// The merged spec is invalid.
+    Merged,
+}
+
+/// The findings, by stage.
+#[derive(Debug, Default)]
+pub struct ChildFindings {
+    /// From validating the object alone, including update checks.
+    pub own: Vec<Finding>,
+    /// From validating it against its parent.
+    pub admission: Vec<Finding>,
+    /// From the stages that the API server reaches only once those errors are fixed.
+    pub afterwards: Vec<Finding>,
+    /// The failing admission step. It is only reached if the object alone is valid.
+    pub stage: Option<ChildAdmissionStep>,
+}
+
+impl ChildFindings {
+    /// Combines the stages and drops findings that recur after merging. If the object alone is
+    /// invalid, admission errors are marked as deferred. `objects` is `[object, parent]`.
+    #[must_use]
+    pub fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
+        let reported: HashSet<_> = self.own.iter().map(finding_identity).collect();
+        let new = self
+            .admission
+            .into_iter()
+            .filter(|finding| !reported.contains(&finding_identity(finding)));
+        let is_rejected = self
+            .own
+            .iter()
+            .any(|finding| finding.error_type.is_some() && finding.severity == Severity::Error);
+        let is_late = |finding: &Finding| {
+            is_rejected
+                && finding.severity == Severity::Error
+                && finding.stage == Some(finding::Stage::Admission)
+        };
+        let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
+        let mut findings = self.own;
+        findings.extend(new);
+        let rejected = RejectedValues::new(&findings, objects);
+        let mut later = HashSet::new();
+        for finding in
+            late.into_iter().chain(self.afterwards).filter(|finding| !rejected.covers(finding))
+        {
+            if later.insert((finding.rule, finding.place, finding.field.clone())) {
+                findings.push(finding.deferred());
+            }
+        }
+        findings
+    }
+
+    /// Keeps only the errors that would also occur on create.
+    fn keep_certain(&mut self, created: Self) {
+        let is_rejection = |finding: &Finding| {
+            finding.severity == Severity::Error
+                && matches!(finding.origin, Origin::Static | Origin::Admission)
+        };
+        let keep = |findings: &mut Vec<Finding>, certain: &[Finding]| {
+            let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
+            findings.retain(|finding| {
+                !is_rejection(finding) || certain.contains(&finding_identity(finding))
+            });
+        };
+        keep(&mut self.own, &created.own);
+        keep(&mut self.afterwards, &created.afterwards);
+        if self.stage == created.stage {
+            keep(&mut self.admission, &created.admission);
+        } else {
+            // Admission stops at different steps, so use the findings of the create.
+            self.stage = created.stage;
+            self.admission = created.admission;
+            self.afterwards = created.afterwards;
+        }
+    }
+}
+
+/// Identifies a finding across stages. List indices differ between stages, and a missing field is
+/// reported at a sibling key, so this combines the location with the field name.
+fn finding_identity(finding: &Finding) -> (&'static str, Place, String) {
+    let name = finding.field.last_name().to_owned();
+    (finding.rule, finding.place, name)
+}
+
+/// The rejected values. Errors nested inside them may be mere consequences.
+struct RejectedValues {
+    values: HashSet<(Place, String)>,
+    inside: Vec<SpanSet>,
+}
+
+impl RejectedValues {
+    fn new(findings: &[Finding], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
+        let rejected = || findings.iter().filter(|finding| finding.error_type.is_some());
+        // A missing field is reported at the entry's first key, which is not itself invalid.
+        let is_entry = |place: Place| {
+            let text = objects.into_iter().flatten().find(|item| {
+                let document = item.document.span;
+                item.file == place.file
+                    && document.start <= place.span.start
+                    && place.span.end <= document.end
+            });
+            text.is_some_and(|item| item.document.tree.is_entry(place.span))
+        };
+        let places = rejected().map(|finding| finding.place);
+        let places: Vec<Place> = places.filter(|place| !is_entry(*place)).collect();
+        let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect();
+        let inside = files.into_iter().map(|file| {
+            let own = places.iter().filter(|place| place.file == file);
+            SpanSet::new(file, own.map(|place| place.span))
+        });
+        Self {
+            values: rejected()
+                .map(|finding| (finding.place, finding.field.last_name().to_owned()))
+                .collect(),
+            inside: inside.collect(),
+        }
+    }
+
+    fn covers(&self, finding: &Finding) -> bool {
+        let value = (finding.place, finding.field.last_name().to_owned());
+        self.values.contains(&value)
+            || self.inside.iter().any(|bytes| bytes.strictly_contains(finding.place))
+    }
+}
+
+/// Validates a NamespacedCloudProfile, as an update of `old` if given. `extension` is set if the
+/// parent's provider is supported.
+///
+/// The API server drops inactive versions unless the stored object has them. If the stored object
+/// is unknown, only errors that occur both with and without them are reported.
+#[must_use]
+pub fn validate_child<'a>(
+    item: &'a DecodedObject<'a>,
+    child: &'a NamespacedCloudProfile<'a>,
+    extension: Option<&'a ProfileExtension<'a>>,
+    old: Option<&'a DecodedObject<'a>>,
+    parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
+    settings: &'a Settings,
+) -> ChildFindings {
+    let mut result = validate_operation(item, child, extension, old, parents, settings);
+    let unknown = settings.operation == Operation::Update && old.is_none();
+    if unknown
+        && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
+            .has_versions()
+    {
+        let create = Settings { operation: Operation::Create, ..settings.clone() };
+        result.keep_certain(validate_operation(item, child, extension, None, parents, &create));
+    }
+    result
+}
+
+fn validate_operation<'a>(
+    item: &'a DecodedObject<'a>,
+    child: &'a NamespacedCloudProfile<'a>,
+    extension: Option<&'a ProfileExtension<'a>>,
+    old: Option<&'a DecodedObject<'a>>,
+    (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
+    settings: &'a Settings,
+) -> ChildFindings {
+    let stored = old.and_then(|item| Some(StoredNamespaced { item, child: as_namespaced(item)? }));
+    let spec = parent.map_or_else(
+        || child.spec.clone(),
+        |matched| ProfileExtension::spec_of_child(extension, child, &matched.parent.vocabulary),
+    );
+    let rewriting = extension.map(|extension| provider::describe_rewrite(extension, item, None));
+    let own = NamespacedView {
+        rewriting,
+        ..NamespacedView::new(item, child, spec.clone(), stored, settings)
+    };
+    let mut result = ChildFindings { own: validate_alone(&own), ..ChildFindings::default() };
+    let broken = undecodable_spans(item);
+    result.own.retain(|finding| !broken.contains(finding.place));
+    // Admission cannot be predicted if the object, its parent or the stored object is partly
+    // unreadable.
+    let is_predictable = parent
+        .is_none_or(|matched| first_unreadable_field(matched.parent.item).is_none())
+        && old.is_none_or(|old| old.unread.is_settled() && item.unread.is_settled());
+    if is_predictable && !item.document.incomplete {
+        // The provider webhook revalidates on every update, except during deletion.
+        let extension = extension.filter(|extension| !extension.in_deletion);
+        if own.is_unchanged() {
+            result.admission = validate_unchanged(&own, &spec, extension, parent);
+        } else {
+            validate_with_parent(&own, &spec, extension, (parent, parents), &mut result);
+        }
+    }
+    result
+}
+
+fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let item = view.item;
+    let part = ValidatedPart::Namespaced { update: view.old.is_some() };
+    run_spec_rules(view, &view.prepared.profile, &Vocabulary::default(), part, None, &mut findings);
+    for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+        if let RuleCheck::Namespaced(check) = rule.check {
+            let reporter = rule.reporter_of(item, &mut findings);
+            check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
+        }
+    }
+    rules::older_releases::check_namespaced(view, &mut findings);
+    for finding in &mut findings {
+        if rules::namespaced::is_parent_lookup(finding.rule) {
+            finding.stage = Some(finding::Stage::Mutation);
+        }
+    }
+    findings
+}
+
+fn validate_with_parent<'a>(
+    own: &'a NamespacedView<'a>,
+    mutated: &'a CloudProfile<'a>,
+    extension: Option<&'a ProfileExtension<'a>>,
+    (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
+    result: &mut ChildFindings,
+) {
+    let item = own.item;
+    let view = AdmissionView { known: Some(parents.profiles()), ..AdmissionView::new(own, parent) };
+    let mut findings = run_admission_rules(&view);
+    let Some(family) = &view.family else {
+        result.admission = findings;
+        result.stage = Some(ChildAdmissionStep::Parent);
+        return;
+    };
+    let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    if let Some(extension) = extension {
+        findings.append(&mut provider::validate_child_config(
+            own,
+            mutated,
+            &family.new.uniform,
+            family,
+            extension,
+            parent_context,
+        ));
+    }
+    let is_rejected = rules::older_releases::check_against_parent(own, family, &mut findings);
+    let additions = overrides::additions(family);
+    let [mut added, mut merged] = [Vec::new(), Vec::new()];
+    run_spec_rules(
+        own,
+        &family.new.uniform,
+        &family.parent.vocabulary,
+        ValidatedPart::Additions(&additions),
+        Some(parent_context.how("")),
+        &mut added,
+    );
+    run_spec_rules(
+        own,
+        &family.new.merged.profile,
+        &family.parent.vocabulary,
+        ValidatedPart::Merged,
+        Some(parent_context.how("after merging with")),
+        &mut merged,
+    );
+    let broken = [item, family.parent.item].map(undecodable_spans);
+    let mut stage = None;
+    let mut later = Vec::new();
+    if view.kubernetes.is_some() {
+        stage = Some(ChildAdmissionStep::Kubernetes);
+    } else if is_rejected || !view.overrides.is_empty() || !added.is_empty() {
+        stage = Some(ChildAdmissionStep::Overrides);
+    } else if !merged.is_empty() {
+        stage = Some(ChildAdmissionStep::Merged);
+    }
+    match stage {
+        Some(ChildAdmissionStep::Kubernetes) => {
+            AdmissionView::new(own, parent)
+                .go_on(|view| later.append(&mut run_admission_rules(view)));
+            later.retain(|finding| finding.error_type.is_some() && !findings.contains(finding));
+            later.append(&mut added);
+            later.append(&mut merged);
+        }
+        Some(ChildAdmissionStep::Overrides) => later.append(&mut merged),
+        None => findings.append(&mut run_effective_rules(own, family, parent_context)),
+        Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
+    }
+    added.append(&mut merged);
+    for rejected in [&mut added, &mut later] {
+        rejected.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));
+    }
+    findings.append(&mut added);
+    result.admission = findings;
+    result.afterwards = later;
+    result.stage = stage;
+}
+
+/// Runs the rules that compare a child with its parent.
+fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
+    let own = view.own;
+    let item = view.own.item;
+    let parent_context = view
+        .family
+        .as_ref()
+        .map(|family| ParentContext::new(family.parent.item, own.child.parent.name.span));
+    let mut findings = Vec::new();
+    // Size rules are the slowest and no other rule depends on them, so skip them when disabled.
+    let wanted = |rule: &&Rule| {
+        let settings = own.settings;
+        rule.origin != Origin::Size
+            || settings.answers
+            || settings.choice.shows(rule.name, item.file)
+    };
+    for rule in rules::all().filter(wanted) {
+        if let RuleCheck::Admission(check) = rule.check {
+            let reporter = rule.reporter_of(item, &mut findings).among(parent_context);
+            check(view, &mut reporter.rewritten(own.rewriting.as_ref()));
+        }
+    }
+    findings
+}
+
+/// Validates an update with an unchanged spec. The API server skips admission and format
+/// conversion, but the provider webhooks still run
+/// (`docs/gardener/providers/README.md#namespacedcloudprofiles`).
+fn validate_unchanged<'a>(
+    own: &'a NamespacedView<'a>,
+    mutated: &'a CloudProfile<'a>,
+    extension: Option<&'a ProfileExtension<'a>>,
+    parent: Option<ParentMatch<'a, 'a>>,
+) -> Vec<Finding> {
+    let view = AdmissionView::new(own, parent);
+    let (Some(family), Some(extension)) = (&view.family, extension) else {
+        return Vec::new();
+    };
+    let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    provider::validate_child_config(
+        own,
+        mutated,
+        &own.prepared.profile,
+        family,
+        extension,
+        parent_context,
+    )
+}
+
+/// Runs [`RuleCheck::Effective`] rules on the merged profile and keeps the findings located in the
+/// child; the rest are reported for the parent. A child without images or types cannot have any.
+fn run_effective_rules(
+    own: &NamespacedView<'_>,
+    family: &MergeResults<'_>,
+    parent_context: ParentContext<'_>,
+) -> Vec<Finding> {
+    let uniform = &family.new.uniform;
+    if uniform.machine_types.is_empty()
+        && uniform.volume_types.is_empty()
+        && uniform.machine_images.is_empty()
+    {
+        return Vec::new();
+    }
+    let item = own.item;
+    let profile = &family.new.merged.profile;
+    let mut with_workers = Cow::Borrowed(profile);
+    if own.settings.preview.worker_capabilities {
+        worker::add_to(with_workers.to_mut());
+    }
+    let matcher = Matcher::new(&with_workers);
+    let view = ProfileView {
+        item,
+        profile,
+        written: profile,
+        lacking_flavors: 0,
+        refused: &item.refused,
+        vocabulary: &family.parent.vocabulary,
+        matcher: Some(&matcher),
+        old: None,
+        part: ValidatedPart::Merged,
+        settings: own.settings,
+    };
+    let mut findings = Vec::new();
+    for rule in rules::all() {
+        if let RuleCheck::Effective(check) = rule.check {
+            let reporter = rule.reporter_of(item, &mut findings);
+            let reporter = reporter.among(Some(parent_context.merged()));
+            check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
+        }
+    }
+    findings.retain(|finding| finding.place.file == item.file);
+    findings
+}
+
+/// Runs the spec rules on one part of a profile.
+fn run_spec_rules<'a>(
+    own: &'a NamespacedView<'a>,
+    profile: &'a CloudProfile<'a>,
+    vocabulary: &'a Vocabulary<'a>,
+    part: ValidatedPart<'a>,
+    parent_context: Option<ParentContext<'a>>,
+    findings: &mut Vec<Finding>,
+) {
+    let item = own.item;
+    let view = ProfileView {
+        item,
+        profile,
+        written: profile,
+        lacking_flavors: 0,
+        refused: &item.refused,
+        vocabulary,
+        matcher: None,
+        old: None,
+        part,
+        settings: own.settings,
+    };
+    for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+        if let RuleCheck::Spec(check) = rule.check {
+            let reporter = rule.reporter_of(item, findings).among(parent_context);
+            check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
+        }
+    }
+}
+
+/// The spans with decoding errors. Follow-up errors inside them are dropped.
+fn undecodable_spans(item: &DecodedObject<'_>) -> SpanSet {
+    SpanSet::new(item.file, item.shape.iter().map(|problem| problem.span))
+}
+
+/// A set of spans in one file that supports containment queries.
+struct SpanSet {
+    file: FileId,
+    /// Maps each start offset to the largest end of any span that starts there or earlier.
+    ends: BTreeMap<u32, u32>,
+}
+
+impl SpanSet {
+    fn new(file: FileId, spans: impl Iterator<Item = Span>) -> Self {
+        let mut spans: Vec<_> = spans.collect();
+        spans.sort_unstable();
+        let mut end = 0;
+        let ends = spans.iter().map(|span| {
+            end = span.end.max(end);
+            (span.start, end)
+        });
+        Self { file, ends: ends.collect() }
+    }
+
+    fn contains(&self, Place { file, span }: Place) -> bool {
+        let before = self.ends.range(..=span.start).next_back();
+        file == self.file && before.is_some_and(|(_, end)| span.end <= *end)
+    }
+
+    /// Whether a strictly larger span contains this one.
+    fn strictly_contains(&self, Place { file, span }: Place) -> bool {
+        let before = self.ends.range(..span.start).next_back();
+        let here = self.ends.get(&span.start);
+        file == self.file
+            && (before.is_some_and(|(_, end)| span.end <= *end)
+                || here.is_some_and(|end| span.end < *end))
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{ChildAdmissionStep as Stage, ChildFindings as Judged, validate_child as judge};

@@ -1,0 +1,209 @@
+//! The result of a lint run.
+
+use std::collections::{BTreeSet, HashSet};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::analysis::landscape::pairing::AmbiguousPairing;
+use crate::analysis::source_map::SourceMap;
+use crate::base::finding::{Finding, Severity};
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Place, Sources};
+use crate::linter::lint::LintVerdicts;
+
+/// The findings and statistics of a lint run.
+#[derive(Clone, Debug, Default)]
+pub struct LintOutcome {
+    /// The findings, sorted by file name, document, position and rule.
+    pub findings: Vec<Finding>,
+    /// How many findings of each severity there are.
+    pub summary: Summary,
+    /// The linted files, in input order.
+    pub files: Vec<FileId>,
+    /// The files with several objects, in which a field path alone is ambiguous.
+    pub crowded: BTreeSet<FileId>,
+    /// The documents of unsupported kinds.
+    pub skipped: Vec<SkippedDocument>,
+    /// Which parsers were used.
+    pub readers: ParserCounts,
+    /// The objects that match several stored objects. They are validated without one.
+    pub ambiguous: Vec<AmbiguousPairing>,
+    /// The unreadable objects that may use an entry that an update removes.
+    pub unread_users: Vec<UnreadableUser>,
+    /// The verdict for each object, if `Settings::answers` is set.
+    pub answers: LintVerdicts,
+}
+
+impl LintOutcome {
+    /// Adds the result of another landscape. A finding in a shared file is kept once.
+    pub(crate) fn merge(&mut self, other: Self) {
+        self.findings.extend(other.findings);
+        self.files.extend(other.files);
+        self.crowded.extend(other.crowded);
+        self.skipped.extend(other.skipped);
+        self.readers.quick += other.readers.quick;
+        self.readers.parser += other.readers.parser;
+        self.summary.documents += other.summary.documents;
+        self.summary.skipped += other.summary.skipped;
+        self.summary.ignored += other.summary.ignored;
+        self.summary.not_shown.warnings += other.summary.not_shown.warnings;
+        self.summary.not_shown.notes += other.summary.not_shown.notes;
+        self.remove_duplicates();
+    }
+
+    /// Moves findings in rendered text to the files that it was rendered from, where possible.
+    pub(crate) fn trace_rendered(&mut self, sources: &Sources) {
+        if self.files.iter().all(|file| sources.get(*file).rendered_from().is_none()) {
+            return;
+        }
+        let map = SourceMap::exact(sources);
+        for finding in &mut self.findings {
+            map.relocate(finding);
+            self.files.push(finding.place.file);
+        }
+        self.remove_duplicates();
+    }
+
+    fn remove_duplicates(&mut self) {
+        let mut files = HashSet::new();
+        let mut findings = HashSet::new();
+        self.files.retain(|file| files.insert(*file));
+        self.findings.retain(|finding| {
+            findings.insert((
+                finding.rule,
+                finding.place,
+                finding.subject.qualified(),
+                finding.field_and_message(),
+            ))
+        });
+        self.findings.stable_sort_by_key(|finding| finding.place.file);
+        self.recount();
+    }
+
+    /// Updates the summary after files or findings were added or removed.
+    pub(crate) fn recount(&mut self) {
+        let summary = &mut self.summary;
+        [summary.errors, summary.warnings, summary.notes] = Severity::ALL.map(|severity| {
+            self.findings.iter().filter(|finding| finding.severity == severity).count()
+        });
+        summary.files = self.files.len();
+        summary.fixable = Fixable::from_findings(&self.findings);
+    }
+
+    /// The errors of a document.
+    pub(crate) fn errors_in_document(&self, file: FileId, document: usize) -> Vec<Finding> {
+        let errors = self.findings.iter().filter(|finding| {
+            finding.severity == Severity::Error
+                && finding.place.file == file
+                && finding.subject.document == document
+        });
+        errors.cloned().collect()
+    }
+}
+
+/// The number of YAML documents that each parser handled.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ParserCounts {
+    /// Documents handled by the fast parser.
+    pub quick: usize,
+    /// Documents that needed the general parser.
+    pub parser: usize,
+}
+
+/// A document of an unsupported kind.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SkippedDocument {
+    /// The file that contains the document.
+    pub file: FileId,
+    /// The zero-based document index.
+    pub document: usize,
+    /// Its `apiVersion`, if present.
+    pub api_version: Option<String>,
+    /// Its `kind`, if present.
+    pub kind: Option<String>,
+}
+
+/// The totals of a lint run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct Summary {
+    /// Files read.
+    pub files: usize,
+    /// Documents read. Each item of a `List` counts as one.
+    pub documents: usize,
+    /// Documents skipped because of their kind.
+    pub skipped: usize,
+    /// The number of errors.
+    pub errors: usize,
+    /// The number of warnings.
+    pub warnings: usize,
+    /// The number of notes.
+    pub notes: usize,
+    /// Suppressed findings.
+    pub ignored: usize,
+    /// Findings hidden by `--level`.
+    pub not_shown: NotShown,
+    /// Findings that have a fix.
+    pub fixable: Fixable,
+    /// The fixes applied by `--fix`. The other totals describe the remaining findings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fixes: Option<FixCounts>,
+}
+
+/// The number of findings hidden by `--level`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct NotShown {
+    /// Hidden warnings.
+    pub warnings: usize,
+    /// Hidden notes.
+    pub notes: usize,
+}
+
+/// The number of findings that have a fix.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct Fixable {
+    /// Fixes that `--fix` applies.
+    pub safe: usize,
+    /// Fixes that need review and require `--unsafe-fixes`.
+    #[serde(rename = "unsafe")]
+    pub doubtful: usize,
+}
+
+impl Fixable {
+    /// Counts the available fixes.
+    pub(crate) fn from_findings<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
+        let mut counts = Self::default();
+        for fix in findings.into_iter().filter_map(|finding| finding.fix.as_ref()) {
+            if fix.safe {
+                counts.safe += 1;
+            } else {
+                counts.doubtful += 1;
+            }
+        }
+        counts
+    }
+}
+
+/// The totals of a run with `--fix`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[schemars(rename = "Fixes")]
+pub struct FixCounts {
+    /// Findings that were fixed.
+    pub fixed: usize,
+    /// Files that were changed.
+    pub files: usize,
+    /// Additional findings that `--unsafe-fixes` would fix.
+    pub more: usize,
+}
+
+/// An unreadable document or field that may refer to an entry that an update removes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnreadableUser {
+    /// Its location.
+    pub place: Place,
+    /// The reason, such as `cannot determine spec.kubernetes.version of Shoot garden-a/web`.
+    pub what: String,
+    /// The updated profile, such as `CloudProfile aws`.
+    pub profile: String,
+}

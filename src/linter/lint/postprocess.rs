@@ -1,0 +1,320 @@
+//! Filters, suppresses, sorts and counts findings, then reports unused suppressions and baseline
+//! entries.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
+
+use super::verdicts::{FilterReason, FindingTracker};
+use super::{LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::{Landscape, OtherKind, ParsedFile};
+use crate::base::config::baseline::Baseline;
+use crate::base::config::{ProviderRules, Settings, selector_specificity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
+use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Sources};
+use crate::linter::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
+use crate::linter::suppress::{
+    SelectorState, Suppression, SuppressionIndex, SuppressionScope, set_anchors,
+};
+
+/// Builds the outcome of a run. `partial` holds the documents that were only partly validated,
+/// because of a rejection or missing information.
+pub(super) fn build_outcome(
+    snapshot: &Snapshot<'_>,
+    stored: &Landscape<'_>,
+    partial: &BTreeSet<(FileId, usize)>,
+    mut findings: Vec<Finding>,
+    settings: &Settings,
+) -> LintOutcome {
+    let sources = snapshot.sources;
+    let landscape = snapshot.input;
+    let context = snapshot.context;
+    let files = landscape.files();
+    let selection = &settings.choice;
+    let is_selected = |finding: &Finding| selection.shows(finding.rule, finding.place.file);
+    let all_files = [files, context.files(), stored.files()].concat();
+    let add_anchors = |findings: &mut Vec<Finding>| {
+        set_anchors(findings, all_files.iter().copied());
+    };
+    let objects = landscape.all();
+    let tracked = settings.answers.then_some(&objects[..]);
+    let mut tracker = FindingTracker::new(tracked, &findings);
+    findings.retain(is_selected);
+    tracker.record_filter(&findings, FilterReason::NotSelected);
+    drop_rejected_shadows(&mut findings);
+    tracker.recount(&findings);
+    add_anchors(&mut findings);
+    let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
+    let mut suppressions = if settings.silences {
+        SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources)
+    } else {
+        SuppressionIndex::default()
+    };
+    let mut ignored = suppressions.apply(&mut findings, sources);
+    tracker.record_filter(&findings, FilterReason::Suppressed);
+    let auditor = SuppressionAuditor {
+        settings,
+        partial,
+        has_stored: !stored.files().is_empty(),
+        files: files.iter().map(|file| file.file).collect(),
+    };
+    let mut meta_findings = Vec::new();
+    for suppression in suppressions
+        .all
+        .iter_mut()
+        .filter(|suppression| auditor.files.contains(&suppression.place.file))
+    {
+        auditor.classify_selectors(suppression);
+        run_suppression_rules(suppression, sources, &mut meta_findings);
+    }
+    meta_findings.retain(is_selected);
+    add_anchors(&mut meta_findings);
+    ignored += suppressions.apply(&mut meta_findings, sources);
+    findings.append(&mut meta_findings);
+    tracker.recount(&findings);
+    if let Some(mut baseline) = settings.baseline.clone() {
+        ignored += baseline.apply(&mut findings);
+        tracker.record_filter(&findings, FilterReason::Suppressed);
+        auditor.report_stale_entries(&baseline, &mut meta_findings);
+        meta_findings.retain(is_selected);
+        findings.append(&mut meta_findings);
+        tracker.recount(&findings);
+    }
+    for finding in &mut findings {
+        if let Some(severity) = selection.severity(finding.rule, finding.place.file) {
+            finding.severity = severity;
+        }
+    }
+    let not_shown = hide_below_level(&mut findings, settings);
+    tracker.record_filter(&findings, FilterReason::NotSelected);
+    rules::causes::link_causes(
+        &mut findings,
+        all_files.iter().copied(),
+        objects.iter().copied().chain(&landscape.patches),
+    );
+    sort_findings(&mut findings, sources);
+    let skipped = list_skipped_documents(landscape);
+    let summary = Summary {
+        documents: objects.len()
+            + landscape.patches.len()
+            + landscape.others.len()
+            + count_unparsable(files),
+        skipped: skipped.len(),
+        ignored,
+        not_shown,
+        ..Summary::default()
+    };
+    let mut seen_files = BTreeSet::new();
+    let mut crowded = BTreeSet::new();
+    for item in &objects {
+        if !seen_files.insert(item.file) {
+            crowded.insert(item.file);
+        }
+    }
+    let mut outcome = LintOutcome {
+        crowded,
+        answers: tracker.finish(&findings),
+        findings,
+        summary,
+        files: files.iter().map(|file| file.file).collect(),
+        skipped,
+        readers: count_parsers(files),
+        ..LintOutcome::default()
+    };
+    outcome.recount();
+    outcome
+}
+
+/// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
+fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
+    let shadows = |finding: &Finding| rules::role(finding.rule) == Some(RuleRole::Shadow);
+    let entry = |finding: &Finding| {
+        let entry = finding.field.parent()?;
+        Some((finding.place.file, entry))
+    };
+    let forbidden = |finding: &&Finding| {
+        finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
+    };
+    if findings.iter().any(shadows) {
+        let rejected: HashSet<(FileId, FieldPath)> =
+            findings.iter().filter(forbidden).filter_map(entry).collect();
+        findings.retain(|finding| {
+            !shadows(finding) || !rejected.contains(&(finding.place.file, finding.field.clone()))
+        });
+    }
+}
+
+/// Removes and counts the findings below the minimum severity.
+fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
+    let mut count = NotShown::default();
+    findings.retain(|finding| {
+        let shown = finding.severity >= settings.level
+            || settings.choice.selects(finding.rule, finding.place.file);
+        if !shown {
+            match finding.severity {
+                Severity::Note => count.notes += 1,
+                Severity::Warning => count.warnings += 1,
+                Severity::Error => {}
+            }
+        }
+        shown
+    });
+    count
+}
+
+/// Sorts by file name, document, position and rule. Consequences come after their cause.
+pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
+    let key = |finding: &Finding| {
+        let file = sources.get(finding.place.file).name();
+        let position = (finding.subject.document, finding.place.span);
+        (file, position, finding.follows, finding.rule)
+    };
+    findings.stable_sort_by(|a, b| {
+        (key(a), &a.field, a.display_message()).cmp(&(key(b), &b.field, b.display_message()))
+    });
+}
+
+/// Counts the documents per YAML parser. JSON has its own parser and is not counted.
+fn count_parsers(files: &[&ParsedFile<'_>]) -> ParserCounts {
+    let mut readers = ParserCounts::default();
+    for document in files.iter().flat_map(|file| &file.documents) {
+        if document.quick {
+            readers.quick += 1;
+        } else if !document.json {
+            readers.parser += 1;
+        }
+    }
+    readers
+}
+
+fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
+    let owned = |text: Option<&str>| text.map(str::to_owned);
+    let foreign = landscape.others.iter().filter_map(|other| match &other.what {
+        OtherKind::Foreign(foreign) => Some(SkippedDocument {
+            file: other.file,
+            document: other.document.index,
+            api_version: owned(*foreign.api_version),
+            kind: owned(foreign.kind),
+        }),
+        OtherKind::Unknown(_) | OtherKind::List(_) => None,
+    });
+    foreign.collect()
+}
+
+fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Finding>) {
+    let file = suppression.place.file;
+    let subject = match &suppression.reach {
+        SuppressionScope::Object { subject, .. } => Arc::clone(subject),
+        SuppressionScope::Line(_) | SuppressionScope::File => {
+            Arc::new(Subject { document: suppression.document, ..Subject::default() })
+        }
+    };
+    let view = SuppressionView { silence: suppression, source: sources.get(file) };
+    for rule in rules::all() {
+        if let RuleCheck::Silence(check) = rule.check {
+            check(&view, &mut rule.reporter(file, &subject, &FieldPath::ROOT, out));
+        }
+    }
+}
+
+/// Finds suppressions and baseline entries that are certainly unused.
+struct SuppressionAuditor<'a> {
+    settings: &'a Settings,
+    partial: &'a BTreeSet<(FileId, usize)>,
+    has_stored: bool,
+    /// The linted files, excluding the context.
+    files: BTreeSet<FileId>,
+}
+
+impl SuppressionAuditor<'_> {
+    /// Whether a rule's lack of findings is conclusive. It is not if the rule needs all Shoots, or
+    /// stored objects that were not given.
+    fn is_conclusive(&self, rule: &Rule) -> bool {
+        let is_checked = match rule.check {
+            RuleCheck::Provided(_) | RuleCheck::ProviderFault => {
+                self.settings.provider_rules != ProviderRules::Off
+            }
+            RuleCheck::Used(_) | RuleCheck::Silence(_) | RuleCheck::Baseline(_) => false,
+            _ => true,
+        };
+        is_checked && (!rule.needs_stored() || self.has_stored)
+    }
+
+    fn is_partial(&self, file: FileId, document: Option<usize>) -> bool {
+        let first = document.unwrap_or(0);
+        let last = document.unwrap_or(usize::MAX);
+        let mut documents = self.partial.range((file, first)..=(file, last));
+        documents.next().is_some()
+    }
+
+    /// Classifies each selector that suppressed nothing as unknown, unused or not checked.
+    fn classify_selectors(&self, suppression: &mut Suppression) {
+        let file = suppression.place.file;
+        let document =
+            (!matches!(suppression.reach, SuppressionScope::File)).then_some(suppression.document);
+        for selector in suppression
+            .selectors
+            .iter_mut()
+            .filter(|selector| selector.state != SelectorState::Used)
+        {
+            let mut named = rules::all()
+                .filter(|rule| selector_specificity(&selector.text, rule.name).is_some())
+                .peekable();
+            let is_known = named.peek().is_some();
+            let conclusive: Vec<&Rule> = named.filter(|rule| self.is_conclusive(rule)).collect();
+            let is_shown = |rule: &&Rule| self.settings.choice.shows(rule.name, file);
+            let is_checked = !conclusive.is_empty()
+                && !self.is_partial(file, document)
+                && conclusive.iter().all(is_shown);
+            selector.state = match (is_known, is_checked) {
+                (false, _) => SelectorState::Unknown,
+                (true, true) => SelectorState::Unused,
+                (true, false) => SelectorState::NotJudged,
+            };
+        }
+    }
+
+    /// Reports the entries of a baseline that match no finding.
+    fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Finding>) {
+        let subject = Arc::new(Subject::default());
+        let is_checked = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
+        let named: HashMap<&str, FileId> =
+            is_checked.map(|(file, name)| (name.as_str(), *file)).collect();
+        for (entry, (count, span)) in &baseline.accepted {
+            let is_checked = |file: FileId| match rules::find(&entry.rule) {
+                Some(rule) => {
+                    self.is_conclusive(rule)
+                        && self.settings.choice.shows(rule.name, file)
+                        && !self.is_partial(file, None)
+                }
+                None => true,
+            };
+            if !named.get(entry.file.as_str()).copied().is_some_and(is_checked) {
+                continue;
+            }
+            let view = BaselineView { entry, count: *count, span: *span };
+            let before = out.len();
+            for rule in rules::all() {
+                if let RuleCheck::Baseline(check) = rule.check {
+                    check(
+                        &view,
+                        &mut rule.reporter(baseline.file, &subject, &FieldPath::ROOT, out),
+                    );
+                }
+            }
+            for finding in &mut out[before..] {
+                finding.anchor = format!("{} {} {}", entry.file, entry.rule, entry.at);
+            }
+        }
+    }
+}
+
+/// Counts the documents that yield no object because they cannot be parsed.
+fn count_unparsable(files: &[&ParsedFile<'_>]) -> usize {
+    let documents = files.iter().flat_map(|file| {
+        file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
+    });
+    documents.filter(|document| document.tree.root().is_none()).count()
+}

@@ -1,0 +1,203 @@
+//! Runs the `providerConfig` rules on a profile.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
+use crate::base::config::Operation;
+use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::path::FieldPath;
+use crate::base::source::Place;
+use crate::gardener::capability::{Vocabulary, worker};
+use crate::gardener::matching::Matcher;
+use crate::gardener::provider::part::Webhook;
+use crate::linter::rules::namespaced::view::{MergeResults, NamespacedView};
+use crate::linter::rules::provider::errors;
+use crate::linter::rules::{
+    self, ParentContext, ProfileView, ProviderConfigView, Rule, RuleCheck, WebhookMutation,
+};
+
+/// Describes how the mutating webhook rewrites flavors. `changed` is the CloudProfile before and
+/// after.
+pub(super) fn describe_rewrite(
+    extension: &ProfileExtension<'_>,
+    item: &DecodedObject<'_>,
+    changed: Option<(&CloudProfile<'_>, &CloudProfile<'_>)>,
+) -> WebhookMutation {
+    let part = extension.part.as_ref().and_then(|part| part.cursor.node());
+    WebhookMutation {
+        title: extension.provider.title,
+        part: part.map(|node| Place { file: item.file, span: item.document.tree.span(node) }),
+        emptied: changed.map_or_else(BTreeSet::new, |(written, mutated)| {
+            cleared_flavor_lists(written, mutated)
+        }),
+    }
+}
+
+/// The `capabilityFlavors` lists that the webhook clears.
+fn cleared_flavor_lists(
+    written: &CloudProfile<'_>,
+    mutated: &CloudProfile<'_>,
+) -> BTreeSet<FieldPath> {
+    let mut emptied = BTreeSet::new();
+    let images = written.machine_images.iter().zip(mutated.machine_images.iter());
+    for (image_index, (before, after)) in images.enumerate() {
+        let versions = before.versions.iter().zip(after.versions.iter());
+        for (index, (before, after)) in versions.enumerate() {
+            if !before.capability_flavors.is_empty() && after.capability_flavors.is_empty() {
+                let images = FieldPath::from("spec.machineImages");
+                let version = images.index(image_index).field("versions").index(index);
+                emptied.insert(version.field("capabilityFlavors"));
+            }
+        }
+    }
+    emptied
+}
+
+/// Validates the `providerConfig` of a CloudProfile.
+pub(super) fn validate_profile_config<'a>(
+    view: &ProfileView<'a>,
+    extension: &'a ProfileExtension<'a>,
+    mutated: Option<&'a CloudProfile<'a>>,
+) -> Vec<Finding> {
+    let (item, Some(matcher)) = (view.item, view.matcher) else {
+        return Vec::new();
+    };
+    let artifacts = ProfileImageReferences::for_profile(extension, view.profile);
+    let mut problems = Vec::new();
+    if !extension.is_foreign() {
+        let provider = &extension.provider;
+        let part = extension.part.as_ref();
+        let core = if provider.lookup.is_by_flavor() {
+            Cow::Borrowed(view.profile)
+        } else {
+            with_architectures(view.profile, matcher.profile())
+        };
+        problems = provider.faults(&core, view.vocabulary, part);
+        if let Some(old) = view.old.filter(|_| view.settings.operation == Operation::Update) {
+            let stored = ProfileExtension::new(
+                old.item,
+                *old.profile.provider_type,
+                &view.settings.provider_rules,
+            );
+            let stored = stored.as_ref().filter(|stored| stored.provider.name == provider.name);
+            let old = stored.and_then(|stored| stored.part.as_ref());
+            problems.append(&mut provider.update_faults(old, part));
+        }
+    }
+    let view = ProviderConfigView {
+        item,
+        provided: extension,
+        undecodable: extension.undecodable(Webhook::Validator),
+        faults: &problems,
+        core: view.profile,
+        written: view.written,
+        mutated,
+        vocabulary: view.vocabulary,
+        artifacts: &artifacts,
+        whole: matcher.profile(),
+        matcher,
+        parent: None,
+        settings: view.settings,
+    };
+    run_provider_rules(&view, None)
+}
+
+/// Copies the legacy `architectures` from the defaulted profile `stored`. The API server sets them
+/// before calling the webhook, on both create and update
+/// (`docs/gardener/providers/README.md#order`), and extensions without flavor support rely on them.
+fn with_architectures<'p, 'a>(
+    profile: &'p CloudProfile<'a>,
+    stored: &CloudProfile<'a>,
+) -> Cow<'p, CloudProfile<'a>> {
+    if profile.machine_capabilities.is_empty() {
+        return Cow::Borrowed(profile);
+    }
+    let mut shown = profile.clone();
+    for (image, stored) in shown.machine_images.value.iter_mut().zip(stored.machine_images.iter()) {
+        for (version, stored) in image.versions.value.iter_mut().zip(stored.versions.iter()) {
+            version.architectures.clone_from(&stored.architectures);
+        }
+    }
+    Cow::Owned(shown)
+}
+
+/// Validates the `providerConfig` of a NamespacedCloudProfile. `spec` is the mutating webhook's
+/// output, and `core` the validating webhook's input.
+pub(super) fn validate_child_config(
+    own: &NamespacedView<'_>,
+    spec: &CloudProfile<'_>,
+    core: &CloudProfile<'_>,
+    family: &MergeResults<'_>,
+    extension: &ProfileExtension<'_>,
+    parent_context: ParentContext<'_>,
+) -> Vec<Finding> {
+    let parent = family.parent;
+    let mut whole = Cow::Borrowed(&family.new.merged.profile);
+    let mut parent_core = Cow::Borrowed(&parent.profile);
+    let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
+    if own.settings.preview.worker_capabilities {
+        worker::add_to(whole.to_mut());
+        worker::add_to(parent_core.to_mut());
+        vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
+    }
+    let whole = &*whole;
+    let vocabulary = &*vocabulary;
+    let parent_provider = parent.provided.as_ref().unwrap_or(extension);
+    let artifacts =
+        ProfileImageReferences::merged(parent_provider, Some(extension), whole, vocabulary);
+    let problems = if extension.is_foreign() {
+        Vec::new()
+    } else {
+        extension.provider.child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
+    };
+    let matcher = Matcher::new(whole);
+    let view = ProviderConfigView {
+        item: own.item,
+        provided: extension,
+        undecodable: extension.undecodable(Webhook::Validator),
+        faults: &problems,
+        core,
+        written: &own.child.spec,
+        mutated: Some(spec)
+            .filter(|_| extension.provider.derive.is_some() && !parent.vocabulary.is_empty()),
+        vocabulary,
+        artifacts: &artifacts,
+        whole,
+        matcher: &matcher,
+        parent: Some(parent),
+        settings: own.settings,
+    };
+    run_provider_rules(&view, Some(parent_context))
+}
+
+fn run_provider_rules(
+    view: &ProviderConfigView<'_>,
+    parent_context: Option<ParentContext<'_>>,
+) -> Vec<Finding> {
+    let item = view.item;
+    let mut findings = Vec::new();
+    let applies = |rule: &Rule| rule.applies(item.document.incomplete);
+    for (rule, rejection) in errors::report_errors(view) {
+        if applies(rule) {
+            let mut reporter = rule.reporter_of(item, &mut findings).among(parent_context);
+            reporter.report(rejection);
+        }
+    }
+    for rule in rules::all().filter(|rule| applies(rule)) {
+        if let RuleCheck::Provided(check) = rule.check {
+            check(view, &mut rule.reporter_of(item, &mut findings).among(parent_context));
+        }
+    }
+    // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
+    let decoding_stage = view.provided.stage_of_decoding(item, true);
+    for finding in findings
+        .iter_mut()
+        .filter(|finding| finding.stage.is_some() && finding.error_type.is_none())
+    {
+        finding.stage = decoding_stage;
+    }
+    findings
+}

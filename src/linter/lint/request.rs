@@ -1,0 +1,164 @@
+//! The input of a lint run.
+
+use std::cell::LazyCell;
+use std::collections::HashSet;
+
+use super::{Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_findings};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
+use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::resolution::projects::ProjectNames;
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+use crate::base::revisions::Revisions;
+use crate::base::source::Sources;
+use crate::linter::neighbors::{NeighborScope, check_neighbors};
+
+/// The files to lint, by role.
+#[derive(Clone, Copy)]
+pub(crate) struct LintRequest<'a> {
+    pub sources: &'a Sources,
+    pub input: &'a [&'a ParsedFile<'a>],
+    /// Files that resolve references but are not linted.
+    pub context: &'a [&'a ParsedFile<'a>],
+    /// The objects that `input` updates.
+    pub old: &'a [&'a ParsedFile<'a>],
+    /// A precomputed pairing of `input` and `old`.
+    pub pairing: Option<&'a KnownPairing<'a>>,
+    pub settings: &'a Settings,
+    /// What Shoots are checked against, if that is more than the files above.
+    pub neighbors: Option<&'a Neighbors<'a>>,
+    /// The names of the projects, if other files show more of them.
+    pub projects: Option<&'a ProjectNames<'a>>,
+}
+
+/// The objects of a lint run, paired with their old revisions.
+pub(crate) struct LintedUpdate<'a> {
+    pub input: &'a Landscape<'a>,
+    pub context: &'a Landscape<'a>,
+    pub old: &'a Landscape<'a>,
+    pub pairs: &'a StoredObjects<'a>,
+    /// The objects from `--stored` that also have a manifest.
+    pub exports: &'a [DecodedObject<'a>],
+}
+
+impl<'a> LintRequest<'a> {
+    /// Returns a request without old objects.
+    pub(crate) fn new(
+        sources: &'a Sources,
+        input: &'a [&'a ParsedFile<'a>],
+        context: &'a [&'a ParsedFile<'a>],
+        settings: &'a Settings,
+    ) -> Self {
+        Self {
+            sources,
+            input,
+            context,
+            old: &[],
+            pairing: None,
+            settings,
+            neighbors: None,
+            projects: None,
+        }
+    }
+
+    /// Validates the objects that also appear in `old` as updates.
+    pub(crate) fn updating(self, old: &'a [&'a ParsedFile<'a>]) -> Self {
+        Self { old, ..self }
+    }
+
+    pub(crate) fn run(self) -> LintOutcome {
+        self.run_with(&mut |_, _| {}, &|_, _| {})
+    }
+
+    /// Periodically calls `progress(done, total)`, and lets `revise` change the findings before they
+    /// are filtered and counted.
+    pub(crate) fn run_with(
+        self,
+        progress: &mut dyn FnMut(usize, usize),
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
+    ) -> LintOutcome {
+        let (outcome, _) = self.execute(None, progress, revise);
+        outcome
+    }
+
+    /// Lints the new revision of a change that has been simulated.
+    pub(crate) fn run_with_decisions(
+        self,
+        decisions: DecisionLookup<'_>,
+    ) -> (LintOutcome, Conditions) {
+        self.execute(Some(decisions), &mut |_, _| {}, &|_, _| {})
+    }
+
+    fn execute(
+        self,
+        decisions: Option<DecisionLookup<'_>>,
+        progress: &mut dyn FnMut(usize, usize),
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
+    ) -> (LintOutcome, Conditions) {
+        let sources = self.sources;
+        let settings = self.settings;
+        let known = self.pairing;
+        let files = self.input;
+        let old_files = self.old;
+        // A file that is given both ways counts as input.
+        let paths: HashSet<&str> = files.iter().map(|file| file.source.path()).collect();
+        let context_files: Vec<_> = self
+            .context
+            .iter()
+            .filter(|file| !paths.contains(file.source.path()))
+            .copied()
+            .collect();
+        let preview = settings.preview;
+        let mut manifests = Manifests::with_preview(files.iter().copied(), context_files, preview);
+        let mut stored = Manifests::with_preview(old_files.iter().copied(), [], preview).input;
+        let exports = manifests.context.take_exports(Revisions::both(&manifests.input), sources);
+        match known {
+            Some(known) => manifests.context.keep_only(&known.context),
+            // An update replaces any copy of the same object in the context.
+            None if !old_files.is_empty() => {
+                let origins = manifests.context.give_way(&stored, &manifests.input);
+                manifests.input.settle(&origins);
+                stored.settle(&origins);
+            }
+            None => {}
+        }
+        let pairs = match known {
+            Some(known) => StoredObjects::known(&manifests.input, &stored, known),
+            None => StoredObjects::new(&manifests.input, &stored),
+        };
+        let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+        let own_projects = LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
+        let projects = self.projects.unwrap_or_else(|| &own_projects);
+        let mut checked =
+            check_snapshot(&snapshot, &stored, &pairs, projects, decisions, settings, progress);
+        let update = LintedUpdate {
+            input: &manifests.input,
+            context: &manifests.context,
+            old: &stored,
+            pairs: &pairs,
+            exports: &exports,
+        };
+        revise(&update, &mut checked.findings);
+        checked.findings.extend(self.check_neighbors(&manifests.input));
+        let conditions = std::mem::take(&mut checked.conditions);
+        (summarize_findings(checked, &snapshot, &stored, &pairs, settings), conditions)
+    }
+
+    fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Finding> {
+        let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
+        let objects = input.items.iter();
+        let scope = NeighborScope::Files(&files);
+        if let Some(neighbors) = self.neighbors {
+            return check_neighbors(objects, neighbors, scope);
+        }
+        // The context may have another copy of a file in the input.
+        let paths: HashSet<_> = self.input.iter().map(|file| file.source.path()).collect();
+        let mut context = self.context.to_vec();
+        context.retain(|file| !paths.contains(file.source.path()));
+        let [current, base] = [self.input, self.old].map(|files| [files, &context[..]].concat());
+        let base = (!self.old.is_empty()).then_some(&base[..]);
+        check_neighbors(objects, &Neighbors::new(self.sources, &current, base), scope)
+    }
+}

@@ -1,0 +1,27 @@
+//! Converts the harmful settings that the API server accepts into findings.
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Finding, Severity};
+use crate::gardener::shoot::validation::Hazard;
+use crate::linter::rules::shoot::hazards::hazard_rule;
+use crate::linter::rules::shoot::violations::report_violation_as;
+
+/// `findings` ends with the Shoot's other findings. A value that has an error gets no warning.
+pub(super) fn add_hazards(
+    item: &DecodedObject<'_>,
+    hazards: &[Hazard],
+    findings: &mut Vec<Finding>,
+) {
+    for Hazard { kind, warning } in hazards {
+        let own = findings.iter().rev();
+        let mut own = own.take_while(|finding| finding.subject == *item.subject());
+        let is_rejection = |finding: &Finding| {
+            finding.severity == Severity::Error
+                && (finding.place.span == warning.span || finding.field == warning.manifest_path)
+        };
+        if own.any(is_rejection) {
+            continue;
+        }
+        report_violation_as(hazard_rule(*kind), warning, item, None, false, findings);
+    }
+}

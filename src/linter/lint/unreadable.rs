@@ -1,0 +1,137 @@
+//! Drops findings that depend on unreadable values.
+
+use super::relative_path;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::unreadable_fields::UnreadableFields;
+use crate::analysis::uses::required_fields::unreadable_reference;
+use crate::base::finding::{Finding, Origin};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
+use crate::linter::rules::{self, Rule, RuleScope};
+
+/// The unreadable fields of an object, its parent and its stored revision.
+#[derive(Clone, Copy)]
+pub(super) struct UnreadableParts<'a> {
+    pub own: &'a UnreadableFields,
+    /// Set if the object has a parent.
+    pub parent: Option<&'a UnreadableFields>,
+    /// Set if the object is validated as an update.
+    pub stored: Option<&'a UnreadableFields>,
+    /// The fields that strict decoding already reports.
+    pub rejected: &'a RejectedFields,
+    pub item: &'a DecodedObject<'a>,
+}
+
+const VERSION_STEP: &str = "shoot/kubernetes-version-step";
+/// Depends only on the reference to the profile.
+const UNKNOWN_PROFILE: &str = "shoot/unknown-profile";
+/// Warns about a field in every Kubernetes version.
+const DEPRECATED_SETTING: &str = "shoot/deprecated-setting";
+/// The rules that report a field which a Kubernetes version forbids, whatever its value.
+const PRESENCE_RULES: [&str; 4] = [
+    "shoot/unavailable-in-version",
+    DEPRECATED_SETTING,
+    "shoot/upgrade-blocker",
+    "shoot/retired-profile-name",
+];
+
+/// Whether a finding holds for every value of its field. Shoot validation skips the checks of these
+/// rules that read an unknown value.
+pub(super) fn is_about_presence(finding: &Finding, item: &DecodedObject<'_>) -> bool {
+    PRESENCE_RULES.contains(&finding.rule)
+        && !item.unread.is_empty()
+        && item.document.readable()
+        && (finding.rule == DEPRECATED_SETTING
+            || !item.unread.hides(&"spec.kubernetes.version".into()))
+}
+
+impl UnreadableParts<'_> {
+    pub(super) fn is_empty(self) -> bool {
+        [Some(self.own), self.parent, self.stored]
+            .into_iter()
+            .flatten()
+            .all(UnreadableFields::is_empty)
+    }
+
+    /// Drops the findings that an unreadable value could invalidate.
+    pub(super) fn retain_certain(self, findings: &mut Vec<Finding>) {
+        if !self.is_empty() {
+            findings.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
+        }
+    }
+
+    /// Whether a rule matches entries by name, against a parent, the stored object or each other.
+    fn depends_on_names(self, rule: &Rule) -> bool {
+        match self.item.object.kind {
+            ObjectKind::NamespacedCloudProfile => true,
+            // Flavors may be derived from the `providerConfig` entry with the same name.
+            ObjectKind::CloudProfile => {
+                rule.scope == RuleScope::Whole
+                    || rule.needs_stored()
+                    || matches!(rule.group(), "capability" | "provider")
+            }
+            ObjectKind::Shoot => self.stored.is_some(),
+        }
+    }
+
+    fn is_certain(self, finding: &Finding) -> bool {
+        let Some(rule) = rules::find(finding.rule) else {
+            return true;
+        };
+        if is_about_presence(finding, self.item) {
+            return true;
+        }
+        let path = relative_path(&finding.field, self.item);
+        if finding.rule == UNKNOWN_PROFILE && self.item.document.readable() {
+            return unreadable_reference(self.item).is_none();
+        }
+        // The versions of the control plane are compared without the profile and the pools.
+        if finding.rule == VERSION_STEP && path == "spec.kubernetes.version" {
+            let mut revisions = [Some(self.own), self.stored].into_iter().flatten();
+            return !revisions.any(|unread| unread.covers(&path));
+        }
+        // Map a path in the merged result back to the specs that it comes from.
+        let path = match path.after(["status", "cloudProfileSpec"]) {
+            Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),
+            None => path,
+        };
+        let needs = || finding.needs.iter().map(|path| relative_path(path, self.item));
+        if self.own.hides(&path)
+            || self.depends_on_names(rule) && self.own.hides_name_of(&path)
+            || needs().any(|path| self.own.hides(&path))
+        {
+            return false;
+        }
+        // Extensions compare the whole `providerConfig` and report their own field paths.
+        let compared = match rule.group() {
+            "provider" => Some(FieldPath::from("spec.providerConfig")),
+            _ => rule.needs_stored().then(|| path.clone()),
+        };
+        let hidden = |stored: &UnreadableFields| {
+            stored.is_incomplete() || compared.as_ref().is_some_and(|path| stored.hides(path))
+        };
+        let own = |path: &FieldPath| self.own.is_incomplete() || self.own.hides(path);
+        if rule.needs_stored() && compared.as_ref().is_some_and(own)
+            || compared.is_some() && self.stored.is_some_and(hidden)
+        {
+            return false;
+        }
+        // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
+        let is_tracked = self.item.object.kind == ObjectKind::Shoot
+            && finding.needs == std::slice::from_ref(&finding.field);
+        if rule.scope == RuleScope::Part || is_tracked {
+            return true;
+        }
+        let dependencies = || rule.reads.paths(&path);
+        let hidden = |unread: &UnreadableFields| unread.hides_any(dependencies());
+        !self.own.hides_any(dependencies())
+            && !self.parent.is_some_and(hidden)
+            && self.stored.is_none_or(|stored| match self.item.object.kind {
+                ObjectKind::CloudProfile => !hidden(stored),
+                ObjectKind::NamespacedCloudProfile => stored.is_settled(),
+                // Pools are compared by their names.
+                ObjectKind::Shoot => !hidden(stored) && !stored.hides_pools(),
+            })
+    }
+}

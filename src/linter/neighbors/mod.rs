@@ -1,0 +1,90 @@
+//! Checks Shoots against the bindings, ConfigMaps, ControllerRegistrations and other Shoots that are
+//! in the input. An object that is not in the input is not checked.
+
+mod bindings;
+mod config_maps;
+mod domains;
+mod extensions;
+mod subnets;
+
+use std::collections::HashSet;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::neighbors::object::InputObject;
+use crate::base::finding::Finding;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::FileId;
+use crate::linter::rules::{FindingBuilder, Rule};
+
+/// Which problems to report.
+#[derive(Clone, Copy)]
+pub(crate) enum NeighborScope<'a> {
+    /// All problems of the objects in these files.
+    Files(&'a HashSet<FileId>),
+    /// Those that the API server reports when the change is applied.
+    Change,
+}
+
+/// Checks the Shoots among `objects`, and the manifests that any Shoot refers to.
+pub(crate) fn check_neighbors<'a>(
+    objects: impl Iterator<Item = &'a DecodedObject<'a>>,
+    neighbors: &Neighbors<'a>,
+    scope: NeighborScope<'_>,
+) -> Vec<Finding> {
+    let is_checked = |item: &&DecodedObject<'_>| {
+        item.object.kind == ObjectKind::Shoot
+            && item.document.readable()
+            && !item.document.incomplete
+            && !item.object.meta.is_deleted()
+            && !item.source.is_stored()
+    };
+    let shoots: Vec<_> = objects.filter(is_checked).collect();
+    let check = NeighborCheck { shoots: &shoots, neighbors, scope };
+    let mut findings = Vec::new();
+    domains::check_domains(check, &mut findings);
+    domains::check_primary_providers(check, &mut findings);
+    subnets::check_shared_networks(check, &mut findings);
+    bindings::check_bindings(check, &mut findings);
+    extensions::check_extension_types(check, &mut findings);
+    config_maps::check_config_maps(check, &mut findings);
+    findings
+}
+
+#[derive(Clone, Copy)]
+struct NeighborCheck<'c, 'a> {
+    shoots: &'c [&'a DecodedObject<'a>],
+    neighbors: &'c Neighbors<'a>,
+    scope: NeighborScope<'c>,
+}
+
+impl NeighborCheck<'_, '_> {
+    /// Whether to report a problem that the change may or may not have caused.
+    fn covers(self, is_caused: bool) -> bool {
+        is_caused || matches!(self.scope, NeighborScope::Files(_))
+    }
+
+    /// Whether a finding can be located in an object.
+    fn is_editable(self, object: InputObject<'_>) -> bool {
+        match self.scope {
+            _ if self.is_stored(object) => false,
+            NeighborScope::Files(files) => files.contains(&object.file),
+            NeighborScope::Change => true,
+        }
+    }
+
+    fn is_stored(self, object: InputObject<'_>) -> bool {
+        let exports = &self.neighbors.sources.deployment().stored_files;
+        object.source.is_stored() || exports.contains(&object.file.0)
+    }
+}
+
+/// Reports a finding about an object of another kind.
+fn report_in(
+    object: InputObject<'_>,
+    rule: &'static Rule,
+    report: FindingBuilder,
+    out: &mut Vec<Finding>,
+) {
+    rule.reporter(object.file, &object.subject(), &object.prefix(), out).report(report);
+}

@@ -1,0 +1,65 @@
+use std::collections::BTreeSet;
+
+use crate::base::finding::ErrorType;
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "capability/conflicting-architectures",
+    Static,
+    Error,
+    Spec(check),
+    "An image version's `architectures` lists an architecture that none of its flavors has."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if view.vocabulary.is_empty() {
+        return;
+    }
+    walk::image_versions(view, |path, image, version| {
+        if view.vocabulary.lacks_flavors(version) {
+            return;
+        }
+        let mut supported: BTreeSet<&str> = version
+            .capability_flavors
+            .iter()
+            .flat_map(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE))
+            .map(|value| value.value)
+            .collect();
+        if let ([single], true) = (view.vocabulary.architectures(), supported.is_empty()) {
+            supported.insert(single.value);
+        }
+        let Some(conflicting) =
+            version.architectures.iter().find(|value| !supported.contains(value.value))
+        else {
+            return;
+        };
+        let listed: Vec<&str> = version.architectures.iter().map(|value| value.value).collect();
+        let by_flavors: Vec<&str> = supported.iter().copied().collect();
+        let message = format!(
+            "`architectures` lists {}, but version {} of image {} has no flavor with that \
+             architecture. API server message: architecture field values set ({}) conflict with \
+             the capability architectures ({})",
+            messages::quoted(conflicting.value),
+            messages::quoted(*version.version()),
+            messages::quoted(image),
+            listed.join(","),
+            by_flavors.join(","),
+        );
+        let flavors = if version.capability_flavors.is_empty() {
+            view.profile.machine_capabilities.span
+        } else {
+            version.capability_flavors.span
+        };
+        reporter.report(
+            FindingBuilder::new(conflicting.span, path.field("architectures"), message)
+                .error(ErrorType::Invalid)
+                .value(listed.join(", "))
+                .also(flavors, "the version's architectures come from here")
+                .help(
+                    "remove the legacy `architectures` field, which the API server derives from \
+                     the flavors, or add the missing flavor",
+                ),
+        );
+    });
+}

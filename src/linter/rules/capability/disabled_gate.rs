@@ -1,0 +1,34 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+
+rule!(
+    "capability/disabled-gate",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.machineCapabilities` is set, but the feature gate `CloudProfileCapabilities` of \
+     gardener-apiserver is off.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let definitions = &view.profile.machine_capabilities;
+    if definitions.is_empty() || view.settings.gates.capabilities {
+        return;
+    }
+    reporter.report(
+        FindingBuilder::new(
+            definitions.span,
+            paths::MACHINE_CAPABILITIES,
+            "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \
+             gate. The API server supports capabilities only if the gate is enabled",
+        )
+        .error(ErrorType::Forbidden)
+        .help(
+            "enable the gate on gardener-apiserver (the default since Gardener 1.146), and tell \
+             cpcap with `--feature-gate CloudProfileCapabilities=true` or `--gardener-version`. \
+             Without the gate, remove `machineCapabilities` and use `architectures` on image \
+             versions and `architecture` on machine types",
+        ),
+    );
+}

@@ -1,0 +1,31 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
+
+rule!(
+    "capability/duplicate-definition",
+    Static,
+    Error,
+    CloudProfile(check),
+    "A capability has two entries in `spec.machineCapabilities`.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    for DuplicateName { index, name, first } in duplicates::find_duplicates(
+        view.profile.machine_capabilities.iter().map(|definition| definition.name),
+    ) {
+        let message = format!(
+            "capability {} is defined twice: names must be unique",
+            messages::quoted(*name)
+        );
+        let path = paths::MACHINE_CAPABILITIES.index(index);
+        reporter.report(
+            FindingBuilder::new(name.span, path.field("name"), message)
+                .error(ErrorType::Duplicate)
+                .value(*name)
+                .also(first.span, "first defined here")
+                .help("keep one definition that lists all values, most preferred first"),
+        );
+    }
+}

@@ -1,0 +1,43 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "capability/flavors-without-vocabulary",
+    Static,
+    Error,
+    Spec(check),
+    "An image version has `capabilityFlavors`, but the CloudProfile has no \
+     `spec.machineCapabilities`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if !view.vocabulary.is_empty() {
+        return;
+    }
+    walk::additional_image_versions(view, |path, image, version| {
+        let flavors = &version.capability_flavors;
+        if flavors.is_empty() {
+            return;
+        }
+        reporter.report(
+            FindingBuilder::new(
+                flavors.span,
+                path.field("capabilityFlavors"),
+                format!(
+                    "version {} of image {} has {}, but `spec.machineCapabilities` is not \
+                     defined. API server message: must not provide capabilities without global \
+                     definition",
+                    messages::quoted(*version.version()),
+                    messages::quoted(image),
+                    messages::pluralize(flavors.len(), "flavor")
+                ),
+            )
+            .error(ErrorType::Forbidden)
+            .needs("spec.machineCapabilities")
+            .help(
+                "define every capability in `spec.machineCapabilities`, or use the legacy \
+                 `architectures` field",
+            ),
+        );
+    });
+}

@@ -1,0 +1,43 @@
+use crate::base::finding::ErrorType;
+use crate::gardener::capability::ARCHITECTURE;
+use crate::linter::rules::capability::depend_on_unnamed_definition;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+
+rule!(
+    "capability/missing-architecture",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.machineCapabilities` defines capabilities, but not `architecture`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let vocabulary = view.vocabulary;
+    if vocabulary.is_empty() || vocabulary.get(ARCHITECTURE).is_some() {
+        return;
+    }
+    let near = messages::closest_match(ARCHITECTURE, vocabulary.names())
+        .or_else(|| vocabulary.names().find(|name| *name == "arch"));
+    let mut report = FindingBuilder::new(
+        view.profile.machine_capabilities.span,
+        paths::MACHINE_CAPABILITIES.field(ARCHITECTURE),
+        "architecture capability is required. Without this capability, images of any architecture \
+         would be compatible with every machine type",
+    )
+    .error(ErrorType::Required);
+    report = match near.and_then(|near| vocabulary.get(near)) {
+        Some(definition) => edit::add_name_fix(
+            report
+                .also(definition.name.span, "a similar name")
+                .help(format!("rename `{}` to `architecture`", *definition.name)),
+            view.item.text,
+            definition.name,
+            Some(ARCHITECTURE),
+        ),
+        None => report.help(
+            "add an entry with `name: architecture`, and set its `values` to `[amd64]`, `[arm64]` \
+             or `[amd64, arm64]`",
+        ),
+    };
+    reporter.report(depend_on_unnamed_definition(report, view));
+}

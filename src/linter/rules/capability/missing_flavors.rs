@@ -1,0 +1,59 @@
+use crate::base::finding::ErrorType;
+use crate::gardener::capability::ARCHITECTURE;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
+
+rule!(
+    "capability/missing-flavors",
+    Static,
+    Error,
+    Spec(check),
+    "An image version has no flavors, although the profile defines several architectures."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(definition) = view.vocabulary.get(ARCHITECTURE) else {
+        return;
+    };
+    walk::image_versions(view, |path, image, version| {
+        if !view.vocabulary.lacks_flavors(version) {
+            return;
+        }
+        let mut help = if version.architectures.is_empty() {
+            let architectures =
+                messages::quoted_list(definition.values.iter().map(|value| value.value));
+            format!(
+                "add `capabilityFlavors` with one entry per provider image, such as `- \
+                 architecture: [amd64]`; defined architectures: {architectures}"
+            )
+        } else {
+            let flavors: Vec<String> = version
+                .architectures
+                .iter()
+                .map(|value| format!("{{architecture: [{}]}}", value.value))
+                .collect();
+            format!("replace `architectures` with `capabilityFlavors: [{}]`", flavors.join(", "))
+        };
+        if view.old.is_none() && matches!(view.part, ValidatedPart::CloudProfile) {
+            help.push_str(
+                ". The API server creates the flavors automatically when you add \
+                 `machineCapabilities` to an existing profile. To validate that update, pass the \
+                 stored profile with `--old`",
+            );
+        }
+        reporter.report(
+            FindingBuilder::new(
+                version.capability_flavors.span,
+                path.field("capabilityFlavors"),
+                format!(
+                    "must provide at least one image flavor when multiple architectures are \
+                     defined in spec.machineCapabilities. Version {} of image {} has no flavors",
+                    messages::quoted(*version.version()),
+                    messages::quoted(image)
+                ),
+            )
+            .error(ErrorType::Required)
+            .also(definition.values_at, "several architectures are defined here")
+            .help(help),
+        );
+    });
+}

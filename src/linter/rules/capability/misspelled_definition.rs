@@ -1,0 +1,134 @@
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
+use crate::base::model::spelling::near_miss;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+
+rule!(
+    "capability/misspelled-definition",
+    Design,
+    Warning,
+    CloudProfile(check),
+    "`machineCapabilities` spells a name or value differently than every machine type and flavor."
+);
+
+/// With fewer uses, the definition is as likely to be right as they are.
+const MIN_USES: usize = 3;
+
+/// A name or value in `machineCapabilities` that nothing uses, although a similar one is in use.
+pub(crate) struct Misspelling<'t> {
+    /// The capability whose value is misspelled, or `None` for a misspelled name.
+    capability: Option<&'t str>,
+    defined: Spanned<&'t str>,
+    path: FieldPath,
+    used: &'t str,
+    uses: usize,
+}
+
+/// The misspelled definitions of a profile, which are found on first use.
+pub(crate) struct Misspellings<'a> {
+    profile: &'a CloudProfile<'a>,
+    found: OnceCell<Vec<Misspelling<'a>>>,
+}
+
+/// The number of uses of each capability name (under `None`), and of each capability's values.
+type UseCounts<'t> = BTreeMap<Option<&'t str>, BTreeMap<&'t str, usize>>;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    for misspelling in find_misspellings(view.profile) {
+        let Misspelling { defined, path, used, uses, .. } = misspelling;
+        let message = format!(
+            "{} is probably a misspelling of {}, which {uses} machine types and flavors use. The \
+             API server rejects each of them",
+            messages::quoted(*defined),
+            messages::quoted(used),
+        );
+        let report = FindingBuilder::new(defined.span, path, message)
+            .value(*defined)
+            .help(format!("write {} here, or rename it everywhere", messages::quoted(used)));
+        reporter.report(edit::add_name_fix(report, view.item.text, defined, Some(used)));
+    }
+}
+
+impl<'a> Misspellings<'a> {
+    pub(crate) fn new(profile: &'a CloudProfile<'a>) -> Self {
+        Self { profile, found: OnceCell::new() }
+    }
+
+    /// Finds the definition that was meant for an undefined value of `capability` or, without one,
+    /// for an undefined capability name.
+    pub(crate) fn find(&self, capability: Option<&str>, used: &str) -> Option<&Misspelling<'a>> {
+        self.found
+            .get_or_init(|| find_misspellings(self.profile))
+            .iter()
+            .find(|misspelling| misspelling.capability == capability && misspelling.used == used)
+    }
+}
+
+impl Misspelling<'_> {
+    /// Points an error about one of the uses to the definition.
+    pub(crate) fn explain(&self, report: FindingBuilder) -> FindingBuilder {
+        report.also(self.defined.span, "the definition is probably misspelled").help(format!(
+            "change {} to {} in `spec.machineCapabilities`",
+            messages::quoted(*self.defined),
+            messages::quoted(self.used)
+        ))
+    }
+}
+
+fn find_misspellings<'t>(profile: &CloudProfile<'t>) -> Vec<Misspelling<'t>> {
+    let counts = count_uses(profile);
+    let mut misspellings = Vec::new();
+    let mut compare = |capability, list: &[Spanned<&'t str>], path: &dyn Fn(usize) -> FieldPath| {
+        let Some(counts) = counts.get(&capability) else {
+            return;
+        };
+        let mut undefined = counts.clone();
+        undefined.retain(|_, uses| *uses >= MIN_USES);
+        for defined in list {
+            undefined.remove(defined.value);
+        }
+        for (index, &defined) in list.iter().enumerate() {
+            let is_correct = counts.contains_key(*defined)
+                || *defined == ARCHITECTURE
+                || ARCHITECTURES.contains(&*defined);
+            if !is_correct && let Some(used) = near_miss(*defined, undefined.keys().copied()) {
+                let path = path(index);
+                let uses = counts[used];
+                misspellings.push(Misspelling { capability, defined, path, used, uses });
+            }
+        }
+    };
+    let definitions = &profile.machine_capabilities;
+    let path = |index| FieldPath::from("spec.machineCapabilities").index(index);
+    let names: Vec<_> = definitions.iter().map(|definition| definition.name).collect();
+    compare(None, &names, &|index| path(index).field("name"));
+    for (position, definition) in definitions.iter().enumerate() {
+        let path = |index| path(position).field("values").index(index);
+        compare(Some(*definition.name), &definition.values, &path);
+    }
+    misspellings
+}
+
+fn count_uses<'t>(profile: &CloudProfile<'t>) -> UseCounts<'t> {
+    let machine_types = profile.machine_types.iter().map(|machine| &machine.capabilities.value);
+    let flavors = profile
+        .machine_images
+        .iter()
+        .flat_map(|image| image.versions.iter())
+        .flat_map(|version| version.capability_flavors.iter())
+        .map(|flavor| &flavor.capabilities);
+    let mut counts = UseCounts::new();
+    for capability in machine_types.chain(flavors).flatten() {
+        *counts.entry(None).or_default().entry(*capability.name).or_default() += 1;
+        let values = counts.entry(Some(*capability.name)).or_default();
+        for value in capability.values.iter() {
+            *values.entry(value.value).or_default() += 1;
+        }
+    }
+    counts
+}

@@ -1,0 +1,89 @@
+//! Rules for capability definitions and their use in flavors and machine types.
+
+pub(super) mod architecture;
+pub(super) mod capabilities_without_vocabulary;
+pub(super) mod conflicting_architectures;
+pub(super) mod conflicting_machine_architecture;
+mod disabled_gate;
+mod duplicate_definition;
+mod empty_value_list;
+pub(super) mod flavors_without_vocabulary;
+mod incomplete_architectures;
+pub(super) mod malformed_definition;
+pub(super) mod missing_architecture;
+pub(super) mod missing_flavor_architecture;
+pub(super) mod missing_flavors;
+pub(super) mod misspelled_definition;
+mod overruled_machine_architecture;
+mod repeated_value;
+mod reserved_name;
+mod several_flavor_architectures;
+mod several_machine_architectures;
+mod undeclared_machine_architecture;
+pub(super) mod unregistered_name;
+pub(super) mod unregistered_value;
+pub(super) mod unsupported_architecture;
+pub(super) mod unsupported_legacy_architecture;
+
+use crate::gardener::capability::worker::{self, WorkerCapability};
+use crate::linter::rules::{FieldDependencies, FindingBuilder, ProfileView, Rule, paths};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&["spec.machineCapabilities"]);
+
+/// The group's rules, in listing order.
+pub static RULES: &[&Rule] = &[
+    &disabled_gate::RULE,
+    &duplicate_definition::RULE,
+    &reserved_name::RULE,
+    &missing_architecture::RULE,
+    &unsupported_architecture::RULE,
+    &malformed_definition::RULE,
+    &misspelled_definition::RULE,
+    &unregistered_name::RULE,
+    &unregistered_value::RULE,
+    &unsupported_legacy_architecture::RULE,
+    &missing_flavors::RULE,
+    &missing_flavor_architecture::RULE,
+    &several_flavor_architectures::RULE,
+    &conflicting_architectures::RULE,
+    &incomplete_architectures::RULE,
+    &several_machine_architectures::RULE,
+    &conflicting_machine_architecture::RULE,
+    &flavors_without_vocabulary::RULE,
+    &capabilities_without_vocabulary::RULE,
+    &repeated_value::RULE,
+    &undeclared_machine_architecture::RULE,
+    &overruled_machine_architecture::RULE,
+    &empty_value_list::RULE,
+];
+
+/// Looks up a built-in worker capability, which can be used without a definition when the preview
+/// is enabled.
+fn worker_capability(view: &ProfileView<'_>, name: &str) -> Option<&'static WorkerCapability> {
+    let provider_type = *view.profile.provider_type;
+    // A NamespacedCloudProfile has no type of its own.
+    let known = worker::WORKER_CAPABILITIES.iter().find(|known| {
+        known.name == name
+            && (provider_type.is_empty()
+                || worker::worker_capability(name, provider_type).is_some())
+    });
+    known.filter(|_| view.settings.preview.worker_capabilities)
+}
+
+/// The worker capabilities that flavors and machine types may use; none without the preview.
+fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
+    worker::WORKER_CAPABILITIES
+        .iter()
+        .map(|known| known.name)
+        .filter(|name| worker_capability(view, name).is_some())
+}
+
+/// Makes an "undefined capability" finding depend on any unnamed definition, whose `name` key may
+/// just be misspelled.
+fn depend_on_unnamed_definition(report: FindingBuilder, view: &ProfileView<'_>) -> FindingBuilder {
+    match view.vocabulary.definitions().iter().position(|definition| definition.name.is_empty()) {
+        Some(index) => report.needs(paths::MACHINE_CAPABILITIES.index(index).field("name")),
+        None => report,
+    }
+}

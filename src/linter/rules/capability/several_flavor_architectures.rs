@@ -1,0 +1,42 @@
+use crate::base::finding::ErrorType;
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "capability/several-flavor-architectures",
+    Static,
+    Error,
+    Spec(check),
+    "A flavor has more than one architecture.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if view.vocabulary.is_empty() {
+        return;
+    }
+    walk::capability_flavors(view, |path, flavor| {
+        let values = declared_values(&flavor.capabilities, ARCHITECTURE);
+        let [first, .., last] = values else {
+            return;
+        };
+        let names = || values.iter().map(|value| value.value);
+        reporter.report(
+            FindingBuilder::new(
+                first.span.to(last.span),
+                path.field(ARCHITECTURE),
+                format!(
+                    "must not define more than one architecture within an image flavor. This \
+                     flavor lists {}, but a provider image is built for one architecture",
+                    messages::quoted_list(names())
+                ),
+            )
+            .error(ErrorType::Invalid)
+            .value(names().collect::<Vec<_>>().join(", "))
+            .help(
+                "split this flavor into one flavor per architecture, each with its own entry in \
+                 `providerConfig`",
+            ),
+        );
+    });
+}

@@ -1,0 +1,83 @@
+use crate::base::finding::Edit;
+use crate::base::model::cloudprofile::MachineType;
+use crate::edit::{insert_entry_after, is_simple_name};
+use crate::gardener::capability::ARCHITECTURE;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "capability/undeclared-machine-architecture",
+    Documented,
+    Warning,
+    CloudProfile(check),
+    "A machine type has no `architecture` capability, although the profile defines several \
+     architectures."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(definition) =
+        view.vocabulary.get(ARCHITECTURE).filter(|definition| definition.values.len() > 1)
+    else {
+        return;
+    };
+    walk::machine_types(view.profile, |path, machine_type| {
+        let capabilities = &machine_type.capabilities;
+        // An empty list matches nothing, and has its own finding.
+        if capabilities.iter().any(|capability| *capability.name == ARCHITECTURE) {
+            return;
+        }
+        let legacy = machine_type.architecture.value.filter(|legacy| !legacy.is_empty());
+        let consequence = match legacy {
+            Some(_) => {
+                "The machine type matches images of every architecture despite the legacy field \
+                 `architecture`"
+            }
+            None => {
+                "The machine type matches images of every architecture, and its worker pools \
+                 default to amd64"
+            }
+        };
+        let message = format!(
+            "machine type {} declares no architecture although the profile defines several. \
+             {consequence}",
+            messages::quoted(*machine_type.name)
+        );
+        let span = if capabilities.is_empty() { machine_type.at } else { capabilities.span };
+        let report = FindingBuilder::new(span, path.field("capabilities"), message)
+            .also(definition.values_at, "several architectures are defined here");
+        let Some(legacy) = legacy else {
+            let values = messages::quoted_list(definition.values.iter().map(|value| value.value));
+            return reporter.report(report.help(format!(
+                "add `architecture` with exactly one of {values} to `capabilities`"
+            )));
+        };
+        let report = report.help(format!(
+            "add `architecture: [{legacy}]` to `capabilities` to match the legacy field"
+        ));
+        let edit = declare_architecture(view, machine_type, legacy);
+        reporter.report(report.maybe_unsafe_fix(format!("add `architecture: [{legacy}]`"), edit));
+    });
+}
+
+/// Builds the edit that copies the legacy architecture into the capabilities. It is unsafe because
+/// it changes which images match.
+fn declare_architecture(
+    view: &ProfileView<'_>,
+    machine_type: &MachineType<'_>,
+    legacy: &str,
+) -> Option<Edit> {
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
+    let node = machine_type.node.filter(|_| !machine_type.name.span.is_elsewhere())?;
+    let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
+    let Some(capabilities) = tree.get(node, "capabilities") else {
+        let value = serde_json::json!({ARCHITECTURE: value});
+        return insert_entry_after(tree, text, node, "name", "capabilities", value);
+    };
+
+    let mut siblings = machine_type.capabilities.iter().rev();
+    siblings.find_map(|sibling| {
+        let map = capabilities.value;
+        let key = *sibling.name;
+        insert_entry_after(tree, text, map, key, ARCHITECTURE, value.clone())
+    })
+}

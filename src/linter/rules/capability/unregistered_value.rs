@@ -1,0 +1,123 @@
+use std::collections::BTreeSet;
+
+use crate::base::finding::ErrorType;
+use crate::base::model::cloudprofile::Capability;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
+use crate::gardener::capability::Definition;
+use crate::linter::rules::capability::misspelled_definition::Misspellings;
+use crate::linter::rules::capability::worker_capability;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+
+rule!(
+    "capability/unregistered-value",
+    Static,
+    Error,
+    Spec(check),
+    "A flavor or machine type uses a capability value that `machineCapabilities` does not define."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let misspellings = Misspellings::new(view.profile);
+    walk::capability_maps(view, |path, capabilities| {
+        check_capabilities(view, path, capabilities, &misspellings, reporter);
+    });
+}
+
+fn check_capabilities(
+    view: &ProfileView<'_>,
+    path: &Path<'_>,
+    capabilities: &[Capability<'_>],
+    misspellings: &Misspellings<'_>,
+    reporter: &mut Reporter<'_>,
+) {
+    for capability in capabilities {
+        let Some(definition) = view.vocabulary.get(*capability.name) else {
+            check_worker_values(view, path, capability, reporter);
+            continue;
+        };
+        if capability.values.iter().all(|value| definition.has(value.value)) {
+            continue;
+        }
+        let path = path.field(*capability.name);
+        let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
+        for (n, value) in
+            capability.values.iter().enumerate().filter(|(_, value)| !definition.has(value.value))
+        {
+            reporter.report(report(view, definition, &listed, value, &path.index(n), misspellings));
+        }
+    }
+}
+
+/// The values of a worker capability are fixed.
+fn check_worker_values(
+    view: &ProfileView<'_>,
+    path: &Path<'_>,
+    capability: &Capability<'_>,
+    reporter: &mut Reporter<'_>,
+) {
+    let Some(known) = worker_capability(view, *capability.name) else {
+        return;
+    };
+    let path = path.field(*capability.name);
+    for (n, value) in capability
+        .values
+        .iter()
+        .enumerate()
+        .filter(|(_, value)| !known.values.contains(&value.value))
+    {
+        let near =
+            messages::closest_unused_match(value.value, known.values.iter().copied(), |near| {
+                capability.values.iter().any(|value| value.value == near)
+            });
+        let name = messages::quoted(known.name);
+        let message = format!(
+            "Unsupported value: {}: worker capability {name} does not have this value",
+            value.value
+        );
+        let help = format!(
+            "{}the values of {name} are {}",
+            messages::did_you_mean(near),
+            messages::quoted_unique_list(known.values.iter().copied())
+        );
+        reporter.report(
+            FindingBuilder::new(value.span, path.index(n), message)
+                .error(ErrorType::NotSupported)
+                .value(value.value)
+                .help(help),
+        );
+    }
+}
+
+fn report(
+    view: &ProfileView<'_>,
+    definition: &Definition<'_>,
+    listed: &BTreeSet<&str>,
+    value: &Spanned<&str>,
+    path: &Path<'_>,
+    misspellings: &Misspellings<'_>,
+) -> FindingBuilder {
+    let name = messages::quoted(*definition.name);
+    let known = || definition.values.iter().map(|value| value.value);
+    let near = messages::closest_unused_match(value.value, known(), |near| listed.contains(near));
+    let message =
+        format!("Unsupported value: {}: capability {name} does not define this value", value.value);
+    let report = FindingBuilder::new(value.span, path, message)
+        .error(ErrorType::NotSupported)
+        .value(value.value);
+    if let Some(misspelling) = misspellings.find(Some(*definition.name), value.value) {
+        return misspelling.explain(report);
+    }
+    let help = if definition.values.is_empty() {
+        format!("the definition of {name} lists no value")
+    } else {
+        format!(
+            "{}the values of {name} are {}. To use another value, add it to \
+             `spec.machineCapabilities`",
+            messages::did_you_mean(near),
+            messages::quoted_unique_list(known())
+        )
+    };
+    let report = report.also(definition.name.span, format!("{name} is defined here")).help(help);
+    edit::add_value_fix(report, view.item.text, *value, near)
+}

@@ -1,0 +1,54 @@
+use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
+use crate::linter::rules::{FindingBuilder, Reporter, messages};
+
+rule!(
+    "change/ambiguous-object",
+    Change,
+    Error,
+    Pairing(check),
+    "Old and new objects cannot be paired, because several of them have the same kind and name."
+);
+
+/// Maximum number of locations shown.
+const SHOWN: usize = 5;
+
+fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
+    let Some((first, others)) = ambiguous.new.split_first() else {
+        return;
+    };
+    let meta = &first.object.meta;
+    if let Some(beside) = ambiguous.beside {
+        let message = format!(
+            "{} is defined in two files in this directory. The other definition matches the stored \
+             object, so cpcap validates this one without stored state",
+            messages::describe_object(first),
+        );
+        let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
+            .also_in(beside.name_at(), "this definition matches the stored object")
+            .help("keep one of them");
+        reporter.report(report);
+        return;
+    }
+    let message = format!(
+        "{} has several definitions ({} old, {} new). cpcap cannot pair them, \
+         so it did not check the update",
+        messages::describe_object(first),
+        ambiguous.old.len(),
+        ambiguous.new.len(),
+    );
+    let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
+        if AmbiguousPairing::new(ambiguous).share_a_file() {
+            "keep one definition in each file"
+        } else {
+            "use the same relative paths in the old and new directories, or compare the files one \
+             by one"
+        },
+    );
+    let stored = ambiguous.old.iter().map(|item| (item, "stored here"));
+    for (item, text) in
+        others.iter().map(|item| (item, "also defined here")).chain(stored).take(SHOWN)
+    {
+        report = report.also_in(item.name_at(), text);
+    }
+    reporter.report(report);
+}

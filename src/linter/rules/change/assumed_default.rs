@@ -1,0 +1,36 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::quoted;
+use crate::base::finding::Finding;
+use crate::gardener::apply::PopulatedField;
+use crate::linter::rules::FindingBuilder;
+
+rule!(
+    "change/assumed-default",
+    Change,
+    Warning,
+    Apply,
+    "A change is accepted only if the landscape uses Gardener's usual default for a field."
+);
+
+/// Reports that `value`, which the change adds or removes, is taken to be the field's default.
+pub(crate) fn report(
+    shoot: &DecodedObject<'_>,
+    field: &PopulatedField,
+    value: &str,
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "cpcap assumes that {} is {}. Otherwise the API server rejects this change, because the \
+         field is immutable",
+        quoted(value),
+        field.describe_default()
+    );
+    let written = field.value_in(shoot.cursor());
+    let help = if written.is_set() {
+        "compare it with the live Shoot, or pass an export of that Shoot with `--stored FILE`"
+    } else {
+        "if it is not, keep the field in the manifest"
+    };
+    let report = FindingBuilder::new(written.at(), field.path, message);
+    RULE.reporter_of(shoot, out).report(report.help(help));
+}

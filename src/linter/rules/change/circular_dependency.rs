@@ -1,0 +1,30 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages;
+use crate::base::finding::Finding;
+use crate::linter::rules::FindingBuilder;
+
+rule!(
+    "change/circular-dependency",
+    Change,
+    Warning,
+    Apply,
+    "A profile update and a Shoot update depend on each other, so neither can be applied first."
+);
+
+/// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
+pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
+    let message = format!(
+        "this change cannot be applied in any order, because the updates to {} and to the \
+         objects that use it depend on each other",
+        messages::describe_object(profile)
+    );
+    let help = if shares_dry_run {
+        "split the change into three pull requests: (1) add the new entries to the profile; (2) \
+         update the objects that use it; (3) remove the old entries"
+    } else {
+        "split the change into two pull requests: (1) add the new entries to the profile and \
+         update the objects that use it; (2) remove the old entries"
+    };
+    let report = FindingBuilder::new(profile.name_at().span, "", message).help(help);
+    RULE.reporter_of(profile, out).report(report);
+}

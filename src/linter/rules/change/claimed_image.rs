@@ -1,0 +1,41 @@
+use crate::analysis::uses::in_use::ConflictingChange;
+use crate::linter::rules::change::users;
+use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
+
+rule!(
+    "change/claimed-image",
+    Admission,
+    Error,
+    References(check),
+    "An update adds a machine image to a CloudProfile, but one of its NamespacedCloudProfiles \
+     already uses the image name."
+);
+
+fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
+    for users in users::group_by_entry(view.in_use) {
+        let Some(ConflictingChange::ImageAdded(image)) = users.first().map(|user| &user.what)
+        else {
+            continue;
+        };
+        let mut images = view.profile.machine_images.iter().enumerate();
+        let Some((index, entry)) = images.find(|(_, entry)| *entry.name == *image) else {
+            continue;
+        };
+        let verb = if users.len() == 1 { "defines" } else { "define" };
+        let report = FindingBuilder::new(
+            entry.name.span,
+            paths::MACHINE_IMAGES.index(index).field("name"),
+            format!(
+                "the update adds image {}, but {} already {verb} an image with this name: the \
+                 API server rejects the update",
+                messages::quoted(image),
+                users::format_users(&users)
+            ),
+        )
+        .value(image);
+        reporter.report(users::label_references(report, &users, "already defined here").help(
+            "first remove the image from the NamespacedCloudProfile, or use a different name \
+                 here",
+        ));
+    }
+}

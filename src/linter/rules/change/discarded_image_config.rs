@@ -1,0 +1,38 @@
+use crate::base::model::path::FieldPath;
+use crate::base::release::Behavior;
+use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
+
+rule!(
+    "change/discarded-image-config",
+    Change,
+    Warning,
+    Shoot(check),
+    "An older Gardener release discards a change to an image's `providerConfig`."
+);
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    if view.item.release().has(Behavior::ImageConfigUpdate) {
+        return;
+    }
+    let pools = view.written.workers.iter().zip(view.judged.shoot.workers.iter());
+    for (index, (written, stored)) in pools.enumerate() {
+        if let Some(config) = written.image_config.as_deref()
+            && stored
+                .image_config
+                .as_deref()
+                .is_none_or(|stored| !config.whole.same_as(stored.whole))
+        {
+            let path = FieldPath::from("spec.provider.workers")
+                .index(index)
+                .join(&"machine.image.providerConfig".into());
+            let message = format!(
+                "the API server discards this change: updating only `providerConfig` {}",
+                Behavior::ImageConfigUpdate.requirement()
+            );
+            reporter.report(
+                FindingBuilder::new(config.at, path, message)
+                    .help("change the image version in the same update"),
+            );
+        }
+    }
+}

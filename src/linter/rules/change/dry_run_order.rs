@@ -1,0 +1,50 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages;
+use crate::base::finding::Finding;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::change::apply_order::describe_steps;
+
+rule!(
+    "change/dry-run-order",
+    Admission,
+    Error,
+    Apply,
+    "An object needs another part of the same change, so Flux's dry run rejects it."
+);
+
+pub(crate) const CAUSE: &str =
+    "the change must be split, because Flux dry-runs every object before it applies any";
+
+/// Advises to merge each of `steps` separately.
+pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
+    format!(
+        "split the change into {} pull requests, and merge each after the previous one has been \
+         applied: {}",
+        steps.len(),
+        describe_steps(steps)
+    )
+}
+
+/// Reports an object whose dry run fails with `rejection`, or because its profile is new.
+pub(crate) fn report(
+    item: &DecodedObject<'_>,
+    rejection: Option<&Finding>,
+    help: &str,
+    out: &mut Vec<Finding>,
+) {
+    let report = match rejection {
+        Some(rejection) => {
+            let message = format!("{CAUSE}. At that point, {}", rejection.message);
+            FindingBuilder::for_finding(item, rejection, message)
+        }
+        None => FindingBuilder::new(
+            item.name_at().span,
+            "",
+            format!(
+                "{CAUSE}. At that point, the profile that {} refers to does not exist",
+                messages::describe_object(item)
+            ),
+        ),
+    };
+    RULE.reporter_of(item, out).report(report.help(help));
+}

@@ -1,0 +1,49 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::{self, quoted};
+use crate::base::finding::Finding;
+use crate::gardener::apply::VersionField;
+use crate::linter::rules::FindingBuilder;
+
+rule!(
+    "change/implicit-update",
+    Change,
+    Warning,
+    Apply,
+    "Reapplying an unchanged Shoot changes its version, because the manifest sets only a partial \
+     version."
+);
+
+pub(crate) fn report(
+    shoot: &DecodedObject<'_>,
+    field: &VersionField<'_>,
+    [stored, resolved]: [&str; 2],
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "the next apply of {} changes {field} from {} to {}, outside the maintenance window. The \
+         manifest sets the partial version {}, which the API server resolves on every apply",
+        messages::describe_object(shoot),
+        quoted(stored),
+        quoted(resolved),
+        quoted(*field.version)
+    );
+    let report = FindingBuilder::new(field.version.span, field.path(), message)
+        .value(resolved)
+        .help(format!("to stay on the current version, set {} in the manifest", quoted(stored)));
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Explains the errors at a partial version that the manifest has not changed.
+pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
+    for finding in findings {
+        if finding.error_type.is_some() && finding.place.span == field.version.span {
+            finding.help = Some(format!(
+                "the Shoot manifest sets only {0}, so the API server picks the full version. \
+                 With the new profile, it no longer picks {1}. Set {1} in the manifest before \
+                 you change the profile",
+                quoted(*field.version),
+                quoted(stored)
+            ));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+use crate::analysis::uses::in_use::ConflictingChange;
+use crate::base::release::Behavior;
+use crate::linter::rules::change::users;
+use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter};
+
+rule!(
+    "change/limit-below-nodes",
+    Admission,
+    Error,
+    References(check),
+    "An update sets `limits.maxNodesTotal` below a Shoot's minimum number of nodes."
+);
+
+fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
+    for users in users::group_by_entry(view.in_use) {
+        let Some(ConflictingChange::Limit { limit, .. }) = users.first().map(|user| &user.what)
+        else {
+            continue;
+        };
+        let max_nodes = users
+            .iter()
+            .map(|user| match user.what {
+                ConflictingChange::Limit { nodes, .. } => nodes,
+                _ => 0,
+            })
+            .max()
+            .unwrap_or(*limit);
+        let (message, help) = if view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
+            let nodes = if *limit == 1 { "node" } else { "nodes" };
+            (
+                format!(
+                    "the limit of {limit} {nodes} is too low for {}, whose pool minimums add up to \
+                     {}{max_nodes}",
+                    users::format_users(&users),
+                    if users.len() == 1 { "" } else { "as much as " }
+                ),
+                format!(
+                    "set the limit to at least {max_nodes}, or first lower the pool minimums; \
+                     maximums may exceed the limit"
+                ),
+            )
+        } else {
+            (
+                format!(
+                    "the node limit becomes {limit}, but {} can reach {max_nodes} nodes. A limit \
+                     below the pool maximums {}",
+                    users::format_users(&users),
+                    Behavior::LimitBelowPoolMaximum.requirement()
+                ),
+                format!("set the limit to at least {max_nodes}, or shrink the pools first"),
+            )
+        };
+        let span = view.profile.max_nodes_total.span;
+        let report =
+            FindingBuilder::new(span, "spec.limits.maxNodesTotal", message).value(limit).help(help);
+        reporter.report(users::label_references(report, &users, "these pools exceed the limit"));
+    }
+}

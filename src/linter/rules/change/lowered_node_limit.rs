@@ -1,0 +1,38 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
+
+rule!(
+    "change/lowered-node-limit",
+    Admission,
+    Error,
+    ProfileUpdate(check),
+    "An update lowers `spec.limits.maxNodesTotal`.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
+    let new = view.profile.max_nodes_total;
+    let stored = old.profile.max_nodes_total;
+    let (Some(to), Some(from)) = (new.value, stored.value) else {
+        return;
+    };
+    if to >= from {
+        return;
+    }
+    reporter.report(
+        FindingBuilder::new(
+            new.span,
+            "spec.limits.maxNodesTotal",
+            format!(
+                "the update lowers the node limit from {from} to {to}, but the limit can only be \
+                 raised, because Shoots may already have more than {to} nodes"
+            ),
+        )
+        .error(ErrorType::Invalid)
+        .value(to)
+        .also_in_object(old.item, stored.span, "the stored limit")
+        .help(format!(
+            "keep at least {from}; a NamespacedCloudProfile can set a lower limit for its project"
+        )),
+    );
+}

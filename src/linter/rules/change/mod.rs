@@ -1,0 +1,117 @@
+//! Rules for updates of stored objects.
+
+mod ambiguous_object;
+pub(crate) mod apply_order;
+pub(crate) mod assumed_default;
+pub(crate) mod circular_dependency;
+mod claimed_image;
+mod discarded_image_config;
+mod dropped_vocabulary;
+pub(crate) mod dry_run_order;
+pub(crate) mod exported_metadata;
+pub(crate) mod field_conflict;
+mod first_migration;
+pub(super) mod immutable_metadata;
+pub(crate) mod implicit_update;
+pub(crate) mod landscape_mismatch;
+mod limit_below_nodes;
+pub(super) mod lowered_node_limit;
+pub(super) mod machine_type_in_use;
+pub(crate) mod made_unavailable;
+mod pool_version_in_use;
+pub(crate) mod populated_field;
+pub(crate) mod rejected_on_reapply;
+pub(crate) mod removed_in_use;
+pub(crate) mod repeated_merge_key;
+pub(crate) mod resized_machine_type;
+pub(crate) mod unknown_stored_state;
+mod users;
+pub(crate) mod version_drift;
+
+use crate::base::coverage::CoverageGap;
+use crate::base::diagnostic::{DiagnosticKind, SideEffect};
+use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
+
+/// The group's rules, in listing order.
+pub static RULES: &[&Rule] = &[
+    &ambiguous_object::RULE,
+    &immutable_metadata::RULE,
+    &lowered_node_limit::RULE,
+    &made_unavailable::RULE,
+    &removed_in_use::RULE,
+    &pool_version_in_use::RULE,
+    &claimed_image::RULE,
+    &limit_below_nodes::RULE,
+    &machine_type_in_use::RULE,
+    &resized_machine_type::RULE,
+    &landscape_mismatch::RULE,
+    &dropped_vocabulary::RULE,
+    &first_migration::RULE,
+    &discarded_image_config::RULE,
+    &apply_order::RULE,
+    &circular_dependency::RULE,
+    &dry_run_order::RULE,
+    &field_conflict::RULE,
+    &version_drift::RULE,
+    &implicit_update::RULE,
+    &rejected_on_reapply::RULE,
+    &exported_metadata::RULE,
+    &repeated_merge_key::RULE,
+    &assumed_default::RULE,
+    &unknown_stored_state::RULE,
+];
+
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
+    // `diff` reports these in its own way: removed machine types per worker pool, and unpaired
+    // objects in the verdict.
+    (RuleRole::Update, &[&ambiguous_object::RULE, &machine_type_in_use::RULE]),
+    (
+        RuleRole::Change,
+        &[
+            &immutable_metadata::RULE,
+            &lowered_node_limit::RULE,
+            &made_unavailable::RULE,
+            &removed_in_use::RULE,
+            &pool_version_in_use::RULE,
+            &claimed_image::RULE,
+            &limit_below_nodes::RULE,
+            &resized_machine_type::RULE,
+            &landscape_mismatch::RULE,
+            &dropped_vocabulary::RULE,
+            &first_migration::RULE,
+            &discarded_image_config::RULE,
+            &apply_order::RULE,
+            &circular_dependency::RULE,
+            &dry_run_order::RULE,
+            &field_conflict::RULE,
+            &version_drift::RULE,
+            &implicit_update::RULE,
+            &rejected_on_reapply::RULE,
+            &exported_metadata::RULE,
+            &repeated_merge_key::RULE,
+            &assumed_default::RULE,
+        ],
+    ),
+    (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),
+];
+
+/// What the warnings of these rules mean for the verdict of a change.
+pub(super) static KINDS: &[(&Rule, DiagnosticKind)] = &[
+    (&apply_order::RULE, DiagnosticKind::ApplyOrder),
+    (&assumed_default::RULE, DiagnosticKind::Advice),
+    (&circular_dependency::RULE, DiagnosticKind::Advice),
+    (&dry_run_order::RULE, DiagnosticKind::Advice),
+    (&exported_metadata::RULE, DiagnosticKind::Advice),
+    (&field_conflict::RULE, DiagnosticKind::Advice),
+    (&implicit_update::RULE, DiagnosticKind::SideEffect(SideEffect::ImplicitUpdate)),
+    (&landscape_mismatch::RULE, DiagnosticKind::Advice),
+    (&rejected_on_reapply::RULE, DiagnosticKind::SideEffect(SideEffect::RejectedOnReapply)),
+    (&repeated_merge_key::RULE, DiagnosticKind::Advice),
+    (&resized_machine_type::RULE, DiagnosticKind::Advice),
+    (&unknown_stored_state::RULE, DiagnosticKind::Gap(CoverageGap::UnknownStoredState)),
+    (&version_drift::RULE, DiagnosticKind::Advice),
+];

@@ -1,0 +1,76 @@
+//! Rejections that follow from the values that Gardener writes into a running Shoot.
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::quoted;
+use crate::base::finding::{ErrorType, Finding};
+use crate::base::model::cursor::Cursor;
+use crate::gardener::apply::{PopulatedField, Populator, field_at};
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::immutable_field::RULE;
+
+/// Reports the removal of a field that the API server does not fill with `stored` again.
+pub(crate) fn report_removal(
+    shoot: &DecodedObject<'_>,
+    field: &PopulatedField,
+    stored: &str,
+    out: &mut Vec<Finding>,
+) {
+    let name = field.path.rsplit('.').next().unwrap_or_default();
+    let at = field.value_in(shoot.cursor()).at();
+    let report = if field.populator == Populator::Scheduler {
+        let message = format!("`{name}` cannot be removed (was {})", quoted(stored));
+        FindingBuilder::new(at, field.path, message)
+    } else {
+        let usual = match field.populator {
+            Populator::SeedRange(range) => format!(", usually {}", quoted(range)),
+            _ => String::new(),
+        };
+        let message = format!(
+            "`{name}` is immutable (was {}), and removing it from the manifest resets it to \
+             {}{usual}",
+            quoted(stored),
+            field.describe_default()
+        );
+        FindingBuilder::new(at, field.path, message).error(ErrorType::Invalid)
+    };
+    RULE.reporter_of(shoot, out).report(report.help("keep the field in the manifest"));
+}
+
+/// Reports a first value for a field that the API server has filled with another one.
+pub(crate) fn report_replacement(
+    shoot: &DecodedObject<'_>,
+    field: &PopulatedField,
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "the Shoot was created without this field, so it has {}, which is immutable",
+        field.describe_default()
+    );
+    let report = FindingBuilder::new(field.value_in(shoot.cursor()).at(), field.path, message)
+        .error(ErrorType::Invalid)
+        .help(
+            "remove the field. If the live Shoot already has this value, pass an export of it \
+             with `--stored FILE`",
+        );
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports a changed failure tolerance. The validator does so only if it sees a `seedName`.
+pub(crate) fn report_failure_tolerance(
+    old: &DecodedObject<'_>,
+    new: &DecodedObject<'_>,
+    out: &mut Vec<Finding>,
+) {
+    const FIELD: &str = "spec.controlPlane.highAvailability.failureTolerance.type";
+    let [before, after] = [old, new].map(|shoot| field_at(shoot.cursor(), FIELD).string());
+    let has_seed = |shoot: Cursor<'_>| field_at(shoot, "spec.seedName").is_set();
+    if !before.is_empty() && *before != *after && !has_seed(old.cursor()) && !has_seed(new.cursor())
+    {
+        let message = format!(
+            "the failure tolerance of a running Shoot is immutable (was {})",
+            quoted(*before)
+        );
+        let report = FindingBuilder::new(after.span, FIELD, message).error(ErrorType::Invalid);
+        RULE.reporter_of(new, out).report(report);
+    }
+}

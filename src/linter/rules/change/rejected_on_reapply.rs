@@ -1,0 +1,29 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::Finding;
+use crate::linter::rules::FindingBuilder;
+
+rule!(
+    "change/rejected-on-reapply",
+    Change,
+    Warning,
+    Apply,
+    "A manifest is accepted once, but rejected when it is applied again."
+);
+
+pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
+    let message = format!(
+        "this update is accepted, but applying the same manifest again will fail. The second \
+         apply reports: {}",
+        rejection.message
+    );
+    let report = FindingBuilder::for_finding(item, rejection, message);
+    let help = match rejection.field.last_name() {
+        _ if item.body.profile().is_some() => {
+            "write the images in the parent's format. The API server converts them only if the \
+             object changes"
+        }
+        "cloudProfileName" => "replace `cloudProfileName` with `cloudProfile`",
+        _ => "set the full version in the manifest",
+    };
+    RULE.reporter_of(item, out).report(report.help(help));
+}

@@ -1,0 +1,151 @@
+use std::collections::HashSet;
+
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::messages;
+use crate::base::finding::Finding;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::base::source::Span;
+use crate::gardener::apply::StoredDependency;
+use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
+use crate::linter::rules::FindingBuilder;
+
+rule!(
+    "change/unknown-stored-state",
+    Change,
+    Warning,
+    Apply,
+    "The result of an apply depends on cluster state that cpcap cannot infer from the input."
+);
+
+/// Reports an exported object that cannot be matched to exactly one manifest.
+pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+    let message = format!(
+        "this `--stored` object was ignored, because several `--stored` files or several \
+         manifests define {}",
+        messages::describe_object(export)
+    );
+    let report = FindingBuilder::new(export.name_at().span, "metadata.name", message)
+        .help("check one landscape at a time, with its own `--stored` file");
+    RULE.reporter_of(export, out).report(report);
+}
+
+/// Replaces the rejections of changed dates in overrides that were already expired in `old`. The API
+/// server dropped such an override if it had expired before it was first applied.
+pub(crate) fn downgrade_expired_overrides<'a>(
+    old: &'a DecodedObject<'a>,
+    new: &'a DecodedObject<'a>,
+    now: Time,
+    findings: &mut Vec<Finding>,
+) {
+    let (ObjectSpec::NamespacedCloudProfile(before), ObjectSpec::NamespacedCloudProfile(after)) =
+        (&old.body, &new.body)
+    else {
+        return;
+    };
+    if old.object.meta.uid().is_some() {
+        return;
+    }
+    let key = |dropped: &DroppedVersion<'_, 'a>| {
+        (dropped.image.map(|(_, name)| name), *dropped.version.version)
+    };
+    let [dropped_before, dropped_after] = [before, after]
+        .map(|child| DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, now));
+    let doubtful: HashSet<_> =
+        dropped_before.versions_of(&before.spec).map(|dropped| key(&dropped)).collect();
+    let dates: HashSet<_> = dropped_after
+        .versions_of(&after.spec)
+        .filter(|dropped| doubtful.contains(&key(dropped)))
+        .map(|dropped| dropped.version.expiration_date)
+        .filter(|date| date.is_set())
+        .map(|date| date.span)
+        .collect();
+    let is_doubtful = |finding: &mut Finding| {
+        finding.stage.is_some()
+            && finding.place.file == new.file
+            && dates.contains(&finding.place.span)
+    };
+    for rejection in findings.extract_if(.., is_doubtful).collect::<Vec<_>>() {
+        let report = FindingBuilder::for_finding(
+            new,
+            &rejection,
+            "the old and the new expiration date are both in the past. The API server may have \
+             dropped this expired version from the live object. If the version is still there, \
+             the change is rejected",
+        );
+        RULE.reporter_of(new, findings).report(
+            report.help(
+                "remove this version's entry, or pass an export of the live profile with `--stored FILE`",
+            ),
+        );
+    }
+}
+
+/// Reports an edit at `span` whose result depends on a value of the live Shoot.
+pub(crate) fn report_dependency(
+    shoot: &DecodedObject<'_>,
+    dependency: StoredDependency,
+    span: Span,
+    out: &mut Vec<Finding>,
+) {
+    const EXPORT: &str = "pass an export of the live Shoot with `--stored FILE`";
+    let (field, message, help): (FieldPath, _, _) = match dependency {
+        StoredDependency::AdoptedValue(field) => (
+            field.path.into(),
+            format!(
+                "the live Shoot already has {}, and the field is immutable. The change is \
+                 accepted only if it sets the same value",
+                field.describe_default()
+            ),
+            EXPORT.to_owned(),
+        ),
+        StoredDependency::SeedOwner => (
+            "spec.seedName".into(),
+            "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set \
+             it before the manifest did"
+                .to_owned(),
+            "export the live Shoot with `--show-managed-fields`, and pass it with `--stored FILE`"
+                .to_owned(),
+        ),
+        StoredDependency::NodeMask { max_pods } => (
+            "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize".into(),
+            format!(
+                "the immutable node mask was derived from `maxPods` when the Shoot was created, \
+                 and may be too small for {max_pods} pods"
+            ),
+            EXPORT.to_owned(),
+        ),
+        StoredDependency::Overlay => (
+            "spec.networking.ipFamilies".into(),
+            "IPv6 is rejected if the live Shoot has an overlay network. The webhook keeps \
+             that setting even after it is removed from the manifest"
+                .to_owned(),
+            format!("set `networking.providerConfig.overlay.enabled: false`, or {EXPORT}"),
+        ),
+        StoredDependency::RotationPhase(annotation) => (
+            FieldPath::from("metadata.annotations").field(annotation),
+            "the API server accepts this operation only in a particular phase of the \
+             credentials rotation, which only the Shoot's status shows"
+                .to_owned(),
+            EXPORT.to_owned(),
+        ),
+    };
+    let report = FindingBuilder::new(span, field, message).help(help);
+    RULE.reporter_of(shoot, out).report(report);
+}
+
+/// Reports a `rejection` of a profile that rests on the assumed versions of its Shoots.
+pub(crate) fn report_assumed_version(
+    profile: &DecodedObject<'_>,
+    rejection: &Finding,
+    out: &mut Vec<Finding>,
+) {
+    let message = format!(
+        "a Shoot omits a version. If it runs the default of the old profile, {}",
+        rejection.message
+    );
+    let report = FindingBuilder::for_finding(profile, rejection, message).help(
+        "set the version in the Shoot, or pass an export of the live Shoot with `--stored FILE`",
+    );
+    RULE.reporter_of(profile, out).report(report);
+}

@@ -1,0 +1,60 @@
+use std::collections::{BTreeSet, HashMap};
+
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
+use crate::base::model::version::Version;
+use crate::linter::rules::walk::VersionOwner;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+
+rule!(
+    "cloudprofile/equivalent-versions",
+    Design,
+    Warning,
+    CloudProfile(check),
+    "A list contains two spellings of the same version, such as `1921.0` and `1921.0.0`.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    walk::version_lists(view.profile, |path, owner, versions| {
+        let versions = versions.iter().map(|version| version.version);
+        check_versions(owner, versions, path, reporter);
+    });
+}
+
+fn check_versions<'t>(
+    owner: VersionOwner<'_>,
+    versions: impl Iterator<Item = Spanned<&'t str>>,
+    path: &Path<'_>,
+    reporter: &mut Reporter<'_>,
+) {
+    // For each parsed version, its first entry and the spellings seen so far.
+    let mut seen: HashMap<Version<'t>, (Spanned<&'t str>, BTreeSet<&'t str>)> = HashMap::new();
+    for (index, version) in versions.enumerate() {
+        let Some(value) = Version::parse(version.value) else {
+            continue;
+        };
+        let (first, spellings) =
+            seen.entry(value).or_insert_with(|| (version, BTreeSet::from([version.value])));
+        if spellings.insert(version.value) {
+            let owner = match owner {
+                VersionOwner::Kubernetes => "Kubernetes".to_owned(),
+                VersionOwner::Image(image) => format!("machine image `{image}`"),
+            };
+            let message = format!(
+                "`{}` and `{}` are the same version of {owner}, but Gardener treats the two \
+                 spellings as separate entries",
+                version.value, first.value
+            );
+            reporter.report(
+                FindingBuilder::new(version.span, path.index(index).field("version"), message)
+                    .value(version.value)
+                    .also(first.span, "the same version")
+                    .help(
+                        "keep the spelling that Shoots and `providerConfig` use, and remove the \
+                         other once it is unused",
+                    ),
+            );
+        }
+    }
+}

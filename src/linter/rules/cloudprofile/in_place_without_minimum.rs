@@ -1,0 +1,36 @@
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+
+rule!(
+    "cloudprofile/in-place-without-minimum",
+    Design,
+    Warning,
+    CloudProfile(check),
+    "An image version has `inPlaceUpdates.supported: true` but no `minVersionForUpdate`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    walk::image_versions(view.profile, |path, image, version| {
+        let Some(updates) = &version.in_place_updates else {
+            return;
+        };
+        if updates.supported.value != Some(true) || updates.min_version_for_update.is_some() {
+            return;
+        }
+        let message = format!(
+            "version `{}` of `{image}` supports in-place updates but has no `minVersionForUpdate`: \
+             new worker pools can use it, but existing pools cannot update to it in place",
+            *version.version()
+        );
+        reporter.report(
+            FindingBuilder::new(
+                updates.supported.span,
+                path.field("inPlaceUpdates"),
+                message,
+            )
+            .help(
+                "set `minVersionForUpdate` to the oldest version from which nodes can update in \
+                 place",
+            ),
+        );
+    });
+}

@@ -1,0 +1,37 @@
+use crate::analysis::messages::quoted;
+use crate::base::finding::ErrorType;
+use crate::base::model::name::qualified_name_faults;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+
+rule!(
+    "cloudprofile/invalid-type-label",
+    Static,
+    Error,
+    CloudProfile(check),
+    "The provider type cannot be used in a label key."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let provider_type = view.profile.provider_type;
+    // `cloudprofile/missing-type` already reports the one mistake behind these errors.
+    if provider_type.is_empty() {
+        return;
+    }
+    let key = format!("provider.extensions.gardener.cloud/{}", *provider_type);
+    for problem in qualified_name_faults(&key) {
+        let message = format!(
+            "the API server derives a label from `spec.type`. The label key {} {problem}",
+            quoted(&key)
+        );
+        reporter.report(
+            FindingBuilder::new(provider_type.span, "metadata.labels", message)
+                .error(ErrorType::Invalid)
+                .value(&key)
+                .needs("spec.type")
+                .help(
+                    "use at most 63 letters, digits, `-`, `_` and `.`, starting and ending with \
+                     a letter or digit",
+                ),
+        );
+    }
+}

@@ -1,0 +1,28 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+
+rule!(
+    "cloudprofile/missing-machine-images",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.machineImages` is missing or empty."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let images = &view.profile.machine_images;
+    if images.is_empty() {
+        reporter.report(
+            FindingBuilder::new(
+                images.span,
+                paths::MACHINE_IMAGES,
+                "the CloudProfile must list at least one machine image",
+            )
+            .error(ErrorType::Required)
+            .help(
+                "list at least one image with a version under `spec.machineImages`, and map that \
+                 version to a provider image in `providerConfig`",
+            ),
+        );
+    }
+}

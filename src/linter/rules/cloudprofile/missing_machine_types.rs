@@ -1,0 +1,25 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+
+rule!(
+    "cloudprofile/missing-machine-types",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.machineTypes` is missing or empty."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let machine_types = &view.profile.machine_types;
+    if machine_types.is_empty() {
+        reporter.report(
+            FindingBuilder::new(
+                machine_types.span,
+                paths::MACHINE_TYPES,
+                "the CloudProfile must list at least one machine type",
+            )
+            .error(ErrorType::Required)
+            .help("add a machine type with `name`, `cpu`, `gpu` and `memory`"),
+        );
+    }
+}

@@ -1,0 +1,25 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
+
+rule!(
+    "cloudprofile/missing-regions",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.regions` is missing or empty."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let regions = &view.profile.regions;
+    if regions.is_empty() {
+        reporter.report(
+            FindingBuilder::new(
+                regions.span,
+                paths::REGIONS,
+                "the CloudProfile must list at least one region",
+            )
+            .error(ErrorType::Required)
+            .help("list at least one region under `spec.regions`, with its zones if it has any"),
+        );
+    }
+}

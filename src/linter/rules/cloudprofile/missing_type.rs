@@ -1,0 +1,28 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+
+rule!(
+    "cloudprofile/missing-type",
+    Static,
+    Error,
+    CloudProfile(check),
+    "`spec.type` is missing or empty."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let provider_type = view.profile.provider_type;
+    if provider_type.is_empty() {
+        reporter.report(
+            FindingBuilder::new(
+                provider_type.span,
+                "spec.type",
+                "the provider type is missing, so no provider extension handles this CloudProfile",
+            )
+            .error(ErrorType::Required)
+            .help(
+                "set `spec.type` to the type that the provider extension registers, such as \
+                 `aws`, `gcp` or `openstack`",
+            ),
+        );
+    }
+}

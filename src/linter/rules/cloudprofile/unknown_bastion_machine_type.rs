@@ -1,0 +1,23 @@
+use crate::base::model::cursor::Spanned;
+use crate::linter::rules::cloudprofile::bastion;
+use crate::linter::rules::{ProfileView, Reporter};
+
+rule!(
+    "cloudprofile/unknown-bastion-machine-type",
+    Static,
+    Error,
+    CloudProfile(check),
+    "The bastion's machine type is not in `spec.machineTypes`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if let Some(name) = bastion::requested_machine_type(view.profile)
+        && bastion::find_machine_type(view.profile).is_none()
+    {
+        let list = &view.profile.machine_types;
+        let names = Spanned::new(list.iter().map(|entry| *entry.name).collect(), list.span);
+        let report =
+            bastion::report_unknown_name(view, "machine type", "machineType", name, &names);
+        reporter.report(report);
+    }
+}

@@ -1,0 +1,78 @@
+use crate::base::finding::{Edit, ErrorType};
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
+use crate::base::model::spelling::near;
+use crate::base::source::Span;
+use crate::edit::remove_list_item;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
+
+rule!(
+    "cloudprofile/unsupported-cri",
+    Static,
+    Error,
+    Spec(check),
+    "An image version lists a container runtime interface other than `containerd`.",
+    Part
+);
+
+const CONTAINERD: &str = "containerd";
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    walk::additional_image_versions(view, |path, _, version| {
+        let path = path.field("cri");
+        let spans: Vec<Span> = version.cri.iter().map(|cri| cri.span).collect();
+        let has_containerd = version.cri.iter().any(|cri| *cri.name == CONTAINERD);
+        for (k, cri) in version.cri.iter().enumerate().filter(|(_, cri)| *cri.name != CONTAINERD) {
+            let removal =
+                if has_containerd { remove_list_item(view.item.text, &spans, k) } else { None };
+            reporter.report(report(
+                view,
+                cri.name,
+                has_containerd,
+                removal,
+                &path.index(k).field("name"),
+            ));
+        }
+    });
+}
+
+/// `has_containerd` is whether the version also has a supported entry.
+fn report(
+    view: &ProfileView<'_>,
+    name: Spanned<&str>,
+    has_containerd: bool,
+    removal: Option<Edit>,
+    path: &Path<'_>,
+) -> FindingBuilder {
+    let message = match *name {
+        "docker" => {
+            "`docker` is no longer supported; Gardener supports only `containerd`".to_owned()
+        }
+        "" => "this `cri` entry has no name; Gardener supports only `containerd`".to_owned(),
+        other => {
+            format!(
+                "Gardener does not know the container runtime interface `{}`; it supports only \
+                 `containerd`",
+                other.escape_debug()
+            )
+        }
+    };
+    let report =
+        FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
+    if near(*name, [CONTAINERD]).is_some() {
+        let report = report.help("did you mean `containerd`?");
+        return edit::correct_keyword(report, view.item.text, name, CONTAINERD);
+    }
+    if !has_containerd {
+        // The default applies only to CloudProfiles.
+        return report.help(match view.part {
+            ValidatedPart::CloudProfile => {
+                "replace it with `containerd`, if that is what runs in this image; the default of \
+                 `cri` is `containerd`"
+            }
+            _ => "replace it with `containerd`, if that is what runs in this image",
+        });
+    }
+    let report = report.help("remove the entry");
+    report.maybe_safe_fix(format!("remove the entry `{}`", *name), removal)
+}

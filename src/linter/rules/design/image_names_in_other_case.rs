@@ -1,0 +1,36 @@
+use std::collections::HashMap;
+
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "design/image-names-in-other-case",
+    Design,
+    Warning,
+    CloudProfile(check),
+    "Two machine images have names that differ by case only."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let mut known = HashMap::new();
+    walk::machine_images(view.written, |path, image| {
+        let other = *known.entry(image.name.to_lowercase()).or_insert(image.name);
+        if *other == *image.name {
+            return;
+        }
+        let message = format!(
+            "images {} and {} differ only in case: Gardener treats them as separate images, and \
+             they are easy to confuse",
+            messages::quoted(*other),
+            messages::quoted(*image.name)
+        );
+        reporter.report(
+            FindingBuilder::new(image.name.span, path.field("name"), message)
+                .value(*image.name)
+                .also(other.span, "the other image")
+                .help(
+                    "list all versions under one name, and switch Shoots to that name before you \
+                     remove the other image",
+                ),
+        );
+    });
+}

@@ -1,0 +1,232 @@
+use std::collections::HashMap;
+
+use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
+use crate::base::model::quantity::Quantity;
+use crate::base::source::Span;
+use crate::edit::replace_name;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::machine_names::{NamedProcessor, find_family, find_processor};
+use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+
+rule!(
+    "design/implausible-machine-type",
+    Design,
+    Warning,
+    Effective(check),
+    "A machine type has an implausible size, or an architecture that contradicts its name or its \
+     family."
+);
+
+const NANOS: i128 = 1_000_000_000;
+/// The limits are at least a factor of two beyond what the large clouds sell.
+const MIN_CPU_NANOS: i128 = NANOS / 10;
+const MIN_MEMORY: i128 = 256 << 20;
+const MIN_MEMORY_PER_CPU: i128 = 128 << 20;
+const MAX_MEMORY_PER_CPU: i128 = 512 << 30;
+const MAX_GPUS_ABOVE_CPUS: i128 = 32;
+
+/// A quantity that no machine has.
+pub(crate) struct ImplausibleSize {
+    field: &'static str,
+    span: Span,
+    /// Continues `machine type NAME has`.
+    description: String,
+}
+
+/// What a machine type contradicts.
+struct Outlier<'a> {
+    /// A member of the family with the usual architecture.
+    sibling: &'a MachineType<'a>,
+    /// Neither architecture has a majority, so either machine type may be the wrong one.
+    is_tie: bool,
+}
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let provider = *view.profile.provider_type;
+    let machine_types = &view.profile.machine_types;
+    if !machine_types.iter().any(is_checked) {
+        return;
+    }
+    let outliers = find_outliers(view);
+    walk::machine_types(view.profile, |path, machine_type| {
+        if !is_checked(machine_type) {
+            return;
+        }
+        let name = machine_type.name;
+        if let Some(size) = find_implausible_size(machine_type)
+            && find_bytes_without_unit(view.item.text, machine_type).is_none()
+        {
+            let message = format!(
+                "machine type {} has {}, which is implausible. The cluster autoscaler plans with \
+                 these values when it scales a pool up from zero, so it adds no nodes or the wrong \
+                 number",
+                messages::quoted(*name),
+                size.description
+            );
+            reporter.report(
+                FindingBuilder::new(size.span, path.field(size.field), message)
+                    .value(*name)
+                    .help("compare the numbers and their units with the provider's catalog"),
+            );
+        }
+        if let Some(processor) = find_processor(provider, *name) {
+            if let Some(report) = check_processor(view, path, machine_type, processor) {
+                reporter.report(report);
+            }
+        } else if let Some(Outlier { sibling, is_tie }) = outliers.get(*name)
+            && let Some(own) = find_architecture(view, machine_type)
+            && let Some(usual) = find_architecture(view, sibling)
+        {
+            let [this, own, other, usual] =
+                [*name, own, *sibling.name, usual].map(messages::quoted);
+            let conflict = if *is_tie {
+                format!(
+                    "machine types {this} ({own}) and {other} ({usual}) of the same {provider} \
+                     family differ in architecture"
+                )
+            } else {
+                format!(
+                    "machine type {this} is {own}, but {other} of the same {provider} family is \
+                     {usual}"
+                )
+            };
+            let message =
+                format!("{conflict}. Pools with the wrong one get an image that does not boot");
+            reporter.report(
+                FindingBuilder::new(name.span, path.field("name"), message)
+                    .value(*name)
+                    .also(sibling.name.span, "a machine type of the same family")
+                    .help("look up the family's architecture in the provider's catalog, and correct the machine type that differs"),
+            );
+        }
+    });
+}
+
+fn check_processor(
+    view: &ProfileView<'_>,
+    path: &Path<'_>,
+    machine_type: &MachineType<'_>,
+    processor: NamedProcessor,
+) -> Option<FindingBuilder> {
+    let expected = processor.architecture;
+    let own = find_architecture(view, machine_type)
+        .filter(|own| *own != expected && ARCHITECTURES.contains(own))?;
+    let name = machine_type.name;
+    let message = format!(
+        "machine type {} is `{own}`, but the `{}` in its name stands for {} processors, which are \
+         `{expected}`. Its pools get an image that does not boot",
+        messages::quoted(*name),
+        processor.letter,
+        processor.name,
+    );
+    let report = FindingBuilder::new(name.span, path.field("name"), message)
+        .value(*name)
+        .help(format!("set its architecture to `{expected}`"));
+    let edits = declared_values(&machine_type.capabilities, ARCHITECTURE)
+        .iter()
+        .map(|value| value.span)
+        .chain([machine_type.architecture.span])
+        // A defaulted value has the span of another node.
+        .filter(|span| view.vocabulary.architectures().iter().all(|value| value.span != *span))
+        .filter_map(|span| replace_name(view.item.text, span, own, expected));
+    let edits = edit::sort_edits(edits.collect());
+    if edits.is_empty() {
+        return Some(report);
+    }
+    Some(report.unsafe_fix(format!("write `{expected}`"), edits))
+}
+
+/// An inherited machine type is reported for the parent.
+fn is_checked(machine_type: &MachineType<'_>) -> bool {
+    !machine_type.name.span.is_elsewhere() && *machine_type.usable != Some(false)
+}
+
+/// Other rules report a missing, empty or negative quantity.
+pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<ImplausibleSize> {
+    let cpu = machine_type.cpu.as_ref()?;
+    let memory = machine_type.memory.as_ref()?;
+    let nanos = cpu.nano_units()?;
+    let bytes = memory.whole_units()?;
+    let size = |field, quantity: &Spanned<Option<Quantity>>, description| {
+        Some(ImplausibleSize { field, span: quantity.span, description })
+    };
+    if nanos < 0 || bytes < 0 || !cpu.has_digits() || !memory.has_digits() {
+        return None;
+    }
+    if nanos < MIN_CPU_NANOS {
+        return size("cpu", &machine_type.cpu, format!("`{cpu}` CPUs"));
+    }
+    let per_cpu = bytes.saturating_mul(NANOS) / nanos;
+    if bytes < MIN_MEMORY || !(MIN_MEMORY_PER_CPU..=MAX_MEMORY_PER_CPU).contains(&per_cpu) {
+        let description = format!("`{memory}` of memory and `{cpu}` CPUs");
+        return size("memory", &machine_type.memory, description);
+    }
+    let gpu = machine_type.gpu.as_ref().filter(|gpu| gpu.sign() > 0)?;
+    if gpu.whole_units()? > nanos / NANOS + MAX_GPUS_ABOVE_CPUS {
+        let description = format!("`{gpu}` GPUs and `{cpu}` CPUs");
+        return size("gpu", &machine_type.gpu, description);
+    }
+    None
+}
+
+/// Maps each machine type that contradicts its family to a sibling with the usual architecture.
+fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
+    let provider = *view.profile.provider_type;
+    let members = || {
+        view.profile.machine_types.iter().filter_map(|machine_type| {
+            let family = find_family(provider, *machine_type.name)?;
+            Some((family, find_architecture(view, machine_type)?, machine_type))
+        })
+    };
+    // Only a family with a member of another architecture can be mixed, and those are few.
+    let mut families: HashMap<_, Vec<(&str, usize, &MachineType<'_>)>> = members()
+        .filter(|(_, architecture, _)| *architecture != DEFAULT_ARCHITECTURE)
+        .map(|(family, ..)| (family, Vec::new()))
+        .collect();
+    let mut outliers = HashMap::new();
+    if families.is_empty() {
+        return outliers;
+    }
+    for (family, architecture, machine_type) in members() {
+        let Some(groups) = families.get_mut(&family) else {
+            continue;
+        };
+        match groups.iter_mut().find(|(known, ..)| *known == architecture) {
+            Some((_, count, _)) => *count += 1,
+            None => groups.push((architecture, 1, machine_type)),
+        }
+    }
+    for (family, architecture, machine_type) in members().filter(|(.., own)| is_checked(own)) {
+        // A parent's entry wins. In a tie, the default is more likely to be an omission.
+        let groups = families.get(&family).into_iter().flatten();
+        let own = groups.clone().find(|(name, ..)| *name == architecture);
+        let usual = groups.max_by_key(|(name, count, first)| {
+            let is_inherited = first.name.span.is_elsewhere();
+            (is_inherited, *count, *name != DEFAULT_ARCHITECTURE)
+        });
+        if let Some(&(_, count, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
+            let is_tie =
+                !sibling.name.span.is_elsewhere() && own.is_some_and(|(_, own, _)| *own == count);
+            outliers.insert(*machine_type.name, Outlier { sibling, is_tie });
+        }
+    }
+    outliers
+}
+
+/// `None` if a profile with capabilities does not give the machine type exactly one.
+fn find_architecture<'t>(
+    view: &ProfileView<'_>,
+    machine_type: &MachineType<'t>,
+) -> Option<&'t str> {
+    match declared_values(&machine_type.capabilities, ARCHITECTURE) {
+        _ if view.vocabulary.is_empty() => {
+            Some(machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE))
+        }
+        [only] => Some(only.value),
+        _ => None,
+    }
+}

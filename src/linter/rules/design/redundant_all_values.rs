@@ -1,0 +1,122 @@
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use crate::base::finding::Edit;
+use crate::base::model::cloudprofile::{Capability, Flavor};
+use crate::base::model::path::FieldPath;
+use crate::base::source::Span;
+use crate::edit::remove_entry_at;
+use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
+use crate::linter::rules::size::measure::{ByteSize, capability_size};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+
+rule!(
+    "design/redundant-all-values",
+    Design,
+    Note,
+    CloudProfile(check),
+    "A flavor lists all values of a capability, which is the same as omitting the capability.",
+    Part
+);
+
+/// The redundant value lists of one image.
+struct RedundantLists<'t> {
+    path: FieldPath,
+    span: Span,
+    capabilities: BTreeSet<&'t str>,
+    lists: usize,
+    bytes: u64,
+    edits: Vec<Edit>,
+}
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if view.vocabulary.is_empty() {
+        return;
+    }
+    let mut by_image: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
+    walk::image_versions(view.profile, |path, image, version| {
+        for (k, flavor) in version.capability_flavors.iter().enumerate() {
+            let redundant = find_redundant(view.vocabulary, flavor);
+            // Choose by name, so that the finding does not depend on key order.
+            let Some(first) = redundant.iter().min_by_key(|capability| *capability.name) else {
+                continue;
+            };
+            let new = || RedundantLists {
+                path: path.field("capabilityFlavors").index(k).field(*first.name).into(),
+                span: first.name.span,
+                capabilities: BTreeSet::new(),
+                lists: 0,
+                bytes: 0,
+                edits: Vec::new(),
+            };
+            let redundancy = by_image.entry(image).or_insert_with(new);
+            for capability in &redundant {
+                redundancy.capabilities.insert(*capability.name);
+                redundancy.lists += 1;
+                redundancy.bytes += capability_size(capability);
+                // A flavor must stay a map.
+                if redundant.len() < flavor.capabilities.len() {
+                    redundancy.edits.extend(remove_entry_at(
+                        &view.item.document.tree,
+                        view.item.text,
+                        capability.name.span,
+                    ));
+                }
+            }
+        }
+    });
+    for (image, redundancy) in by_image {
+        reporter.report(report(view, image, redundancy));
+    }
+}
+
+/// Returns the capabilities that could be omitted. The architecture is deliberately excluded.
+fn find_redundant<'a, 't>(
+    vocabulary: &Vocabulary<'t>,
+    flavor: &'a Flavor<'t>,
+) -> Vec<&'a Capability<'t>> {
+    let has_all_values = |capability: &&Capability<'t>| {
+        let Some(definition) =
+            vocabulary.get(*capability.name).filter(|definition| *definition.name != ARCHITECTURE)
+        else {
+            return false;
+        };
+        let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
+        // `design/single-value-capability` reports definitions with one value.
+        definition.values.len() > 1
+            && definition.values.iter().all(|value| listed.contains(value.value))
+    };
+    flavor.capabilities.iter().filter(has_all_values).collect()
+}
+
+fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -> FindingBuilder {
+    let names = messages::quoted_list(redundancy.capabilities.iter().copied());
+    let image = messages::quoted(image);
+    let bytes = ByteSize(redundancy.bytes);
+    let message = match redundancy.lists {
+        1 => format!(
+            "a flavor of image {image} lists all values of {names}, which is the same as omitting \
+             it. The list wastes {bytes}"
+        ),
+        count => format!(
+            "{count} lists in flavors of image {image} have all values of {names}, which is the \
+             same as omitting them. The lists waste {bytes}"
+        ),
+    };
+    let mut report = FindingBuilder::new(redundancy.span, redundancy.path, message)
+        .value(redundancy.lists)
+        .help(
+            "omit the capability here and in `providerConfig`. The flavor will then also support \
+             any value that you add to the definition later",
+        );
+    if let Some(definition) =
+        redundancy.capabilities.first().and_then(|name| view.vocabulary.get(name))
+    {
+        report = report.also(definition.name.span, "the capability is defined here");
+    }
+    let edits = edit::sort_edits(redundancy.edits);
+    if edits.is_empty() {
+        report
+    } else {
+        report.unsafe_fix(format!("leave {names} out of these flavors"), edits)
+    }
+}

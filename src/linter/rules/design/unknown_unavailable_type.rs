@@ -1,0 +1,79 @@
+use std::collections::{BTreeSet, HashSet};
+
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::Path;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
+
+rule!(
+    "design/unknown-unavailable-type",
+    Design,
+    Warning,
+    CloudProfile(check),
+    "A zone marks an unknown machine type or volume type as unavailable."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let profile = view.written;
+    let machines = BTreeSet::from_iter(profile.machine_types.iter().map(|entry| *entry.name));
+    let volumes = BTreeSet::from_iter(profile.volume_types.iter().map(|entry| *entry.name));
+    // Report each name once, since it usually appears in several zones.
+    let mut reported = HashSet::new();
+    for (index, region) in profile.regions.iter().enumerate() {
+        let path = paths::REGIONS.index(index);
+        let zones = path.field("zones");
+        for (index, zone) in region.zones.iter().enumerate() {
+            let path = zones.index(index);
+            let lists = [
+                (
+                    "machine type",
+                    "unavailableMachineTypes",
+                    &zone.unavailable_machine_types,
+                    &machines,
+                ),
+                ("volume type", "unavailableVolumeTypes", &zone.unavailable_volume_types, &volumes),
+            ];
+            for (noun, field, list, known) in lists {
+                let path = path.field(field);
+                for (index, name) in list
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
+                {
+                    if reported.insert((noun, name.value)) {
+                        let unlisted = || {
+                            known
+                                .iter()
+                                .copied()
+                                .filter(|known| list.iter().all(|name| name.value != *known))
+                        };
+                        let path = path.index(index);
+                        let report = report(noun, *name, &path, *zone.name, unlisted());
+                        let intended = messages::unique_closest_match(name.value, unlisted());
+                        let text = view.item.text;
+                        reporter.report(edit::add_name_fix(report, text, *name, intended));
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn report<'a>(
+    noun: &str,
+    name: Spanned<&str>,
+    path: &Path<'_>,
+    zone: &str,
+    known: impl Iterator<Item = &'a str>,
+) -> FindingBuilder {
+    let message = format!(
+        "zone {} marks {noun} {} as unavailable, but the profile does not list that type. If \
+         this is a typo, the real type is still offered in this zone",
+        messages::quoted(zone),
+        messages::quoted(name.value)
+    );
+    let near = messages::closest_match(name.value, known);
+    FindingBuilder::new(name.span, path, message).value(name.value).help(format!(
+        "{}use a {noun} listed in the profile, or remove the entry",
+        messages::did_you_mean(near)
+    ))
+}

@@ -1,0 +1,40 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
+
+rule!(
+    "lifecycle/disabled-gate",
+    Static,
+    Error,
+    Spec(check),
+    "A version has a `lifecycle`, but the feature gate `VersionClassificationLifecycle` of \
+     gardener-apiserver is off.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    if view.settings.gates.lifecycle {
+        return;
+    }
+    walk::expirable_versions(view, |path, owner, version| {
+        if version.stages().is_empty() {
+            return;
+        }
+        reporter.report(
+            FindingBuilder::new(
+                version.lifecycle.span,
+                path.field("lifecycle"),
+                format!(
+                    "{} has a `lifecycle`, but the feature gate VersionClassificationLifecycle \
+                     is disabled",
+                    owner.version(*version.version)
+                ),
+            )
+            .error(ErrorType::Forbidden)
+            .help(
+                "write `classification` and `expirationDate` instead. The gate is disabled by \
+                 default. If your landscape enables it, set it under `feature-gates` in \
+                 .cpcap.yaml, or pass `--feature-gate VersionClassificationLifecycle=true`",
+            ),
+        );
+    });
+}

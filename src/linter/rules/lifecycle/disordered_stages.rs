@@ -1,0 +1,47 @@
+use crate::base::finding::ErrorType;
+use crate::base::model::lifecycle::classification_rank;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::stages::{WRITABLE, visit_validated};
+
+rule!(
+    "lifecycle/disordered-stages",
+    Static,
+    Error,
+    Spec(check),
+    "The stages of a lifecycle are out of order.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    visit_validated(view, |path, owner, version| {
+        let lifecycle = path.field("lifecycle");
+        for (k, pair) in version.stages().windows(2).enumerate() {
+            let [before, stage] = pair else { continue };
+            let word = stage.classification;
+            if classification_rank(*word) >= classification_rank(*before.classification) {
+                continue;
+            }
+            reporter.report(
+                FindingBuilder::new(
+                    word.span,
+                    lifecycle.index(k + 1).field("classification"),
+                    format!(
+                        "the lifecycle of {} goes back from {} to {}, but a version can only move \
+                         forward",
+                        owner.version(*version.version),
+                        messages::quoted(*before.classification),
+                        messages::quoted(*word)
+                    ),
+                )
+                .error(ErrorType::Invalid)
+                .value(*word)
+                .also(before.classification.span, "previous stage")
+                .help(format!(
+                    "list the stages in the order {}. Each stage is optional",
+                    messages::quoted_list(WRITABLE)
+                )),
+            );
+        }
+    });
+}

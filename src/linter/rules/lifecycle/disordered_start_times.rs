@@ -1,0 +1,60 @@
+use crate::base::finding::ErrorType;
+use crate::base::model::cursor::{Spanned, TimestampField};
+use crate::base::model::time::Time;
+use crate::base::source::Span;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::stages::visit_validated;
+
+rule!(
+    "lifecycle/disordered-start-times",
+    Static,
+    Error,
+    Spec(check),
+    "A lifecycle stage starts before a stage listed earlier.",
+    Part
+);
+
+/// The time of a first stage without a start time: midnight of 1 January of the year 1.
+const ZERO: Time = Time::from_unix(-62_135_596_800);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    visit_validated(view, |path, owner, version| {
+        let lifecycle = path.field("lifecycle");
+        let mut last = Spanned::new(ZERO, Span::default());
+        for (k, stage) in version.stages().iter().enumerate() {
+            let TimestampField::At(start) = *stage.start_time else {
+                continue;
+            };
+            let before = std::mem::replace(&mut last, Spanned::new(start, stage.start_time.span));
+            if k == 0 || start >= *before {
+                continue;
+            }
+            // Timestamps are printed in whole seconds, so the two would look equal.
+            let fraction =
+                if start.unix() == before.unix() { "a fraction of a second " } else { "" };
+            let mut report = FindingBuilder::new(
+                stage.start_time.span,
+                lifecycle.index(k),
+                format!(
+                    "stage {} of {} starts at {start}, {fraction}before a stage that is listed \
+                     above it",
+                    messages::quoted(*stage.classification),
+                    owner.version(*version.version)
+                ),
+            )
+            .error(ErrorType::Invalid)
+            .value(start)
+            .help(if fraction.is_empty() {
+                "change the start times so that they follow the order of the stages"
+            } else {
+                "change the start times so that they follow the order of the stages; a fraction \
+                 of a second counts, although it is not stored"
+            });
+            if !before.span.is_empty() {
+                report = report.also(before.span, "this stage is listed earlier but starts later");
+            }
+            reporter.report(report);
+        }
+    });
+}

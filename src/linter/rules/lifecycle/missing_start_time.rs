@@ -1,0 +1,40 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::stages::visit_validated;
+
+rule!(
+    "lifecycle/missing-start-time",
+    Static,
+    Error,
+    Spec(check),
+    "A lifecycle stage other than the first has no `startTime`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    visit_validated(view, |path, owner, version| {
+        let lifecycle = path.field("lifecycle");
+        for (k, stage) in version
+            .stages()
+            .iter()
+            .enumerate()
+            .skip(1)
+            .filter(|(_, stage)| !stage.start_time.is_set())
+        {
+            reporter.report(
+                FindingBuilder::new(
+                    stage.at,
+                    lifecycle.index(k),
+                    format!(
+                        "stage {} of {} has no `startTime`, so the stage would count as already \
+                         started and override all earlier stages",
+                        messages::quoted(*stage.classification),
+                        owner.version(*version.version)
+                    ),
+                )
+                .error(ErrorType::Required)
+                .help("set `startTime`; only the first stage may leave it out"),
+            );
+        }
+    });
+}

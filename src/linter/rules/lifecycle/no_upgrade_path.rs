@@ -1,0 +1,107 @@
+use std::collections::HashSet;
+
+use crate::analysis::messages::QuoteStyle;
+use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::{SECONDS_PER_DAY, Time};
+use crate::base::model::version::Version;
+use crate::gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
+use crate::linter::rules::selection::names;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+rule!(
+    "lifecycle/no-upgrade-path",
+    Time,
+    Warning,
+    CloudProfile(check),
+    "A version expires within 90 days and has no upgrade path."
+);
+
+/// Covers the default notice period of `cpcap retire`, which is rounded up to midnight.
+const HORIZON: i64 = 91 * SECONDS_PER_DAY;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    // An unreadable version could be the missing target.
+    let Some(matcher) = view.matcher.filter(|_| view.item.is_decoded()) else {
+        return;
+    };
+    let profile = matcher.profile();
+    let now = view.settings.now;
+    let until = Time::from_unix(now.unix().saturating_add(HORIZON));
+    let is_expired = |version: &ExpirableVersion<'_>, time| {
+        version.classification_at(time) == Classification::Expired
+    };
+    let image_versions = matcher.versions().iter().map(|entry| &entry.version.expirable);
+    if !profile
+        .kubernetes_versions
+        .iter()
+        .chain(image_versions)
+        .any(|version| is_expired(version, until) && !is_expired(version, now))
+    {
+        return;
+    }
+    let latest =
+        profile.kubernetes_versions.iter().filter_map(|entry| Version::parse(*entry.version)).max();
+    // `lifecycle/no-lasting-version` covers images whose versions all expire.
+    let has_lasting_version: Vec<bool> = profile
+        .machine_images
+        .iter()
+        .map(|image| {
+            image.versions.iter().any(|version| !is_expired(&version.expirable, Time::MAX))
+        })
+        .collect();
+    let mut reported = HashSet::new();
+    let maintenance = Maintenance::new(matcher);
+    for dead_end in maintenance.dead_ends(now, until) {
+        let Some(date) = dead_end.date.filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
+        else {
+            continue;
+        };
+        let (component, version, path, scope) = match dead_end.on.clone() {
+            StuckOn::Kubernetes(index) => {
+                let version = &profile.kubernetes_versions[index];
+                // The API server rejects an expiration date on the latest version.
+                if Version::parse(*version.version) == latest {
+                    continue;
+                }
+                (
+                    "Kubernetes",
+                    version,
+                    FieldPath::from("spec.kubernetes.versions").index(index),
+                    String::new(),
+                )
+            }
+            StuckOn::Image { version, machines, kubernetes, in_place } => {
+                let entry = &matcher.versions()[version];
+                if in_place || !reported.insert(version) || !has_lasting_version[entry.image_index]
+                {
+                    continue;
+                }
+                let names =
+                    machines.iter().map(|index| *matcher.machines()[*index].machine_type.name);
+                let mut scope = format!(" on {}", messages::quoted_short_list(names, 3));
+                if !kubernetes.is_empty() {
+                    scope += &format!(
+                        " with Kubernetes {}",
+                        messages::join_truncated(&kubernetes, 3, 3)
+                    );
+                }
+                (*entry.image.name, &entry.version.expirable, names::version_path(entry), scope)
+            }
+        };
+        let excluded = maintenance.explain_dead_end(&dead_end, now);
+        let message = format!(
+            "{component} {} expires on {}, and maintenance will then fail{scope}: {}",
+            *version.version,
+            date.date(),
+            explain_missing_upgrade_path(dead_end.fault, excluded.as_ref(), QuoteStyle::Plain)
+        );
+        reporter.report(
+            FindingBuilder::new(version.because(), path, message)
+                .value(*version.version)
+                .help("add a version to upgrade to (`cpcap add`), or postpone the expiration"),
+        );
+    }
+}

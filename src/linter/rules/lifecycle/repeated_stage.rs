@@ -1,0 +1,45 @@
+use std::collections::HashMap;
+
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::stages::visit_validated;
+
+rule!(
+    "lifecycle/repeated-stage",
+    Static,
+    Error,
+    Spec(check),
+    "A lifecycle has two stages with the same classification.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    visit_validated(view, |path, owner, version| {
+        let lifecycle = path.field("lifecycle");
+        let mut first = HashMap::new();
+        for (k, stage) in version.stages().iter().enumerate() {
+            let word = stage.classification;
+            let (earlier, first_span) = *first.entry(*word).or_insert((k, word.span));
+            if earlier == k {
+                continue;
+            }
+            reporter.report(
+                FindingBuilder::new(
+                    word.span,
+                    lifecycle.index(k).field("classification"),
+                    format!(
+                        "the lifecycle of {} has two {} stages, but a version goes through each \
+                         classification once",
+                        owner.version(*version.version),
+                        messages::quoted(*word)
+                    ),
+                )
+                .error(ErrorType::Duplicate)
+                .value(*word)
+                .also(first_span, "first listed here")
+                .help("remove one of the two stages"),
+            );
+        }
+    });
+}

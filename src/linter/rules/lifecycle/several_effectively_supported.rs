@@ -1,0 +1,102 @@
+use std::collections::{BTreeMap, HashSet};
+
+use crate::base::finding::Severity;
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::overlap::supported_overlaps_in;
+use crate::base::model::path::Path;
+use crate::base::model::version::Version;
+use crate::linter::rules::walk::VersionOwner;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
+
+rule!(
+    "lifecycle/several-effectively-supported",
+    Time,
+    Warning,
+    CloudProfile(check),
+    "Several patch versions of one minor version count as supported because they have no \
+     classification."
+);
+
+/// Maximum number of versions listed.
+const NAMED: usize = 3;
+
+/// The supported versions of one minor: each version once, with its position.
+type Minor<'a, 't> = BTreeMap<Version<'t>, (usize, &'a ExpirableVersion<'t>)>;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let now = view.settings.now;
+    walk::version_lists(view.profile, |list, owner, versions| {
+        let rejected: HashSet<usize> = supported_overlaps_in(view.item.release(), versions, now, 0)
+            .iter()
+            .map(|overlap| overlap.subject)
+            .collect();
+        let classified = versions
+            .iter()
+            .any(|version| version.classification.is_some() || !version.stages().is_empty());
+        let mut minors: BTreeMap<(u64, u64), Minor<'_, '_>> = BTreeMap::new();
+        for (index, version) in versions.iter().enumerate() {
+            if let Some(parsed) = Version::parse(*version.version)
+                && version.classification_at(now) == Classification::Supported
+            {
+                minors
+                    .entry((parsed.major, parsed.minor))
+                    .or_default()
+                    .entry(parsed)
+                    .or_insert((index, version));
+            }
+        }
+        for (number, minor) in minors {
+            // `lifecycle/several-supported` reports what the API server rejects.
+            if minor.len() > 1 && !minor.values().any(|(index, _)| rejected.contains(index)) {
+                let report = report(list, owner, number, &minor);
+                // If nothing in the list is classified, the omission is probably deliberate.
+                reporter.report(if classified { report } else { report.severity(Severity::Note) });
+            }
+        }
+    });
+}
+
+fn report(
+    list: &Path<'_>,
+    owner: VersionOwner<'_>,
+    (major, minor): (u64, u64),
+    versions: &Minor<'_, '_>,
+) -> FindingBuilder {
+    let minor_name = match owner {
+        VersionOwner::Kubernetes => format!("Kubernetes {major}.{minor}"),
+        VersionOwner::Image(image) => {
+            format!("{major}.{minor} of image {}", messages::quoted(image))
+        }
+    };
+    let names = messages::quoted_short_list(
+        versions.values().rev().map(|(_, version)| *version.version),
+        NAMED,
+    );
+    let all_staged = versions
+        .values()
+        .all(|(_, version)| version.classification.is_none() && !version.stages().is_empty());
+    let reason = if all_staged {
+        "The API server checks for overlaps only if `classification` is set"
+    } else {
+        "A version without `classification` counts as supported, but is exempt from the API \
+         server's limit of one supported version per minor"
+    };
+    let mut newest_first = versions.values().rev();
+    let (index, newest) =
+        newest_first.next().map_or((0, None), |(index, version)| (*index, Some(version)));
+    let mut report = FindingBuilder::new(
+        newest.map_or_else(Default::default, |version| version.version.span),
+        list.index(index),
+        format!(
+            "{} versions of {minor_name} are supported at once ({names}), so users cannot \
+             tell which to avoid. {reason}",
+            versions.len()
+        ),
+    )
+    .help("classify all but the newest as `deprecated`");
+    for (_, version) in newest_first.take(NAMED - 1) {
+        report = report.also(version.version.span, "this version is also supported");
+    }
+    report
+}

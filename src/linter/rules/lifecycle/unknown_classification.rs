@@ -1,0 +1,74 @@
+use crate::base::finding::ErrorType;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::Path;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+
+use super::stages::{WRITABLE, is_writable, visit_validated};
+
+rule!(
+    "lifecycle/unknown-classification",
+    Static,
+    Error,
+    Spec(check),
+    "A `classification` is not `preview`, `supported`, `deprecated` or `expired`.",
+    Part
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    visit_validated(view, |path, owner, version| {
+        if let Some(word) = version.classification.value {
+            check_classification(
+                view,
+                &owner.version(*version.version),
+                &path.field("classification"),
+                Spanned::new(word, version.classification.span),
+                reporter,
+            );
+        }
+        let lifecycle = path.field("lifecycle");
+        for (k, stage) in version.stages().iter().enumerate() {
+            let subject = format!("a stage of {}", owner.version(*version.version));
+            check_classification(
+                view,
+                &subject,
+                &lifecycle.index(k).field("classification"),
+                stage.classification,
+                reporter,
+            );
+        }
+    });
+}
+
+fn check_classification(
+    view: &ProfileView<'_>,
+    subject: &str,
+    path: &Path<'_>,
+    word: Spanned<&str>,
+    reporter: &mut Reporter<'_>,
+) {
+    if is_writable(*word) {
+        return;
+    }
+    let unavailable = Classification::Unavailable.as_str();
+    let message = if *word == unavailable {
+        format!(
+            "{subject} has the classification `{unavailable}`, which cannot be set explicitly: a \
+             version is unavailable until its first stage starts"
+        )
+    } else if word.is_empty() {
+        format!("{subject} has an empty classification")
+    } else {
+        format!("{subject} has the classification `{}`, which does not exist", *word)
+    };
+    let near = messages::closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
+    let report = FindingBuilder::new(word.span, path, message)
+        .error(ErrorType::NotSupported)
+        .value(*word)
+        .help(format!(
+            "{}the classifications are {}. `expired` is allowed only in a `lifecycle` stage",
+            messages::did_you_mean(near),
+            messages::quoted_list(WRITABLE)
+        ));
+    reporter.report(edit::add_value_fix(report, view.item.text, word, near));
+}

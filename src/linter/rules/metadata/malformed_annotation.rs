@@ -1,0 +1,29 @@
+use crate::base::finding::ErrorType;
+use crate::base::model::name::annotation_key_faults;
+use crate::linter::rules::metadata::{KEY_HELP, report_twice_on_update};
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "metadata/malformed-annotation",
+    Static,
+    Error,
+    Object(check),
+    "An annotation has an invalid key.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    for (key, _) in view.item.object.meta.more().annotations.iter() {
+        for problem in annotation_key_faults(key.value) {
+            let report = FindingBuilder::new(
+                key.span,
+                "metadata.annotations",
+                format!("the annotation key `{}` {problem}", key.value),
+            )
+            .error(ErrorType::Invalid)
+            .value(key.value)
+            .help(KEY_HELP);
+            report_twice_on_update(view, reporter, report);
+        }
+    }
+}

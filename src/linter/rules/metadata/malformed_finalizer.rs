@@ -1,0 +1,37 @@
+use crate::base::finding::ErrorType;
+use crate::base::model::name::qualified_name_faults;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "metadata/malformed-finalizer",
+    Static,
+    Error,
+    Object(check),
+    "A finalizer has an invalid name.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    for finalizer in view.item.object.meta.more().finalizers.iter() {
+        for problem in qualified_name_faults(finalizer.value) {
+            let message = if finalizer.value.is_empty() {
+                format!("the finalizer {problem}")
+            } else {
+                format!("the finalizer `{}` {problem}", finalizer.value)
+            };
+            reporter.report(
+                FindingBuilder::new(
+                    finalizer.span,
+                    "metadata.finalizers",
+                    format!("{message}: the API server rejects the object"),
+                )
+                .error(ErrorType::Invalid)
+                .value(finalizer.value)
+                .help(
+                    "remove the finalizer, or write it as `prefix/name`. Finalizers are set by \
+                     controllers and rarely belong in a manifest",
+                ),
+            );
+        }
+    }
+}

@@ -1,0 +1,34 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::metadata::uses_generic_validation;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "metadata/missing-namespace",
+    Static,
+    Error,
+    Object(check),
+    "A NamespacedCloudProfile has no namespace."
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let meta = &view.item.object.meta;
+    if !uses_generic_validation(view)
+        || !view.item.object.kind.namespaced()
+        || !meta.namespace.is_empty()
+    {
+        return;
+    }
+    reporter.report(
+        FindingBuilder::new(
+            meta.namespace.span,
+            "metadata.namespace",
+            format!(
+                "the {} has no namespace, so kubectl uses its current namespace, which may not \
+                 belong to a project",
+                view.item.object.kind.as_str()
+            ),
+        )
+        .error(ErrorType::Required)
+        .help("set `metadata.namespace` to the project's namespace, such as `garden-my-project`"),
+    );
+}

@@ -1,0 +1,74 @@
+//! Rules for object metadata.
+
+mod annotations_too_long;
+mod malformed_annotation;
+mod malformed_finalizer;
+mod malformed_label;
+mod malformed_name;
+mod malformed_namespace;
+mod malformed_owner_reference;
+mod missing_name;
+mod missing_namespace;
+mod repeated_object;
+mod unexpected_namespace;
+
+use crate::base::config::Operation;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::object::ObjectKind;
+use crate::edit::replace_scalar;
+use crate::linter::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
+
+/// The group's rules, in listing order.
+pub static RULES: &[&Rule] = &[
+    &missing_name::RULE,
+    &malformed_name::RULE,
+    &missing_namespace::RULE,
+    &malformed_namespace::RULE,
+    &unexpected_namespace::RULE,
+    &malformed_label::RULE,
+    &malformed_annotation::RULE,
+    &annotations_too_long::RULE,
+    &malformed_finalizer::RULE,
+    &malformed_owner_reference::RULE,
+    &repeated_object::RULE,
+];
+
+/// The help for invalid label and annotation keys.
+const KEY_HELP: &str = "write `name` or `prefix/name`. The name has at most 63 letters, digits, \
+ `-`, `_` and `.`, and starts and ends with a letter or digit. The prefix is a DNS subdomain \
+  such as `example.org`";
+
+/// Whether the generic rules for the name and a missing namespace apply. Shoots have their own.
+fn uses_generic_validation(view: &ObjectView<'_>) -> bool {
+    view.item.object.kind != ObjectKind::Shoot
+}
+
+/// Reports an error, twice on update, because the API server validates metadata twice then.
+fn report_twice_on_update(
+    view: &ObjectView<'_>,
+    reporter: &mut Reporter<'_>,
+    report: FindingBuilder,
+) {
+    if uses_generic_validation(view)
+        && view.old.is_some()
+        && view.settings.operation == Operation::Update
+    {
+        reporter.report(report.clone());
+    }
+    reporter.report(report);
+}
+
+/// Adds a fix that writes `name` in lower case, if that alone makes it valid.
+fn add_lowercase_fix(
+    report: FindingBuilder,
+    view: &ObjectView<'_>,
+    name: Spanned<&str>,
+    is_valid: fn(&str) -> bool,
+) -> FindingBuilder {
+    let intended = name.to_lowercase();
+    let edit = replace_scalar(view.item.text, name, &intended).filter(|_| is_valid(&intended));
+    report.maybe_unsafe_fix("write it in lower case", edit)
+}

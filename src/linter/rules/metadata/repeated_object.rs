@@ -1,0 +1,24 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::linter::rules::{FindingBuilder, Reporter, messages};
+
+rule!(
+    "metadata/repeated-object",
+    Input,
+    Warning,
+    Repeated(check),
+    "A file contains several objects with the same kind, namespace and name."
+);
+
+fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
+    let message = format!(
+        "{} is defined again later in this file: `kubectl apply` applies both in order, so the \
+         last definition wins",
+        messages::describe_object(item),
+    );
+    reporter.report(
+        FindingBuilder::new(item.object.meta.name.span, "metadata.name", message)
+            .value(*item.object.meta.name)
+            .also(last.object.meta.name.span, "last definition")
+            .help("remove or rename one of the definitions"),
+    );
+}

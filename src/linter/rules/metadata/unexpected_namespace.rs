@@ -1,0 +1,35 @@
+use crate::edit::remove_entry;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "metadata/unexpected-namespace",
+    Design,
+    Warning,
+    Object(check),
+    "A CloudProfile has a namespace, which is ignored.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let object = &view.item.object;
+    let namespace = object.meta.namespace;
+    if object.kind.namespaced() || namespace.is_empty() {
+        return;
+    }
+    let report = FindingBuilder::new(
+        namespace.span,
+        "metadata.namespace",
+        "a CloudProfile is cluster-scoped, so the API server ignores its namespace",
+    )
+    .value(*namespace)
+    .help(
+        "remove the namespace, or use a NamespacedCloudProfile to restrict the profile to one \
+         project",
+    );
+    let tree = &view.item.document.tree;
+    let edit = tree.get(object.node, "metadata").and_then(|metadata| {
+        let key = tree.get(metadata.value, "namespace")?.key;
+        remove_entry(tree, view.item.text, tree.target(metadata.value), key)
+    });
+    reporter.report(report.maybe_unsafe_fix("remove the namespace", edit));
+}

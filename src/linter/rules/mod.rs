@@ -1,0 +1,536 @@
+//! Lint rules. Each rule has one file with its metadata and check, one page under `docs/rules`, and
+//! one entry in its group's list. Rules work on typed values; they do no parsing or I/O.
+
+/// Declares the file's `RULE` from its name, origin, severity, [`RuleCheck`] and one-sentence summary.
+/// The last argument is `Part` for a rule that validates values independently (see [`RuleScope`]), or
+/// `reads: ...` for one that depends on other fields (see [`FieldDependencies`]). The name must
+/// match the file's path, which is checked at compile time, and the path of its page under
+/// `docs/rules`.
+macro_rules! rule {
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal) => {
+        rule!($name, $origin, $severity, $check, $summary, Whole);
+    };
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, reads: $reads:expr) => {
+        rule!($name, $origin, $severity, $check, $summary, Whole, $reads);
+    };
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident) => {
+        rule!($name, $origin, $severity, $check, $summary, $scope, super::READS);
+    };
+    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident, $reads:expr) => {
+        #[doc = $summary]
+        #[allow(unreachable_pub, reason = "released where the rule's module is public")]
+        pub static RULE: $crate::linter::rules::Rule = {
+            #[allow(unused_imports)]
+            use $crate::linter::rules::{FieldDependencies::*, RuleCheck::*};
+            $crate::linter::rules::Rule {
+                name: $crate::linter::rules::name::checked_name($name, module_path!()),
+                origin: $crate::base::finding::Origin::$origin,
+                severity: $crate::base::finding::Severity::$severity,
+                summary: $summary,
+                since: "0.1.0",
+                scope: $crate::linter::rules::RuleScope::$scope,
+                reads: $reads,
+                docs: include_str!(concat!(
+                    env!("CARGO_MANIFEST_DIR"),
+                    "/docs/rules/",
+                    $name,
+                    ".md"
+                )),
+                check: $check,
+            }
+        };
+    };
+}
+
+pub mod capability;
+pub mod causes;
+pub mod change;
+pub mod cloudprofile;
+pub mod design;
+pub mod lifecycle;
+mod lookalike;
+pub mod metadata;
+pub mod namespaced;
+pub(crate) mod older_releases;
+pub mod provider;
+pub mod schema;
+pub mod selection;
+pub mod shoot;
+pub mod shoot_errors;
+pub mod size;
+pub mod suggestions;
+pub mod suppression;
+pub mod yaml;
+
+mod dependencies;
+mod edit;
+mod in_use;
+mod name;
+mod paths;
+mod report;
+mod walk;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::analysis::landscape::pairing::AmbiguousGroup;
+use crate::analysis::landscape::rejected_fields::RejectedFields;
+use crate::analysis::landscape::{DecodedObject, OtherDocument, UnrenderedTemplate};
+use crate::analysis::messages;
+use crate::analysis::uses::in_use::UsageConflict;
+use crate::base::config::Settings;
+use crate::base::config::baseline::BaselineEntry;
+use crate::base::deployment::ApplyMode;
+use crate::base::diagnostic::DiagnosticKind;
+use crate::base::finding::{Finding, Origin, Severity, Stage, Subject};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::time::Time;
+use crate::base::release::GardenerRelease;
+use crate::base::source::{FileId, Source, Span};
+use crate::base::yaml::YamlDocument;
+use crate::gardener::capability::Vocabulary;
+use crate::gardener::matching::Matcher;
+use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
+use crate::linter::suppress::Suppression;
+
+pub use dependencies::FieldDependencies;
+pub use namespaced::admission::AdmissionView;
+pub use namespaced::view::NamespacedView;
+pub use provider::view::ProviderConfigView;
+use report::FindingTarget;
+pub use report::{FindingBuilder, ParentContext, Reporter, WebhookMutation};
+pub use shoot::view::ShootView;
+
+/// A rule's metadata and check.
+#[derive(Debug)]
+pub struct Rule {
+    /// `group/name`. Describes the problem, and is never reused for a different one.
+    pub name: &'static str,
+    pub origin: Origin,
+    /// The default severity; individual findings may override it.
+    pub severity: Severity,
+    /// One sentence, without the name.
+    pub summary: &'static str,
+    /// The cpcap version that introduced the rule.
+    pub since: &'static str,
+    /// Whether the rule is reliable on a truncated object.
+    pub scope: RuleScope,
+    /// The other fields that its findings depend on. Ignored for [`RuleScope::Part`].
+    pub reads: FieldDependencies,
+    pub docs: &'static str,
+    pub check: RuleCheck,
+}
+
+/// How commands other than `lint` treat a rule. Each group lists its rules by role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RuleRole {
+    /// Applies only to updates, and reports a forbidden change.
+    Update,
+    /// Applies only to updates, and reports the effects of a change.
+    Change,
+    /// Reports checks that were skipped because an object is missing.
+    Unchecked,
+    /// Reports values that the API server drops on create.
+    Dropped,
+    /// Reports that Shoots are updated to a withdrawn version.
+    Withdrawal,
+    /// Reports a parent entry that a NamespacedCloudProfile shadows.
+    Shadow,
+    /// Reports text without effect, which editors fade.
+    Unused,
+    /// Reports deprecated syntax, which editors strike through.
+    Outdated,
+}
+
+/// How much of an object a rule must see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RuleScope {
+    /// The rule validates each value independently.
+    Part,
+    /// The rule depends on absent fields or on several fields together.
+    Whole,
+}
+
+/// A rule's check function, by the input it receives.
+#[derive(Debug)]
+pub enum RuleCheck {
+    /// A document as text, before its kind is known.
+    Document(fn(&DocumentView<'_>, &mut Reporter<'_>)),
+    /// A document that is not a CloudProfile, NamespacedCloudProfile or Shoot.
+    Other(fn(&OtherDocument<'_>, &mut Reporter<'_>)),
+    /// An object of any of the three kinds: its shape and metadata.
+    Object(fn(&ObjectView<'_>, &mut Reporter<'_>)),
+    CloudProfile(fn(&ProfileView<'_>, &mut Reporter<'_>)),
+    /// A CloudProfile, or a merged NamespacedCloudProfile, for which only findings in its own
+    /// manifest are kept. NamespacedCloudProfiles without machine types, volume types and images
+    /// are skipped, because these rules read no other list. A rule about Kubernetes versions would
+    /// have to extend that condition in `lint::namespaced`.
+    Effective(fn(&ProfileView<'_>, &mut Reporter<'_>)),
+    /// Anything that the API server validates as a CloudProfile spec: see [`ValidatedPart`].
+    Spec(fn(&ProfileView<'_>, &mut Reporter<'_>)),
+    /// A CloudProfile or NamespacedCloudProfile, and the Shoots that refer to it.
+    Used(fn(&ProfileUsageView<'_>, &mut Reporter<'_>)),
+    Namespaced(fn(&NamespacedView<'_>, &mut Reporter<'_>)),
+    /// A NamespacedCloudProfile and its parent.
+    Admission(fn(&AdmissionView<'_>, &mut Reporter<'_>)),
+    /// A Shoot admission error, which [`shoot_errors::say`] maps to its rule.
+    Fault,
+    /// A Shoot and its admission result.
+    Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
+    /// A profile handled by a provider extension, and its `providerConfig`.
+    Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
+    /// A provider extension error, which `provider::errors` maps to its rule.
+    ProviderFault,
+    /// A CloudProfile and the stored one that it replaces.
+    ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),
+    /// A profile update, and the removed entries that are still in use.
+    References(fn(&ReferencesView<'_>, &mut Reporter<'_>)),
+    /// Objects that cannot be paired with one of several stored objects of the same name.
+    Pairing(fn(&AmbiguousGroup<'_>, &mut Reporter<'_>)),
+    /// A duplicate object, and the last object with that name in the file.
+    Repeated(fn(&DecodedObject<'_>, &DecodedObject<'_>, &mut Reporter<'_>)),
+    /// A suppression comment or annotation, and whether it matched.
+    Silence(fn(&SuppressionView<'_>, &mut Reporter<'_>)),
+    /// Entries of a baseline that match no finding.
+    Baseline(fn(&BaselineView<'_>, &mut Reporter<'_>)),
+    /// The rule depends on the apply mode, and its module has functions that report it.
+    Apply,
+}
+
+impl RuleCheck {
+    /// Returns the admission stage that rejects this check's findings.
+    fn stage(&self, origin: Origin) -> Option<Stage> {
+        match origin {
+            Origin::Decode => Some(Stage::Decoding),
+            Origin::Static => Some(Stage::Validation),
+            Origin::Admission => Some(match self {
+                // Immutable fields are checked during object validation.
+                Self::Object(_) | Self::ProfileUpdate(_) | Self::Namespaced(_) => Stage::Validation,
+                _ => Stage::Admission,
+            }),
+            Origin::Provider => Some(Stage::Extension),
+            Origin::Documented
+            | Origin::Selection
+            | Origin::Design
+            | Origin::Time
+            | Origin::Size
+            | Origin::Change
+            | Origin::Input => None,
+        }
+    }
+}
+
+#[derive(Debug)]
+pub struct DocumentView<'a> {
+    pub document: &'a YamlDocument<'a>,
+    pub text: &'a str,
+    /// An unrendered template. Set for only one document per file, so that it is reported once.
+    pub template: Option<UnrenderedTemplate>,
+    /// Whether the document's syntax errors are caused by template markers.
+    pub templated: bool,
+}
+
+/// A suppression comment or annotation.
+#[derive(Debug)]
+pub struct SuppressionView<'a> {
+    /// The suppression, with the state of each selector.
+    pub silence: &'a Suppression,
+    /// The file that contains it.
+    pub source: &'a Source,
+}
+
+/// A baseline entry that matches fewer findings than it records.
+#[derive(Debug)]
+pub struct BaselineView<'a> {
+    pub entry: &'a BaselineEntry,
+    /// The number of findings that no longer occur.
+    pub count: u64,
+    /// The span of the entry in the baseline file.
+    pub span: Span,
+}
+
+/// An object of any kind.
+#[derive(Debug)]
+pub struct ObjectView<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// The stored object, if any.
+    pub old: Option<&'a DecodedObject<'a>>,
+    /// `providerConfig`, if the provider is known.
+    pub part: Option<&'a ProviderPart<'a>>,
+    /// How the object is sent to the API server.
+    pub apply_mode: ApplyMode,
+    /// The settings of the run.
+    pub settings: &'a Settings,
+}
+
+/// A profile and the Shoots that reference it.
+#[derive(Debug)]
+pub struct ProfileUsageView<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// The referencing Shoots, in input order.
+    pub shoots: &'a [&'a DecodedObject<'a>],
+    pub now: Time,
+    /// The release that the landscape moves from, if a Gardener upgrade is being checked.
+    pub previous_release: Option<GardenerRelease>,
+}
+
+/// A profile update and the references that block it.
+#[derive(Debug)]
+pub struct ReferencesView<'a> {
+    /// The spec of the profile, as written.
+    pub profile: &'a CloudProfile<'a>,
+    pub stored: &'a DecodedObject<'a>,
+    /// The added or removed entries that other objects use.
+    pub in_use: &'a [UsageConflict<'a>],
+    /// The worker pools whose own Kubernetes version is removed.
+    pub pinned_pools: &'a [UsageConflict<'a>],
+}
+
+/// A CloudProfile as the API server validates it.
+#[derive(Debug)]
+pub struct ProfileView<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// The profile that the API server validates: defaulted, after preparation with
+    /// `--operation create`, canonicalised against a stored one.
+    pub profile: &'a CloudProfile<'a>,
+    pub written: &'a CloudProfile<'a>,
+    /// The number of image versions in the whole CloudProfile that lack the flavors required on
+    /// create, after the extension's mutating webhook has run.
+    pub lacking_flavors: usize,
+    /// The paths of `profile` that strict decoding rejects.
+    pub refused: &'a RejectedFields,
+    pub vocabulary: &'a Vocabulary<'a>,
+    /// The matcher for the stored form of `profile`. Set only when a complete profile is validated.
+    pub matcher: Option<&'a Matcher<'a, 'a>>,
+    /// The stored profile that it replaces, if any.
+    pub old: Option<StoredProfile<'a>>,
+    /// The part of `profile` to validate.
+    pub part: ValidatedPart<'a>,
+    /// The settings of the run.
+    pub settings: &'a Settings,
+}
+
+impl ProfileView<'_> {
+    /// The path of the spec.
+    #[must_use]
+    pub fn spec(&self) -> Path<'static> {
+        self.part.root()
+    }
+}
+
+/// A part of a profile. The API server validates parts of a NamespacedCloudProfile with the code
+/// for CloudProfiles.
+#[derive(Clone, Copy, Debug)]
+pub enum ValidatedPart<'a> {
+    CloudProfile,
+    /// A NamespacedCloudProfile on its own, treated as a CloudProfile without capability
+    /// definitions.
+    Namespaced {
+        /// Whether this is an update, in which case some rules run twice.
+        update: bool,
+    },
+    /// The images and image versions that a NamespacedCloudProfile adds to its parent, indexed by
+    /// image.
+    Additions(&'a [ImageAddition]),
+    /// The result of merging a NamespacedCloudProfile into its parent.
+    Merged,
+}
+
+/// What a NamespacedCloudProfile's image entry adds to the parent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ImageAddition {
+    Image,
+    /// The indices of the added versions.
+    Versions(BTreeSet<usize>),
+}
+
+impl ValidatedPart<'_> {
+    /// The path of the validated spec.
+    #[must_use]
+    pub const fn root(self) -> Path<'static> {
+        static STATUS: Path<'static> = Path::new("status");
+        match self {
+            Self::Merged => STATUS.field("cloudProfileSpec"),
+            Self::CloudProfile | Self::Namespaced { .. } | Self::Additions(_) => Path::new("spec"),
+        }
+    }
+
+    /// Whether it is a profile that must be complete.
+    #[must_use]
+    pub const fn is_whole(self) -> bool {
+        matches!(self, Self::CloudProfile | Self::Merged)
+    }
+
+    /// Whether all lists are validated, rather than selected images only.
+    #[must_use]
+    pub const fn has_all_lists(self) -> bool {
+        !matches!(self, Self::Additions(_))
+    }
+
+    /// Whether the image entry itself is validated.
+    #[must_use]
+    pub fn validates_image(self, index: usize) -> bool {
+        match self {
+            Self::Additions(additions) => additions.get(index) == Some(&ImageAddition::Image),
+            _ => true,
+        }
+    }
+
+    /// Whether the image version rules apply to this version.
+    #[must_use]
+    pub fn validates_version(self, image: usize, version: usize) -> bool {
+        match self {
+            Self::Additions(additions) => match additions.get(image) {
+                Some(ImageAddition::Image) => true,
+                Some(ImageAddition::Versions(versions)) => versions.contains(&version),
+                None => false,
+            },
+            _ => true,
+        }
+    }
+
+    /// Whether the image must have versions, and the additional image version rules apply to them.
+    #[must_use]
+    pub fn validates_additional(self, image: usize) -> bool {
+        self.is_whole() || matches!(self, Self::Additions(_)) && self.validates_image(image)
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct StoredProfile<'a> {
+    pub item: &'a DecodedObject<'a>,
+    pub profile: &'a CloudProfile<'a>,
+}
+
+/// All rules, by group and in the order in which they are listed.
+pub fn all() -> impl Iterator<Item = &'static Rule> {
+    let groups = [
+        yaml::RULES,
+        schema::RULES,
+        metadata::RULES,
+        cloudprofile::RULES,
+        capability::RULES,
+        selection::RULES,
+        lifecycle::RULES,
+        namespaced::RULES,
+        shoot::RULES,
+        provider::RULES,
+        change::RULES,
+        design::RULES,
+        size::RULES,
+        suppression::RULES,
+    ];
+    groups.into_iter().flatten().copied()
+}
+
+/// Returns the rules whose check satisfies `wanted`.
+#[must_use]
+pub fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
+    all().filter(|rule| wanted(&rule.check)).collect()
+}
+
+/// Rules that have a role, by group.
+fn role_table() -> impl Iterator<Item = &'static (RuleRole, &'static [&'static Rule])> {
+    [
+        lifecycle::ROLES,
+        namespaced::ROLES,
+        provider::ROLES,
+        shoot::ROLES,
+        change::ROLES,
+        schema::ROLES,
+        selection::ROLES,
+        design::ROLES,
+        suppression::ROLES,
+    ]
+    .into_iter()
+    .flatten()
+}
+
+/// Returns the rules with this role.
+pub fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
+    role_table()
+        .filter(move |(candidate, _)| *candidate == role)
+        .flat_map(|(_, rules)| rules.iter().copied())
+}
+
+/// Returns the role of the named rule, if it has one.
+#[must_use]
+pub fn role(name: &str) -> Option<RuleRole> {
+    role_table()
+        .find(|(_, rules)| rules.iter().any(|rule| rule.name == name))
+        .map(|(role, _)| *role)
+}
+
+/// Returns the kind that the rule of a warning or note declares.
+pub(crate) fn find_diagnostic_kind(finding: &Finding) -> DiagnosticKind {
+    [change::KINDS, namespaced::KINDS, provider::KINDS, shoot::KINDS]
+        .into_iter()
+        .flatten()
+        .find(|(rule, _)| rule.name == finding.rule)
+        .map_or(DiagnosticKind::Remark, |(_, kind)| *kind)
+}
+
+/// Looks up a rule by name.
+#[must_use]
+pub fn find(name: &str) -> Option<&'static Rule> {
+    all().find(|rule| rule.name == name)
+}
+
+/// The released name of [`FieldDependencies::paths`].
+#[must_use]
+pub fn beside(rule: &Rule, path: &FieldPath) -> Vec<FieldPath> {
+    rule.reads.paths(path)
+}
+
+impl Rule {
+    /// The group: the part of the name before the slash.
+    #[must_use]
+    pub fn group(&self) -> &'static str {
+        self.name.split_once('/').map_or(self.name, |(group, _)| group)
+    }
+
+    /// Whether the rule can run on an object that may be truncated.
+    #[must_use]
+    pub fn applies(&self, incomplete: bool) -> bool {
+        !incomplete || self.scope == RuleScope::Part
+    }
+
+    /// Whether the rule applies only to updates.
+    #[must_use]
+    pub fn needs_stored(&self) -> bool {
+        matches!(role(self.name), Some(RuleRole::Update | RuleRole::Change))
+    }
+
+    /// Creates a reporter for findings about a parsed object.
+    #[must_use]
+    pub fn reporter_of<'a>(
+        &'static self,
+        item: &'a DecodedObject<'_>,
+        out: &'a mut Vec<Finding>,
+    ) -> Reporter<'a> {
+        Reporter::new(self, item.file, FindingTarget::Object(item), &item.object.prefix, out)
+    }
+
+    /// Creates a reporter for findings about a file or document.
+    #[must_use]
+    pub fn reporter<'a>(
+        &'static self,
+        file: FileId,
+        subject: &'a Arc<Subject>,
+        prefix: &'a FieldPath,
+        out: &'a mut Vec<Finding>,
+    ) -> Reporter<'a> {
+        Reporter::new(self, file, FindingTarget::Text(subject), prefix, out)
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    FindingBuilder as Report, ImageAddition as Addition, ParentContext as Among,
+    ProfileUsageView as UsedView, ProviderConfigView as ProvidedView, RuleCheck as Check,
+    RuleRole as Role, RuleScope as Scope, SuppressionView as SilenceView, ValidatedPart as Part,
+    WebhookMutation as Rewriting, shoot_errors as refusals, suggestions as meant,
+    with_role as of_role,
+};

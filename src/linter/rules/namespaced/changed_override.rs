@@ -1,0 +1,41 @@
+use super::overrides::ImageOverrideErrorKind;
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+
+rule!(
+    "namespaced/changed-override",
+    Admission,
+    Error,
+    Admission(check),
+    "An update changes more than `expirationDate` in an image version that the parent also \
+     defines."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(stored) = view.own.old else { return };
+    for rejected in view.rejected_image_versions() {
+        let ImageOverrideErrorKind::Changed { fields, old } = rejected.kind else {
+            continue;
+        };
+        let version = rejected.version.version;
+        reporter.report(
+            FindingBuilder::new(
+                version.span,
+                rejected.path,
+                format!(
+                    "the update changes {} for {}. The parent also defines this \
+                     version, so an update may only change its expiration date",
+                    messages::quoted_list(fields.iter().copied()),
+                    rejected.owner.version(*version),
+                ),
+            )
+            .error(ErrorType::Forbidden)
+            .value(*version)
+            .also_in_object(stored.item, *old, "stored entry")
+            .help(
+                "change only `expirationDate` and restore the other fields, or remove the entry. \
+                 Replacing an omitted list with `[]`, or the reverse, counts as a change",
+            ),
+        );
+    }
+}

@@ -1,0 +1,46 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages};
+
+rule!(
+    "namespaced/changed-parent",
+    Admission,
+    Error,
+    Namespaced(check),
+    "An update changes a NamespacedCloudProfile's `spec.parent`.",
+    Part
+);
+
+fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(stored) = view.old else { return };
+    let new = &view.child.parent;
+    let old = &stored.child.parent;
+    if (*new.kind, *new.name) == (*old.kind, *old.name) {
+        return;
+    }
+    let (span, old_span) = if *new.name == *old.name {
+        (new.kind.span, old.kind.span)
+    } else {
+        (new.name.span, old.name.span)
+    };
+    let describe_parent = |kind: &str, name: &str| {
+        format!("{kind} {}", messages::quoted(name)).trim_start().to_owned()
+    };
+    reporter.report(
+        FindingBuilder::new(
+            span,
+            "spec.parent",
+            format!(
+                "the parent changes from {} to {}, but `spec.parent` is immutable",
+                describe_parent(*old.kind, *old.name),
+                describe_parent(*new.kind, *new.name)
+            ),
+        )
+        .error(ErrorType::Invalid)
+        .value(*new.name)
+        .also_in_object(stored.item, old_span, "the stored parent")
+        .help(
+            "keep the parent, or create a NamespacedCloudProfile under another name and move the \
+             Shoots to it",
+        ),
+    );
+}

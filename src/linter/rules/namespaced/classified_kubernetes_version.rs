@@ -1,0 +1,33 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages, walk};
+
+rule!(
+    "namespaced/classified-kubernetes-version",
+    Static,
+    Error,
+    Namespaced(check),
+    "A NamespacedCloudProfile sets the `classification` of a Kubernetes version.",
+    Part
+);
+
+fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
+    walk::kubernetes_versions(&view.prepared.profile, |path, version| {
+        let Some(classification) = version.classification.value else {
+            return;
+        };
+        reporter.report(
+            FindingBuilder::new(
+                version.classification.span,
+                path.field("classification"),
+                format!(
+                    "Kubernetes version {} sets `classification`, but a NamespacedCloudProfile \
+                     can override only the expiration date",
+                    messages::quoted(*version.version)
+                ),
+            )
+            .error(ErrorType::Forbidden)
+            .value(classification)
+            .help("remove `classification`; the entry needs only `version` and `expirationDate`"),
+        );
+    });
+}

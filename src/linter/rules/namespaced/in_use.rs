@@ -1,0 +1,17 @@
+use crate::base::model::object::ObjectKind;
+use crate::linter::rules::{ProfileUsageView, Reporter, in_use};
+
+rule!(
+    "namespaced/in-use",
+    Change,
+    Note,
+    Used(check),
+    "Shoots in the input refer to the NamespacedCloudProfile.",
+    Part
+);
+
+fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
+    if view.item.object.kind == ObjectKind::NamespacedCloudProfile {
+        in_use::check(view, reporter);
+    }
+}

@@ -1,0 +1,61 @@
+use std::collections::BTreeSet;
+
+use crate::base::model::cloudprofile::Capabilities;
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::{FieldPath, Path};
+use crate::gardener::capability::ARCHITECTURE;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
+
+rule!(
+    "namespaced/lost-capabilities",
+    Selection,
+    Warning,
+    Admission(check),
+    "A NamespacedCloudProfile uses capabilities, but its parent defines none."
+);
+
+/// Maximum number of capabilities listed.
+const NAMED: usize = 3;
+
+fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
+    let Some(family) = view.family.as_ref().filter(|family| family.parent.vocabulary.is_empty())
+    else {
+        return;
+    };
+    let profile = &view.own.prepared.profile;
+    let mut dropped: Vec<(Spanned<&str>, FieldPath)> = Vec::new();
+    let mut collect = |path: &Path<'_>, capabilities: &Capabilities<'t>| {
+        let names = capabilities.iter().map(|capability| capability.name);
+        let names = names.filter(|name| **name != ARCHITECTURE);
+        dropped.extend(names.map(|name| (name, FieldPath::from(path))));
+    };
+    walk::capability_flavors(profile, |path, flavor| collect(path, &flavor.capabilities));
+    walk::machine_types(profile, |path, entry| {
+        collect(&path.field("capabilities"), &entry.capabilities);
+    });
+    let Some((first, path)) = dropped.first() else {
+        return;
+    };
+    let names: BTreeSet<&str> = dropped.iter().map(|(name, _)| name.value).collect();
+    let verb = if names.len() == 1 { "is" } else { "are" };
+    let parent = messages::quoted(*family.parent.item.object.meta.name);
+    reporter.report(
+        FindingBuilder::new(
+            first.span,
+            path,
+            format!(
+                "{} {verb} dropped because the parent {parent} defines no capabilities. Images are \
+                 matched to machine types by architecture only",
+                messages::quoted_short_list(names, NAMED)
+            ),
+        )
+        .also(
+            family.parent.item.object.meta.name.span.elsewhere(),
+            "the parent has no `machineCapabilities`",
+        )
+        .help(format!(
+            "define the capabilities in `spec.machineCapabilities` of {parent} first, or use \
+             only `architectures` and `architecture` here"
+        )),
+    );
+}

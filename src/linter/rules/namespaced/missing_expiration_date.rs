@@ -1,0 +1,45 @@
+use super::admission::RejectedVersion;
+use super::kubernetes::KubernetesOverrideErrorKind;
+use super::overrides::ImageOverrideErrorKind;
+use crate::base::finding::ErrorType;
+use crate::base::release::Behavior;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+
+rule!(
+    "namespaced/missing-expiration-date",
+    Admission,
+    Error,
+    Admission(check),
+    "An override of a parent version has no `expirationDate` or `lifecycle`."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    if let Some(rejected) = view.rejected_kubernetes_version()
+        && *rejected.kind == KubernetesOverrideErrorKind::NoExpirationDate
+    {
+        reporter.report(report(rejected));
+    }
+    for rejected in view.rejected_image_versions() {
+        if *rejected.kind == ImageOverrideErrorKind::NoExpirationDate {
+            reporter.report(report(rejected).error(ErrorType::Invalid));
+        }
+    }
+}
+
+fn report<K>(rejected: RejectedVersion<'_, K>) -> FindingBuilder {
+    let version = rejected.version;
+    let lifecycle = if version.stages().is_empty() {
+        String::new()
+    } else {
+        format!(" (overriding `lifecycle` {})", Behavior::LifecycleOverrides.requirement())
+    };
+    FindingBuilder::new(
+        version.version.span,
+        rejected.path.field("expirationDate"),
+        format!(
+            "{} must set `expirationDate`{lifecycle}, because it overrides a parent version",
+            rejected.owner.version(*version.version)
+        ),
+    )
+    .help("set `expirationDate`, or remove the entry")
+}

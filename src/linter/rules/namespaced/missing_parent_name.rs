@@ -1,0 +1,24 @@
+use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter};
+
+rule!(
+    "namespaced/missing-parent-name",
+    Static,
+    Error,
+    Namespaced(check),
+    "A NamespacedCloudProfile does not specify the name of its parent."
+);
+
+fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
+    let name = view.child.parent.name;
+    if !name.is_empty() {
+        return;
+    }
+    reporter.report(
+        FindingBuilder::new(
+            name.span,
+            "spec.parent.name",
+            "the name of the parent CloudProfile is missing",
+        )
+        .help("set `spec.parent.name` to the name of the CloudProfile"),
+    );
+}

@@ -1,0 +1,37 @@
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
+
+rule!(
+    "namespaced/missing-update-strategy",
+    Admission,
+    Error,
+    Spec(check),
+    "A NamespacedCloudProfile adds an image without `updateStrategy`."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    // A CloudProfile has a default, and a NamespacedCloudProfile may inherit the parent's value.
+    if !matches!(view.part, ValidatedPart::Merged) {
+        return;
+    }
+    walk::machine_images(view, |path, image| {
+        if image.update_strategy.is_none() {
+            reporter.report(
+                FindingBuilder::new(
+                    image.name.span,
+                    path.field("updateStrategy"),
+                    format!(
+                        "image {} must set `updateStrategy`. The field has no default in a \
+                         NamespacedCloudProfile",
+                        messages::quoted(*image.name)
+                    ),
+                )
+                .error(ErrorType::Required)
+                .help(
+                    "set `updateStrategy` to `patch`, `minor` or `major` (the default in a \
+                     CloudProfile)",
+                ),
+            );
+        }
+    });
+}

@@ -1,0 +1,40 @@
+use super::overrides::ImageOverrideErrorKind;
+use crate::base::finding::ErrorType;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+
+rule!(
+    "namespaced/overridden-field",
+    Admission,
+    Error,
+    Admission(check),
+    "A new override of a parent's image version sets more than the expiration date."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    for rejected in view.rejected_image_versions() {
+        let ImageOverrideErrorKind::Field { name, span, derived } = *rejected.kind else {
+            continue;
+        };
+        let version_name = rejected.owner.version(*rejected.version.version);
+        let message = if derived {
+            format!(
+                "this override of {version_name} sets `architectures`, from which the API server \
+                 derives `capabilityFlavors`. A new override cannot set either field"
+            )
+        } else {
+            format!(
+                "{version_name} is inherited, but this entry sets {}. A new override can set only \
+                 the expiration date",
+                messages::quoted(name)
+            )
+        };
+        let field = if derived { "architectures" } else { name };
+        reporter.report(
+            FindingBuilder::new(span, rejected.path.field(name), message)
+                .error(ErrorType::Forbidden)
+                .help(format!(
+                    "remove `{field}`, or choose a version that the parent does not have"
+                )),
+        );
+    }
+}

@@ -1,0 +1,48 @@
+use std::collections::{HashMap, HashSet};
+
+use crate::base::model::cloudprofile::MachineImageVersion;
+use crate::base::model::version::Version;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
+
+rule!(
+    "namespaced/respelt-version",
+    Design,
+    Warning,
+    Admission(check),
+    "An image version equals a version in the parent CloudProfile, but is spelled differently."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(family) = &view.family else { return };
+    for (path, image, parent) in family.extended_images() {
+        let inherited = || parent.versions.iter().map(MachineImageVersion::version);
+        let spellings: HashSet<&str> = inherited().map(|version| version.value).collect();
+        let values: HashMap<Version<'_>, _> = inherited()
+            .filter_map(|version| Some((Version::parse(version.value)?, version)))
+            .collect();
+        let list = path.field("versions");
+        for (index, version) in image.versions.iter().map(MachineImageVersion::version).enumerate()
+        {
+            let same = Version::parse(version.value).and_then(|value| values.get(&value));
+            let Some(parent_version) = same.filter(|_| !spellings.contains(*version)) else {
+                continue;
+            };
+            let message = format!(
+                "version {} of image {} equals the parent's {} but is spelled differently. The \
+                 entry adds a separate version instead of overriding the parent's version",
+                messages::quoted(*version),
+                messages::quoted(*image.name),
+                messages::quoted(**parent_version)
+            );
+            reporter.report(
+                FindingBuilder::new(version.span, list.index(index).field("version"), message)
+                    .value(*version)
+                    .also(parent_version.span, "the parent's spelling")
+                    .help(format!(
+                        "write {} to override the parent's version, or use another version number",
+                        messages::quoted(**parent_version)
+                    )),
+            );
+        }
+    }
+}

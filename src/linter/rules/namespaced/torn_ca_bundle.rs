@@ -1,0 +1,32 @@
+use crate::gardener::merge;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+
+rule!(
+    "namespaced/torn-ca-bundle",
+    Design,
+    Warning,
+    Admission(check),
+    "The merged CA bundle is corrupt because the parent's bundle has no trailing newline."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(family) = &view.family else { return };
+    let parent = family.parent.profile.ca_bundle;
+    let own = view.own.child.spec.ca_bundle;
+    let (Some(before), Some(added)) = (*parent, *own) else {
+        return;
+    };
+    if !merge::run_together(before, added) {
+        return;
+    }
+    let message = "this bundle is appended to the parent's bundle, which has no trailing newline. \
+     The END and BEGIN lines are joined, so neither certificate can be parsed";
+    reporter.report(
+        FindingBuilder::new(own.span, "spec.caBundle", message)
+            .also(parent.span, "the parent's bundle has no trailing newline")
+            .help(
+                "begin this bundle with an empty line, or write the parent's bundle with \
+                 `caBundle: |` instead of `|-`",
+            ),
+    );
+}

@@ -1,0 +1,45 @@
+use crate::base::model::object::ObjectKind;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
+
+// Not an admission error: the parent may exist in the cluster.
+rule!(
+    "namespaced/unknown-parent",
+    Input,
+    Warning,
+    Admission(check),
+    "A NamespacedCloudProfile's parent is not in the input."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    let name = view.own.child.parent.name;
+    // Without a name there is nothing to look for.
+    if view.parent.is_some() || name.is_empty() {
+        return;
+    }
+    let kind = ObjectKind::CloudProfile.as_str();
+    let near = view
+        .known
+        .and_then(|known| known.get(messages::closest_match(*name, known.keys().copied())?));
+    let did_you_mean = messages::did_you_mean(near.map(|near| *near.object.meta.name));
+    let report = FindingBuilder::new(
+        name.span,
+        "spec.parent.name",
+        format!(
+            "the parent {kind} {} is not in the input, so cpcap did not check overrides, \
+             capabilities or the merged result",
+            messages::quoted(*name)
+        ),
+    )
+    .value(*name)
+    .help(format!(
+        "{did_you_mean}add the {kind} to the input, or use `--with FILE`, `--stored FILE` or \
+         `--live`"
+    ));
+    let intended =
+        view.known.and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
+    let report = edit::add_name_fix(report, view.own.item.text, name, intended);
+    reporter.report(match near {
+        Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
+        None => report,
+    });
+}

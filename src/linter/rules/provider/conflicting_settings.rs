@@ -1,0 +1,25 @@
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::{FindingBuilder, messages};
+
+use super::error_context::ErrorContext;
+
+rule!(
+    "provider/conflicting-settings",
+    Provider,
+    Error,
+    ProviderFault,
+    "`providerConfig` has mutually exclusive settings.",
+    Part
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::Exclusive { fields } = context.error.what else {
+        return None;
+    };
+    let message = format!(
+        "{} are mutually exclusive: {} accepts only one of them",
+        messages::quoted_list(fields.iter().copied()),
+        context.extension()
+    );
+    Some(context.report(message).help("keep one, and remove the rest"))
+}

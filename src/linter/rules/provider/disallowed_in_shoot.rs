@@ -1,0 +1,112 @@
+use std::collections::HashSet;
+
+use crate::base::source::Span;
+use crate::gardener::shoot::ShootError;
+use crate::linter::rules::{FindingBuilder, ShootView, messages};
+
+rule!(
+    "provider/disallowed-in-shoot",
+    Provider,
+    Error,
+    Fault,
+    "A Shoot uses a provider-specific value that its profile does not allow."
+);
+
+/// Maximum number of allowed values listed.
+const NAMED: usize = 5;
+
+/// The label for the list of allowed values.
+const ALLOWED_LABEL: &str = "allowed values";
+
+pub(in crate::linter::rules) fn report_value(
+    view: &ShootView<'_>,
+    error: &ShootError<'_>,
+    noun: &str,
+    allowed: &[&str],
+    in_region: bool,
+    span: Span,
+) -> FindingBuilder {
+    let pool_suffix = if error.worker.is_some() {
+        format!(" of {}", view.describe_pool(error))
+    } else {
+        String::new()
+    };
+    let region = if in_region {
+        format!(" in region {}", messages::quoted(*view.judged.shoot.region))
+    } else {
+        String::new()
+    };
+    let problem = format!(
+        "{} does not allow {noun} {}{pool_suffix}{region}",
+        view.profile_name(),
+        messages::quoted(error.value)
+    );
+    // A list entry is compared by its settings, so another name would not help.
+    if error.path.is_element() {
+        let help = format!(
+            "use the settings of one of these: {}",
+            messages::quoted_short_list(allowed.iter().copied(), NAMED)
+        );
+        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL);
+    }
+    // A pattern is not a value that a Shoot could use.
+    let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
+    let near = messages::did_you_mean(messages::closest_match(error.value, names()));
+    let report = report(error, &problem).help(format!("{near}{}", describe_allowed(allowed)));
+    let report = view.suggest_closest(report, error, names());
+    view.label_in_profile(report, span, ALLOWED_LABEL)
+}
+
+pub(in crate::linter::rules) fn report_missing_policy(
+    view: &ShootView<'_>,
+    error: &ShootError<'_>,
+    allowed: &[&str],
+    span: Span,
+) -> FindingBuilder {
+    let problem = format!("the server group of {} has no policy", view.describe_pool(error));
+    view.label_in_profile(
+        report(error, &problem).help(describe_allowed(allowed)),
+        span,
+        ALLOWED_LABEL,
+    )
+}
+
+pub(in crate::linter::rules) fn report_removed_image(
+    view: &ShootView<'_>,
+    error: &ShootError<'_>,
+    image: &str,
+) -> FindingBuilder {
+    let problem = format!(
+        "{} keeps version {} of image {}, which {} no longer has",
+        view.describe_pool(error),
+        messages::quoted(error.value),
+        messages::quoted(image),
+        view.profile_name()
+    );
+    let images =
+        view.catalog().map_or_else(Span::default, |catalog| catalog.profile().machine_images.span);
+    view.label_in_profile(
+        report(error, &problem).help("use a version listed in the profile"),
+        images,
+        "the images of the profile",
+    )
+}
+
+fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
+    ShootView::report(error, format!("{problem}; the extension's webhook rejects the Shoot"))
+}
+
+fn describe_allowed(allowed: &[&str]) -> String {
+    if allowed.is_empty() {
+        "remove the value, or allow it in the profile's `providerConfig`".to_owned()
+    } else {
+        let mut seen = HashSet::new();
+        format!(
+            "`providerConfig` allows {}",
+            messages::quoted_short_list(
+                allowed.iter().copied().filter(|name| seen.insert(*name)),
+                NAMED
+            )
+        )
+    }
+}

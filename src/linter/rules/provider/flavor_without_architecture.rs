@@ -1,0 +1,49 @@
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::linter::rules::provider::entry_path;
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+rule!(
+    "provider/flavor-without-architecture",
+    Selection,
+    Error,
+    Provided(check),
+    "A `providerConfig` flavor omits the architecture, which the extension needs to create \
+     machines."
+);
+
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    // With several architectures the webhook itself rejects such flavors.
+    let [single] = view.vocabulary.architectures() else {
+        return;
+    };
+    if !view.provided.provider.lookup.needs_architecture {
+        return;
+    }
+    for (position, image, version) in view.entries() {
+        for (index, flavor) in version.flavors.iter().enumerate() {
+            if !declared_values(&flavor.capabilities, ARCHITECTURE).is_empty() {
+                continue;
+            }
+            let message = format!(
+                "a flavor of version {} of image {} has no architecture: the webhooks accept \
+                     this, but the {} extension then fails to create machines",
+                messages::quoted(*version.version),
+                messages::quoted(*image.name),
+                view.title()
+            );
+            let path =
+                entry_path(position).field("capabilityFlavors").index(index).field("capabilities");
+            let report = FindingBuilder::new(flavor.capabilities.span, path, message)
+                .help(format!(
+                    "add `architecture: [{}]` to the flavor's `capabilities`",
+                    single.value
+                ))
+                .also(
+                    single.span,
+                    "the profile has only this architecture, but the extension does not use it as \
+                     a default",
+                );
+            reporter.report(report);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::FindingBuilder;
+
+use super::error_context::ErrorContext;
+use super::names;
+
+rule!(
+    "provider/flavors-without-vocabulary",
+    Provider,
+    Error,
+    ProviderFault,
+    "`providerConfig` has flavors, but the profile defines no capabilities."
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::FlavorsWithoutVocabulary(key) = context.error.what else {
+        return None;
+    };
+    let legacy = match context.view.provided.provider.fields.in_region {
+        Some(_) => "`regions`",
+        None => "the provider image",
+    };
+    let report = |definer: &str| {
+        context.report(format!(
+            "{} has `capabilityFlavors` in `providerConfig`, but {definer} defines no \
+             capabilities, so no flavor can be selected",
+            names::describe_version(key)
+        ))
+    };
+    Some(match context.view.parent {
+        Some(_) => report(&format!("the parent {}", names::quote_parent(context.view))).help(
+            format!("write {legacy} directly on the version: the parent is in the legacy format"),
+        ),
+        None => report("`spec.machineCapabilities`")
+            .help(format!(
+                "define every capability in `spec.machineCapabilities`, or write {legacy} \
+                 directly on the version"
+            ))
+            .needs("spec.machineCapabilities"),
+    })
+}

@@ -1,0 +1,106 @@
+use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+use crate::linter::rules::{FindingBuilder, messages};
+
+use super::error_context::ErrorContext;
+use super::names;
+
+rule!(
+    "provider/incomplete-entry",
+    Provider,
+    Error,
+    ProviderFault,
+    "A `providerConfig` entry lacks a required field, such as its name, version or regions."
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    match context.error.what {
+        WebhookErrorKind::Missing(field) => report_missing(context, field),
+        WebhookErrorKind::Empty(name) => {
+            let message = format!(
+                "`{name}`{} is missing or empty: {} requires a value",
+                context.owner_suffix(),
+                context.extension()
+            );
+            let help = format!("set `{name}`, or remove the enclosing setting");
+            Some(context.report(message).help(help))
+        }
+        _ => None,
+    }
+}
+
+fn report_missing(
+    context: &ErrorContext<'_, '_>,
+    field: MissingProviderField<'_>,
+) -> Option<FindingBuilder> {
+    let entries = context.entries();
+    let extension = context.extension();
+    let owner = context.owner_suffix();
+    Some(match field {
+        MissingProviderField::Config | MissingProviderField::Reference(_) => return None,
+        MissingProviderField::Images => {
+            let message = format!(
+                "`providerConfig` maps no machine image: {extension} needs at least one so that \
+                 worker pools find a provider image"
+            );
+            context.report(message).help(
+                "list every image of `spec.machineImages` here, each version with its provider \
+                 images",
+            )
+        }
+        MissingProviderField::Name(noun) => {
+            // An unnamed image cannot be mentioned by name.
+            let owner = entries.version.map_or(" of `providerConfig`", |_| &owner);
+            let message = format!("a {noun}{owner} has no name: `name` is missing or empty");
+            context.report(message).help("add `name`; it must match exactly")
+        }
+        MissingProviderField::Versions(image) => {
+            let message = format!(
+                "image {} has no versions in `providerConfig`, so it maps to nothing",
+                messages::quoted(image)
+            );
+            let report = context.report(message);
+            report.help("list its versions in `versions`, or remove the image")
+        }
+        MissingProviderField::Version => {
+            let image = match entries.image {
+                Some(image) => format!("image {}", messages::quoted(*image.name)),
+                None => "an image".to_owned(),
+            };
+            let report = context.report(format!("an entry of {image} has no `version`"));
+            report.help("add `version`, spelled exactly as in `spec.machineImages`")
+        }
+        MissingProviderField::Regions(key) => {
+            let message = format!(
+                "{}{} has no provider image in any region: `regions` is missing or empty",
+                entries.flavor.map_or("", |_| "a flavor of "),
+                names::describe_version(key)
+            );
+            let report = context.report_legacy_field(message);
+            report.help("list each region with its provider image in `regions`")
+        }
+        MissingProviderField::OneOf(fields) => {
+            let fields = messages::quoted_list(fields.iter().copied());
+            let message = format!("none of {fields} is set{owner}: {extension} needs one");
+            context.report(message).help("set one of them")
+        }
+        MissingProviderField::Filled(name) => {
+            let message = format!(
+                "`{name}` is empty{owner}: {extension} requires a value if the field is set{}",
+                context.field_name_note(&[name])
+            );
+            let report = context.report(message);
+            report.help(format!("set `{name}`, or remove it"))
+        }
+        MissingProviderField::Value(mut name) => {
+            // Some errors carry a description instead of a field name.
+            if name.contains(' ') {
+                name = context.error.field.last_name();
+            }
+            let message = format!(
+                "`{name}` is missing or empty{owner}: {extension} requires it{}",
+                context.field_name_note(&[name])
+            );
+            context.report(message).help(format!("set `{name}`"))
+        }
+    })
+}

@@ -1,0 +1,98 @@
+//! Finds provider images whose name states a capability value that their flavor lacks.
+
+use std::collections::{HashMap, HashSet};
+
+use crate::gardener::capability::{ARCHITECTURE, traits};
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::lookup::references::list_global_references;
+use crate::linter::rules::provider::entry_path;
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let mut common_words = HashMap::new();
+    for (position, image, entry) in view.entries() {
+        for flavor in entry.flavors.iter() {
+            // The risk `wrongArchitecture` covers the architecture.
+            let capabilities =
+                flavor.capabilities.iter().filter(|capability| *capability.name != ARCHITECTURE);
+            for reference in &flavor.references {
+                let name = reference.value;
+                let contradiction = capabilities.clone().find_map(|capability| {
+                    let named = list_named_values(view, *capability.name, *name, entry);
+                    if named.is_empty()
+                        || capability.values.iter().any(|value| named.contains(&value.value))
+                    {
+                        return None;
+                    }
+                    let common = common_words
+                        .entry(*image.name)
+                        .or_insert_with(|| find_common_words(view, *image.name));
+                    let value = named
+                        .into_iter()
+                        .find(|value| traits::words(value).any(|word| !common.contains(&word)))?;
+                    Some((capability, value))
+                });
+                let Some((capability, value)) =
+                    contradiction.filter(|(capability, _)| !capability.values.is_empty())
+                else {
+                    continue;
+                };
+                let message = format!(
+                    "provider image {} is named after {}, but its flavor sets {} to {}, so new \
+                     nodes of {} may not boot",
+                    messages::quoted(*name),
+                    messages::quoted(value),
+                    messages::quoted(*capability.name),
+                    messages::quoted_list(capability.values.iter().map(|value| value.value)),
+                    messages::quoted(&messages::image_version(*image.name, *entry.version))
+                );
+                reporter.report(
+                    FindingBuilder::new(name.span, entry_path(position), message)
+                        .value(*name)
+                        .also(capability.name.span, "the flavor sets the capability here")
+                        .help("use the image built for this flavor, or correct the capability"),
+                );
+            }
+        }
+    }
+}
+
+/// Returns the defined values of a capability that occur in `name` as whole words.
+fn list_named_values<'a>(
+    view: &ProviderConfigView<'a>,
+    capability: &str,
+    name: &str,
+    entry: &ProviderVersion<'_>,
+) -> Vec<&'a str> {
+    let Some(definition) = view.vocabulary.get(capability) else {
+        return Vec::new();
+    };
+    // In `linux-v2-1-0`, `v2` is a part of the version.
+    let release: Vec<String> = traits::words(*entry.version).take(2).collect();
+    let name = delimit_words(name).replace(&format!(" v{} ", release.join(" ")), " ");
+    definition
+        .values
+        .iter()
+        .map(|value| value.value)
+        .filter(|value| value.len() > 1 && value.contains(|c: char| c.is_ascii_alphabetic()))
+        .filter(|value| name.contains(&delimit_words(value)))
+        .collect()
+}
+
+/// Surrounds each word with spaces.
+fn delimit_words(text: &str) -> String {
+    format!(" {} ", traits::words(text).collect::<Vec<_>>().join(" "))
+}
+
+/// Returns the words in all names of an image, such as its publisher. They do not describe a flavor.
+fn find_common_words(view: &ProviderConfigView<'_>, image: &str) -> HashSet<String> {
+    view.artifacts
+        .config
+        .entries()
+        .filter(|(_, other, _)| *other.name == image)
+        .flat_map(|(_, _, entry)| list_global_references(entry))
+        .filter(|reference| !reference.value.is_empty())
+        .map(|reference| traits::words(*reference.value).collect::<HashSet<_>>())
+        .reduce(|common, words| &common & &words)
+        .unwrap_or_default()
+}

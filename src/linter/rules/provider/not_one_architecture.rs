@@ -1,0 +1,44 @@
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::{FindingBuilder, messages};
+
+use super::error_context::ErrorContext;
+
+rule!(
+    "provider/not-one-architecture",
+    Provider,
+    Error,
+    ProviderFault,
+    "A `providerConfig` flavor does not have exactly one architecture."
+);
+
+/// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::NotOneArchitecture { count } = context.error.what else {
+        return None;
+    };
+    if context.index().is_copied(context.entries().flavor) {
+        return None;
+    }
+    let problem = match count {
+        0 => "has no architecture".to_owned(),
+        count => format!("has {count} architectures"),
+    };
+    let architectures = context.view.vocabulary.architectures();
+    let architectures = messages::quoted_list(architectures.iter().map(|value| value.value));
+    let message = format!(
+        "a flavor{} {problem}. Each flavor represents one provider image, so it must have exactly \
+         one of {architectures}",
+        context.owner_suffix()
+    );
+    let help = if count == 0 {
+        "add the provider image's `architecture` to the flavor's `capabilities`"
+    } else {
+        "write one flavor for each architecture, otherwise identical, each with its own provider \
+         image"
+    };
+    let report = context.report(message).help(help);
+    let definition = context.view.vocabulary.get(ARCHITECTURE);
+    let span = definition.map(|definition| definition.name.span);
+    Some(report.maybe_also(span, "`architecture` is defined here"))
+}

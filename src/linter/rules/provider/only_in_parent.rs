@@ -1,0 +1,36 @@
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::{FindingBuilder, messages};
+
+use super::error_context::ErrorContext;
+use super::names;
+
+rule!(
+    "provider/only-in-parent",
+    Provider,
+    Error,
+    ProviderFault,
+    "A NamespacedCloudProfile's `providerConfig` has a setting that is allowed only in a \
+     CloudProfile.",
+    Part
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let (fields, help) = match &context.error.what {
+        WebhookErrorKind::OnlyInParent { field } => {
+            (messages::quoted(field), "remove the field from the NamespacedCloudProfile".to_owned())
+        }
+        WebhookErrorKind::OnlyImages { fields, allowed } => {
+            let allowed = messages::quoted_list(["machineImages"].iter().chain(*allowed).copied());
+            let help = format!("remove everything but {allowed} here");
+            (messages::quoted_list(fields.iter().copied()), help)
+        }
+        _ => return None,
+    };
+    let message = format!(
+        "{} reads {fields} only from the parent {}: a NamespacedCloudProfile must not override the \
+         parent's settings",
+        context.extension(),
+        names::quote_parent(context.view)
+    );
+    Some(context.report(message).help(help))
+}

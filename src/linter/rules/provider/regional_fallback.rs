@@ -1,0 +1,126 @@
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use crate::base::short_strings::strings_equal;
+use crate::gardener::image_selection::{Fallback, ImageSelector};
+use crate::gardener::matching::{IndexedImageVersion, RegionAvailability};
+use crate::gardener::provider::config::ProviderVersion;
+use crate::linter::rules::provider::{COMPARISONS, names, region_gaps};
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+rule!(
+    "provider/regional-fallback",
+    Selection,
+    Warning,
+    Provided(check),
+    "A flavor has no provider image in a region, so machines there get a less preferred flavor."
+);
+
+const NAMED: usize = 3;
+
+/// The regions and machine classes that use a fallback.
+#[derive(Default)]
+struct FallbackUsers<'a> {
+    regions: BTreeSet<&'a str>,
+    classes: HashSet<usize>,
+}
+
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let uneven: HashSet<(&str, &str)> = view
+        .entries()
+        .filter(|(_, _, entry)| !has_equal_regions(entry))
+        .map(|(_, image, entry)| (*image.name, *entry.version))
+        .collect();
+    // In a NamespacedCloudProfile, `provider/missing-region` reports an error instead.
+    let is_rejected = view.parent.is_some() && !view.faults.is_empty();
+    if uneven.is_empty() || view.undecodable.is_some() || is_rejected {
+        return;
+    }
+    let catalog = view.artifacts.catalog(view.whole);
+    let selector = ImageSelector { matcher: view.matcher, catalog: Some(&catalog) };
+    let availability = RegionAvailability::new(view.matcher);
+    let regions = view.lookup_regions(&catalog);
+    let mut classes = HashSet::new();
+    let machines: Vec<_> = view
+        .matcher
+        .machines()
+        .iter()
+        .filter(|machine| machine.is_usable() && classes.insert(machine.class))
+        .collect();
+    let mut comparisons = 0;
+    for version in view.matcher.versions() {
+        let image = *version.image.name;
+        let name = *version.version.version();
+        let is_active = version.version.expirable.classification_at(view.settings.now).is_active();
+        if !is_active || !uneven.contains(&(image, name)) {
+            continue;
+        }
+        let mut fallbacks: BTreeMap<Fallback, FallbackUsers<'_>> = BTreeMap::new();
+        for group in selector.group_regions(version, &regions) {
+            comparisons += (machines.len() + group.len()) * catalog.mappings(image, name);
+            if comparisons > COMPARISONS {
+                return;
+            }
+            for machine in &machines {
+                let Some(fallback) = selector.select_in_region(machine, version, group[0]).fallback
+                else {
+                    continue;
+                };
+                for region in &group {
+                    if availability.is_available(machine.class, region) {
+                        let users = fallbacks.entry(fallback).or_default();
+                        users.regions.insert(region);
+                        users.classes.insert(machine.class);
+                    }
+                }
+            }
+        }
+        for (fallback, users) in fallbacks {
+            if let Some(report) = report(view, version, fallback, &users) {
+                reporter.report(report);
+            }
+        }
+    }
+}
+
+/// Whether all flavors list the same regions in the same order, as they usually do.
+fn has_equal_regions(entry: &ProviderVersion<'_>) -> bool {
+    entry.flavors.windows(2).all(|pair| {
+        let first = &pair[0].regions;
+        let second = &pair[1].regions;
+        first.len() == second.len()
+            && first.iter().zip(second.iter()).all(|(a, b)| strings_equal(*a.name, *b.name))
+    })
+}
+
+/// Returns `None` if `providerConfig` lacks the whole flavor, which another rule reports.
+fn report<'a>(
+    view: &ProviderConfigView<'a>,
+    version: &IndexedImageVersion<'_, 'a>,
+    fallback: Fallback,
+    users: &FallbackUsers<'_>,
+) -> Option<FindingBuilder> {
+    let (path, flavor) =
+        region_gaps::find_flavor(view, version, &version.flavors[fallback.preferred])?;
+    let name = |index: usize| {
+        messages::name_capabilities(&version.version.capability_flavors[index].capabilities)
+    };
+    let machines = view
+        .matcher
+        .machines()
+        .iter()
+        .filter(|machine| machine.is_usable() && users.classes.contains(&machine.class))
+        .map(|machine| *machine.machine_type.name);
+    let regions = Vec::from_iter(users.regions.iter().copied());
+    let message = format!(
+        "flavor {} of {} has no provider image in {}. There, the less preferred flavor {} is used \
+         for {}",
+        name(fallback.preferred),
+        messages::image_version(*version.image.name, *version.version.version()),
+        names::describe_names("region", regions.iter().copied(), NAMED),
+        name(fallback.used),
+        names::describe_names("machine type", machines, NAMED),
+    );
+    let report = FindingBuilder::new(flavor.regions.span, path.field("regions"), message)
+        .help("add the missing provider image to this list");
+    Some(region_gaps::label_misspelling(report, view, version, &regions))
+}

@@ -1,0 +1,222 @@
+use std::collections::{HashMap, HashSet};
+
+use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::lookup::architectures::list_uses;
+use crate::gardener::provider::lookup::references::{
+    ReferenceUse, are_different_releases, list_global_references, list_references,
+};
+use crate::linter::rules::provider::entry_path;
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+rule!(
+    "provider/shared-artifact",
+    Design,
+    Warning,
+    Provided(check),
+    "The same provider image is used for different architectures, versions or regions."
+);
+
+/// A version entry and the name of its image.
+#[derive(Clone, Copy)]
+struct ImageEntry<'a> {
+    image: &'a str,
+    entry: &'a ProviderVersion<'a>,
+}
+
+#[derive(Clone, Copy)]
+struct VersionUse<'a> {
+    owner: ImageEntry<'a>,
+    usage: ReferenceUse<'a>,
+}
+
+/// A reference that an earlier use contradicts.
+struct Reuse<'a> {
+    own: VersionUse<'a>,
+    first: VersionUse<'a>,
+}
+
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    if view.provided.provider.fields.of_one_architecture.is_empty() {
+        return;
+    }
+    // Duplicates are rare, so look for one with a small set before building the full maps.
+    let versions = || view.entries().map(|(_, _, version)| version);
+    let mappings = versions().map(|version| version.mappings().count());
+    let mut seen = HashSet::with_capacity(mappings.sum());
+    let mut has_duplicates = false;
+    for value in versions().flat_map(list_values) {
+        has_duplicates |= !seen.insert(value);
+    }
+    let inherited = find_inherited_entries(view, &seen);
+    if has_duplicates {
+        check_architectures(view, reporter);
+    }
+    if has_duplicates || !inherited.is_empty() {
+        check_versions_and_regions(view, &inherited, reporter);
+    }
+}
+
+fn list_values<'a>(version: &'a ProviderVersion<'a>) -> impl Iterator<Item = &'a str> {
+    let global = list_global_references(version).map(|reference| *reference.value);
+    global.chain(version.mappings().map(|mapping| *mapping.reference))
+}
+
+/// The parent's entries that have one of the `own` references under the same image name. Under
+/// another name, a child may well offer the parent's provider image on purpose.
+fn find_inherited_entries<'a>(
+    view: &ProviderConfigView<'a>,
+    own: &HashSet<&str>,
+) -> Vec<ImageEntry<'a>> {
+    const BUCKETS: usize = 4096;
+
+    let section = view.parent.and_then(|parent| parent.provided.as_ref()?.part.as_ref());
+    let Some(section) = section.filter(|_| !own.is_empty()) else {
+        return Vec::new();
+    };
+    // Every child scans its parent, so the last bytes rule out most references without hashing.
+    let find_bucket = |value: &str| {
+        let tail = value.bytes().rev().take(3);
+        tail.fold(0, |sum, byte| sum * 31 + usize::from(byte)) % BUCKETS
+    };
+    let mut is_used = [false; BUCKETS];
+    for value in view.entries().flat_map(|(_, _, entry)| list_values(entry)) {
+        is_used[find_bucket(value)] = true;
+    }
+    let is_own = |value: &str| is_used[find_bucket(value)] && own.contains(value);
+    let images = section.config.images.iter();
+    let mut entries = Vec::new();
+    for image in images.filter(|image| view.maps_image(*image.name)) {
+        for entry in image.versions.iter() {
+            if list_values(entry).any(is_own) {
+                let image = *image.name;
+                entries.push(ImageEntry { image, entry });
+            }
+        }
+    }
+    entries
+}
+
+fn check_architectures(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let fields = &view.provided.provider.fields;
+    let vocabulary = view.vocabulary;
+    let mut first_uses = HashMap::new();
+    for (position, _, version) in view.entries() {
+        for usage in list_uses(fields, vocabulary, version) {
+            let artifact = usage.artifact;
+            let first = *first_uses.entry((usage.field, *artifact)).or_insert(usage);
+            if first.architecture == usage.architecture {
+                continue;
+            }
+            let other = messages::quoted(first.architecture);
+            let message = format!(
+                "provider image {} is used for both {} and {other}, but can boot on only one \
+                 architecture",
+                messages::quoted(*artifact),
+                messages::quoted(usage.architecture)
+            );
+            let label = format!("the same image is used for {other} machines here");
+            let report = FindingBuilder::new(artifact.span, entry_path(position), message)
+                .value(*artifact)
+                .also(first.artifact.span, label)
+                .help("use the image built for each architecture");
+            reporter.report(report);
+        }
+    }
+}
+
+/// Reports each entry once, because a copied entry repeats the reference of every region.
+fn check_versions_and_regions<'a>(
+    view: &ProviderConfigView<'a>,
+    inherited: &[ImageEntry<'a>],
+    reporter: &mut Reporter<'_>,
+) {
+    let fields = &view.provided.provider.fields;
+    let own = view.entries().map(|(position, image, entry)| {
+        let image = *image.name;
+        let version = Version::parse(*entry.version);
+        (version, Some(position), ImageEntry { image, entry })
+    });
+    let inherited = inherited.iter().map(|owner| (None, None, *owner));
+    let mut entries: Vec<_> = inherited.chain(own).collect();
+    // The higher version is more likely to be the copy.
+    entries.stable_sort_by_key(|(version, ..)| *version);
+    let mut first_uses = HashMap::new();
+    for (_, position, owner) in entries {
+        let mut of_versions = Vec::new();
+        let mut of_regions = Vec::new();
+        for usage in list_references(fields, view.vocabulary, owner.entry) {
+            let own = VersionUse { owner, usage };
+            let key = (usage.field, *usage.artifact);
+            let first = *first_uses.entry(key).or_insert(own);
+            let architectures = first.usage.architecture.zip(usage.architecture);
+            let is_reported = architectures.is_some_and(|(first, own)| first != own)
+                && !first.usage.artifact.span.is_elsewhere();
+            let reuses = match usage.is_regional() && first.usage.region != usage.region {
+                _ if is_reported => continue,
+                _ if are_different_releases(*first.owner.entry.version, *owner.entry.version) => {
+                    &mut of_versions
+                }
+                true => &mut of_regions,
+                false => continue,
+            };
+            if usage.is_pinned(fields) {
+                reuses.push(Reuse { own, first });
+            }
+        }
+        if let Some(position) = position {
+            if let Some(reuse) = of_versions.first() {
+                reporter.report(reuse.report_version(position, of_versions.len()));
+            }
+            if let Some(reuse) = of_regions.first() {
+                reporter.report(reuse.report_region(position, of_regions.len()));
+            }
+        }
+    }
+}
+
+impl Reuse<'_> {
+    fn report_version(&self, position: (usize, usize), count: usize) -> FindingBuilder {
+        let name = |ImageEntry { image, entry }| {
+            messages::quoted(&messages::image_version(image, *entry.version))
+        };
+        let own = name(self.own.owner);
+        let other = name(self.first.owner);
+        let problem = format!(
+            "is used for both {own} and {other}, so new nodes of one of them boot the wrong \
+             operating system version"
+        );
+        self.report(position, count, &problem, &other).help("use the image built for each version")
+    }
+
+    fn report_region(&self, position: (usize, usize), count: usize) -> FindingBuilder {
+        let other = messages::quoted(self.first.usage.region);
+        let problem = format!(
+            "is used in both {} and {other}, but exists in only one region, so creating a machine \
+             fails in the other",
+            messages::quoted(self.own.usage.region)
+        );
+        self.report(position, count, &problem, &other)
+            .help("use the ID that the image has in each region")
+    }
+
+    fn report(
+        &self,
+        position: (usize, usize),
+        count: usize,
+        problem: &str,
+        other: &str,
+    ) -> FindingBuilder {
+        let artifact = self.own.usage.artifact;
+        let mut message = format!("provider image {} {problem}", messages::quoted(*artifact));
+        if count > 1 {
+            let others = messages::pluralize(count - 1, "other reference");
+            message = format!("{message} (and {others} of this version)");
+        }
+        let label = format!("the same image is used for {other} here");
+        FindingBuilder::new(artifact.span, entry_path(position), message)
+            .value(*artifact)
+            .also(self.first.usage.artifact.span, label)
+    }
+}

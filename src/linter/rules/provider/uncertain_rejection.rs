@@ -1,0 +1,94 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::base::config::Preview;
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::model::path::FieldPath;
+use crate::gardener::apply::field_at;
+use crate::gardener::field_support::FieldSupport;
+use crate::gardener::shoot::validation::UncertainViolation;
+use crate::linter::rules::shoot::violations::report_violation;
+
+rule!(
+    "provider/uncertain-rejection",
+    Provider,
+    Warning,
+    ProviderFault,
+    "A configuration violates a rule of its extension, but has an unknown field that may lift the \
+     rule.",
+    Part
+);
+
+/// Reports the uncertain violations of a Shoot. `old` is the Shoot that it replaces.
+pub(crate) fn report_violations(
+    violations: &[UncertainViolation],
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
+    findings: &mut Vec<Finding>,
+) {
+    for violation in violations {
+        report_violation(&violation.warning, item, old, false, findings);
+        if let Some(finding) = findings.last_mut() {
+            downgrade(finding, &violation.unknown_field);
+        }
+    }
+}
+
+/// Downgrades the extension's rejections of a profile whose `providerConfig` has unknown fields.
+pub(crate) fn downgrade_profile_errors(
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
+    findings: &mut Vec<Finding>,
+) {
+    let is_rejection = |finding: &Finding| {
+        finding.origin == Origin::Provider
+            && finding.severity == Severity::Error
+            && !matches!(finding.field.last_name(), "apiVersion" | "kind")
+    };
+    if item.body.profile().is_none() || !findings.iter().any(is_rejection) {
+        return;
+    }
+    let mut fields = item.unchecked_fields(Preview::default());
+    fields.retain(|(field, _)| field.section.extension.is_some());
+    let Some((first, _)) = fields.first() else {
+        return;
+    };
+    // A field that only the base vouches for does not excuse an edit to what the extension checks.
+    let is_excused = fields.iter().any(|(_, support)| *support != FieldSupport::InBase)
+        || old.is_some_and(|old| {
+            let same = |path| field_at(old.cursor(), path).same_as(field_at(item.cursor(), path));
+            same("spec.providerConfig") && same("spec.machineImages")
+        });
+    let is_replaced = |finding: &Finding| {
+        let path = FieldPath::of(finding.field.below(&item.object.prefix).unwrap_or_default());
+        let has_path = |item: &DecodedObject<'_>| {
+            path.find_node(&item.document.tree, item.object.node).is_some()
+        };
+        fields.iter().any(|(field, _)| {
+            let parent = field.path.parent().unwrap_or_default();
+            let is_missing = if parent == field.section.path {
+                // A field at the top says little about a section that an update removes.
+                !has_path(item) && !old.is_some_and(has_path)
+            } else {
+                !has_path(item) || path == parent
+            };
+            is_missing && field.may_replace(&path)
+        })
+    };
+    findings.retain(|finding| !is_rejection(finding) || !is_replaced(finding));
+    for finding in findings {
+        if is_excused && is_rejection(finding) {
+            downgrade(finding, first.name());
+        }
+    }
+}
+
+fn downgrade(finding: &mut Finding, unknown_field: &str) {
+    finding.rule = RULE.name;
+    finding.origin = RULE.origin;
+    finding.severity = RULE.severity;
+    finding.error_type = None;
+    finding.stage = None;
+    finding.fix = None;
+    finding.afterwards = false;
+    finding.message =
+        format!("unless the unknown field `{unknown_field}` lifts this rule, {}", finding.message);
+}

@@ -1,0 +1,40 @@
+use crate::base::model::cursor::Spanned;
+use crate::gardener::capability::ARCHITECTURES;
+use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::capability::architecture;
+use crate::linter::rules::{FindingBuilder, edit, messages};
+
+use super::error_context::ErrorContext;
+
+rule!(
+    "provider/unknown-architecture",
+    Provider,
+    Error,
+    ProviderFault,
+    "A provider image has an architecture other than `amd64` or `arm64`.",
+    Part
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    let WebhookErrorKind::UnknownArchitecture(value) = context.error.what else {
+        return None;
+    };
+    // Core validation reports architectures in `spec.machineImages`.
+    if context.error.field.after(["spec", "machineImages"]).is_some() {
+        return None;
+    }
+    let near = architecture::suggest_architecture(value);
+    let owner = context.owner_suffix();
+    let message = format!(
+        "Gardener does not support architecture {}{owner}, so this provider image is never used",
+        messages::quoted(value)
+    );
+    let help = format!(
+        "{}the architectures are {}",
+        messages::did_you_mean(near),
+        messages::quoted_list(ARCHITECTURES)
+    );
+    let report = context.report(message).value(value).help(help);
+    let old = Spanned::new(value, context.error.span);
+    Some(edit::add_value_fix(report, context.view.item.text, old, near))
+}

@@ -1,0 +1,92 @@
+use crate::edit::replace_scalar;
+use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
+use crate::linter::rules::{FindingBuilder, messages};
+
+use super::error_context::ErrorContext;
+use super::names;
+
+rule!(
+    "provider/unmapped-version",
+    Provider,
+    Error,
+    ProviderFault,
+    "`providerConfig` lists an image, but lacks one of the image's versions."
+);
+
+pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
+    // A matching entry could be in an undecodable part.
+    let is_certain = |key| context.index().is_decoded(key);
+    match context.error.what {
+        WebhookErrorKind::UnmappedVersion(key) if is_certain(key) => {
+            Some(report_version(context, key))
+        }
+        WebhookErrorKind::VersionsNotMapped { image, ref versions }
+            if is_certain(ImageVersionName::for_image(image)) =>
+        {
+            let message = format!(
+                "image {} of `providerConfig` lacks versions that the profile has: {}",
+                messages::quoted(image),
+                messages::quoted_list_with_rest(&versions.first, versions.more)
+            );
+            let report = context.report(message).value(versions.first.join(", "));
+            Some(report.help("add the missing versions, each with its provider image"))
+        }
+        _ => None,
+    }
+}
+
+fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> FindingBuilder {
+    let subject = match context.view.parent {
+        Some(_) => format!(
+            "neither `providerConfig` nor the parent {} has {}",
+            names::quote_parent(context.view),
+            names::describe_version(key)
+        ),
+        None => format!("`providerConfig` does not map {}", names::describe_version(key)),
+    };
+    let message = format!("{subject}{}{}", context.consequence_suffix(), context.index_note());
+    let report = context.report(message).value(key.version);
+    let Some(image) = context.index().image(key) else {
+        return report.help(format!(
+            "add the image {} with this version to `spec.providerConfig.machineImages`",
+            messages::quoted(key.image)
+        ));
+    };
+    let ignored = context
+        .view
+        .images()
+        .iter()
+        .filter(|other| *other.name == key.image && other.at != image.at)
+        .flat_map(|other| other.versions.iter())
+        .find(|entry| *entry.version == key.version);
+    if let Some(ignored) = ignored {
+        return report
+            .also(ignored.version.span, "mapped here, in an ignored entry")
+            .also(image.name.span, "this entry is used")
+            .help("only the last entry of an image is used: put all versions in one entry");
+    }
+    if let Some(equivalent) = context.index().equivalent_version(image, key.version) {
+        let written = messages::quoted(*equivalent.version);
+        let report = report
+            .also(equivalent.version.span, "the version is mapped under this spelling")
+            .help(format!(
+                "`providerConfig` spells the version {written}. Use the same spelling in both \
+                 places"
+            ));
+        // Do not rename a mapping that another version of the profile uses.
+        let version = *equivalent.version;
+        if context.index().core(ImageVersionName { version, ..key }).is_some() {
+            return report;
+        }
+        let edit = replace_scalar(context.view.item.text, equivalent.version, key.version);
+        let title = format!("write `{}` in `providerConfig`", key.version);
+        return report.maybe_unsafe_fix(title, edit);
+    }
+    let versions = image.versions.iter().map(|entry| *entry.version);
+    let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);
+    let known = if versions.is_empty() { String::new() } else { format!("; it has {versions}") };
+    report.also(image.name.span, "the image is mapped here").help(format!(
+        "add the version to the image {} of `providerConfig`{known}",
+        messages::quoted(key.image)
+    ))
+}

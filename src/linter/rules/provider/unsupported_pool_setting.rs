@@ -1,0 +1,40 @@
+use crate::gardener::shoot::ShootError;
+use crate::linter::rules::{FindingBuilder, ShootView, messages};
+
+rule!(
+    "provider/unsupported-pool-setting",
+    Provider,
+    Error,
+    Fault,
+    "A worker pool has a setting that the provider extension does not support."
+);
+
+pub(in crate::linter::rules) fn report_field(
+    view: &ShootView<'_>,
+    error: &ShootError<'_>,
+    field: &str,
+) -> FindingBuilder {
+    let problem = format!(
+        "{} sets `{field}`, which the extension does not support",
+        view.describe_pool(error)
+    );
+    report(error, &problem).help(format!("remove `{field}`"))
+}
+
+pub(in crate::linter::rules) fn report_zones(
+    view: &ShootView<'_>,
+    error: &ShootError<'_>,
+    zones: usize,
+) -> FindingBuilder {
+    let pool = view.describe_pool(error);
+    let policy = messages::quoted(error.value);
+    let problem = format!(
+        "{pool} is in {zones} zones, but the extension allows only one zone with server group \
+         policy {policy}"
+    );
+    report(error, &problem).help("create a pool for each zone, or choose another policy")
+}
+
+fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
+    ShootView::report(error, format!("{problem}. The extension's webhook rejects the Shoot"))
+}

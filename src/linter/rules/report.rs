@@ -1,0 +1,421 @@
+//! Builds findings. A rule fills in a [`FindingBuilder`], and the [`Reporter`] adds the rule's metadata.
+
+use std::collections::BTreeSet;
+use std::fmt::Display;
+use std::sync::Arc;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
+use crate::base::model::path::FieldPath;
+use crate::base::sanitize::hide_url_logins;
+use crate::base::source::{FileId, Place, Span};
+use crate::linter::rules::Rule;
+use crate::linter::rules::lookalike;
+
+/// A finding under construction.
+#[derive(Clone, Debug)]
+pub struct FindingBuilder {
+    span: Span,
+    field: FieldPath,
+    message: String,
+    error_type: Option<ErrorType>,
+    severity: Option<Severity>,
+    origin: Option<Origin>,
+    value: Option<String>,
+    help: Option<String>,
+    related: Vec<(Option<FileId>, Span, String)>,
+    fix: Option<Fix>,
+    intended_field: Option<FieldPath>,
+    needs: Vec<FieldPath>,
+    follows: bool,
+}
+
+impl FindingBuilder {
+    /// Starts a finding. `field` is the path as the API server prints it, or empty for a problem
+    /// with the file itself.
+    #[must_use]
+    pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<String>) -> Self {
+        Self {
+            span,
+            field: field.into(),
+            message: message.into(),
+            error_type: None,
+            severity: None,
+            origin: None,
+            value: None,
+            help: None,
+            related: Vec::new(),
+            fix: None,
+            intended_field: None,
+            needs: Vec::new(),
+            follows: false,
+        }
+    }
+
+    /// Starts a finding at the location of another finding about `item`.
+    pub(crate) fn for_finding(
+        item: &DecodedObject<'_>,
+        finding: &Finding,
+        message: impl Into<String>,
+    ) -> Self {
+        let steps = finding.field.below(&item.object.prefix).unwrap_or_default();
+        Self::new(finding.place.span, FieldPath::of(steps), message)
+    }
+
+    /// The API server would report a field error of this type here.
+    #[must_use]
+    pub fn error(mut self, error_type: ErrorType) -> Self {
+        self.error_type = Some(error_type);
+        self
+    }
+
+    /// Overrides the rule's default severity.
+    #[must_use]
+    pub fn severity(mut self, severity: Severity) -> Self {
+        self.severity = Some(severity);
+        self
+    }
+
+    /// Overrides the rule's default origin.
+    #[must_use]
+    pub fn origin(mut self, origin: Origin) -> Self {
+        self.origin = Some(origin);
+        self
+    }
+
+    #[must_use]
+    pub fn value(mut self, value: impl Display) -> Self {
+        self.value = Some(value.to_string());
+        self
+    }
+
+    #[must_use]
+    pub fn help(mut self, help: impl Into<String>) -> Self {
+        self.help = Some(help.into());
+        self
+    }
+
+    /// The path that the author most likely meant.
+    #[must_use]
+    pub fn intended_field(mut self, path: impl Into<FieldPath>) -> Self {
+        self.intended_field = Some(path.into());
+        self
+    }
+
+    /// Records a field that the finding depends on. May be called several times.
+    #[must_use]
+    pub fn needs(mut self, path: impl Into<FieldPath>) -> Self {
+        self.needs.push(path.into());
+        self
+    }
+
+    /// Marks the finding as a consequence of another at the same span, so that it sorts after that
+    /// one.
+    #[must_use]
+    pub fn follows(mut self) -> Self {
+        self.follows = true;
+        self
+    }
+
+    /// Adds a label in the same file.
+    #[must_use]
+    pub fn also(mut self, span: Span, text: impl Into<String>) -> Self {
+        self.related.push((None, span, text.into()));
+        self
+    }
+
+    /// Adds a label in another file.
+    #[must_use]
+    pub fn also_in(mut self, place: Place, text: impl Into<String>) -> Self {
+        self.related.push((Some(place.file), place.span, text.into()));
+        self
+    }
+
+    /// Adds a label in the file of another object.
+    pub(crate) fn also_in_object(
+        mut self,
+        item: &DecodedObject<'_>,
+        span: Span,
+        text: impl Into<String>,
+    ) -> Self {
+        self.related.push((Some(item.file), span, text.into()));
+        self
+    }
+
+    /// Adds a label in the same file, if there is a span.
+    pub(crate) fn maybe_also(self, span: Option<Span>, text: impl Into<String>) -> Self {
+        match span {
+            Some(span) => self.also(span, text),
+            None => self,
+        }
+    }
+
+    /// Attaches a fix that preserves the author's intent.
+    #[must_use]
+    pub fn safe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
+        self.fix(title, true, edits)
+    }
+
+    /// Attaches a fix that needs review.
+    #[must_use]
+    pub fn unsafe_fix(self, title: impl Into<String>, edits: Vec<Edit>) -> Self {
+        self.fix(title, false, edits)
+    }
+
+    /// Attaches a safe fix, if the source could be edited.
+    pub(crate) fn maybe_safe_fix(self, title: impl Into<String>, edit: Option<Edit>) -> Self {
+        match edit {
+            Some(edit) => self.safe_fix(title, vec![edit]),
+            None => self,
+        }
+    }
+
+    /// Attaches an unsafe fix, if the source could be edited.
+    pub(crate) fn maybe_unsafe_fix(self, title: impl Into<String>, edit: Option<Edit>) -> Self {
+        match edit {
+            Some(edit) => self.unsafe_fix(title, vec![edit]),
+            None => self,
+        }
+    }
+
+    fn fix(mut self, title: impl Into<String>, safe: bool, edits: Vec<Edit>) -> Self {
+        self.fix = Some(Fix { title: title.into(), safe, edits });
+        self
+    }
+}
+
+/// What the findings of a rule are about.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum FindingTarget<'a> {
+    /// The subject is built lazily, because most objects have no findings.
+    Object(&'a DecodedObject<'a>),
+    Text(&'a Arc<Subject>),
+}
+
+/// Collects one rule's findings for one object.
+#[derive(Debug)]
+pub struct Reporter<'a> {
+    rule: &'static Rule,
+    file: FileId,
+    target: FindingTarget<'a>,
+    prefix: &'a FieldPath,
+    parent: Option<ParentContext<'a>>,
+    mutation: Option<&'a WebhookMutation>,
+    findings: &'a mut Vec<Finding>,
+}
+
+/// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
+#[derive(Clone, Copy, Debug)]
+pub struct ParentContext<'a> {
+    /// The parent's file, which marked spans point into.
+    pub file: FileId,
+    pub parent: &'a str,
+    /// The span of the parent reference.
+    pub reference: Span,
+    /// How the object relates to its parent. Set for general rules, whose findings then become
+    /// admission errors.
+    pub how: Option<&'static str>,
+    /// Whether `spec` paths refer to the merged spec in the status.
+    merged: bool,
+}
+
+impl<'a> ParentContext<'a> {
+    /// Creates the context for a rule that is specific to NamespacedCloudProfiles.
+    #[must_use]
+    pub fn new(parent: &'a DecodedObject<'a>, reference: Span) -> Self {
+        Self {
+            file: parent.file,
+            parent: *parent.object.meta.name,
+            reference,
+            how: None,
+            merged: false,
+        }
+    }
+
+    /// Marks the merged profile as the one being validated.
+    #[must_use]
+    pub fn merged(self) -> Self {
+        Self { merged: true, ..self }
+    }
+
+    /// Reports the findings of general rules as admission errors. Unless `how` is empty, their
+    /// messages start with it, as in "after merging with the parent".
+    #[must_use]
+    pub fn how(self, how: &'static str) -> Self {
+        Self { how: Some(how), ..self }
+    }
+}
+
+/// Changes that a mutating webhook makes to the flavors, which are not visible in the manifest.
+#[derive(Clone, Debug)]
+pub struct WebhookMutation {
+    /// The provider's display name.
+    pub title: &'static str,
+    /// The `providerConfig` that the flavors are derived from, if any.
+    pub part: Option<Place>,
+    /// The flavor lists that the webhook clears.
+    pub emptied: BTreeSet<FieldPath>,
+}
+
+impl WebhookMutation {
+    /// Returns a message suffix if the webhook changed this field, or an empty string.
+    fn message_suffix(&self, field: &FieldPath, place: Place) -> String {
+        let title = self.title;
+        let in_images = field.after(["spec", "machineImages"]).is_some() && field.steps().len() > 2;
+        let in_part = self.part.is_some_and(|part| {
+            part.file == place.file
+                && part.span.start <= place.span.start
+                && place.span.end <= part.span.end
+        });
+        let mut remark = String::new();
+        if in_images && in_part {
+            remark = format!(
+                ". The finding points at `providerConfig` because the {title} webhook generates \
+                 the flavors in `spec.machineImages` from that section"
+            );
+        }
+        if self.emptied.contains(field) {
+            remark += &format!(
+                ". The {title} webhook removed the profile's flavors because `providerConfig` \
+                 lists none"
+            );
+        }
+        remark
+    }
+}
+
+impl<'a> Reporter<'a> {
+    pub(super) fn new(
+        rule: &'static Rule,
+        file: FileId,
+        target: FindingTarget<'a>,
+        prefix: &'a FieldPath,
+        out: &'a mut Vec<Finding>,
+    ) -> Self {
+        Self { rule, file, target, prefix, parent: None, mutation: None, findings: out }
+    }
+
+    /// Sets the parent that a NamespacedCloudProfile is validated against.
+    #[must_use]
+    pub fn among(self, among: Option<ParentContext<'a>>) -> Self {
+        Self { parent: among, ..self }
+    }
+
+    /// Sets the changes that a webhook made before validation.
+    #[must_use]
+    pub fn rewritten(self, rewriting: Option<&'a WebhookMutation>) -> Self {
+        Self { mutation: rewriting, ..self }
+    }
+
+    /// Resolves a span to a location. Marked spans belong to the parent's file.
+    fn place(&self, file: Option<FileId>, span: Span) -> Place {
+        let file = file.unwrap_or(self.file);
+        match self.parent {
+            Some(context) if span.is_elsewhere() => {
+                Place { file: context.file, span: span.unmarked() }
+            }
+            _ => Place { file, span },
+        }
+    }
+
+    /// Moves a report located in the parent to its first label in the child. Returns true if there
+    /// is no such label, meaning that the problem is inherited.
+    fn relocate_to_child(&self, report: &mut FindingBuilder) -> bool {
+        if !report.span.is_elsewhere() {
+            return false;
+        }
+        report.fix = None;
+        let is_in_child = |(file, span, _): &(Option<FileId>, Span, String)| {
+            file.is_none() && !span.is_elsewhere() && !span.is_empty()
+        };
+        match report.related.iter_mut().find(|related| is_in_child(related)) {
+            Some((_, span, text)) => {
+                std::mem::swap(span, &mut report.span);
+                "in the parent CloudProfile".clone_into(text);
+                false
+            }
+            None => {
+                if let Some(context) = self.parent {
+                    report.related.push((None, context.reference, "inherited here".to_owned()));
+                }
+                true
+            }
+        }
+    }
+
+    /// Returns the help for an error in a value with a character that only looks like a space.
+    fn explain_lookalike(&self, place: Place) -> Option<String> {
+        let FindingTarget::Object(item) = self.target else {
+            return None;
+        };
+        if self.rule.severity != Severity::Error || place.file != item.file {
+            return None;
+        }
+        lookalike::suggest_replacement(item.text.get(place.span.range())?)
+    }
+
+    pub fn report(&mut self, mut report: FindingBuilder) {
+        let inherited = self.relocate_to_child(&mut report);
+        let relation = self.parent.and_then(|context| Some((context.how?, context.parent)));
+        let place = self.place(None, report.span);
+        let related: Vec<Label> = report
+            .related
+            .into_iter()
+            .map(|(file, span, text)| Label { place: self.place(file, span), text })
+            .collect();
+        let origin = if relation.is_some() {
+            Origin::Admission
+        } else {
+            report.origin.unwrap_or(self.rule.origin)
+        };
+        let merged = self.parent.is_some_and(|context| context.merged);
+        let to_merged_path = |field: FieldPath| match field.after(["spec"]).filter(|_| merged) {
+            Some(below) => FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below)),
+            None => field,
+        };
+        // Paths of List items start at the document root.
+        let prefixed = |field: FieldPath| self.prefix.clone().join(&to_merged_path(field));
+        let mut message = match relation {
+            None | Some(("", _)) => report.message,
+            Some((relation, parent)) => {
+                format!("{relation} the parent `{parent}`, {}", report.message)
+            }
+        };
+        if inherited {
+            message += "; inherited from the parent";
+        }
+        if let Some(mutation) = self.mutation {
+            message += &mutation.message_suffix(&to_merged_path(report.field.clone()), place);
+        }
+        self.findings.push(Finding {
+            rule: self.rule.name,
+            severity: report.severity.unwrap_or(self.rule.severity),
+            origin,
+            stage: self.rule.check.stage(origin),
+            subject: Arc::clone(match self.target {
+                FindingTarget::Object(item) => item.subject(),
+                FindingTarget::Text(subject) => subject,
+            }),
+            place,
+            field: prefixed(report.field),
+            error_type: report.error_type,
+            value: report.value,
+            message: hide_logins(message),
+            help: self.explain_lookalike(place).or(report.help).map(hide_logins),
+            related,
+            fix: report.fix,
+            anchor: String::new(),
+            meant: report.intended_field.map(prefixed),
+            needs: report.needs.into_iter().map(prefixed).collect(),
+            follows: report.follows,
+            inherited,
+            cause: None,
+            afterwards: false,
+        });
+    }
+}
+
+/// Findings are posted as comments and uploaded to other services.
+fn hide_logins(text: String) -> String {
+    if text.contains("://") { hide_url_logins(&text).into_owned() } else { text }
+}

@@ -1,0 +1,44 @@
+use std::sync::LazyLock;
+
+use crate::base::model::quantity::{Quantity, trimmed};
+use crate::base::model::schema::{self, Shape};
+use crate::base::yaml::NodeValue;
+use crate::linter::rules::schema::walk::{self, ShapeFilter};
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "schema/empty-quantity",
+    Design,
+    Warning,
+    Object(check),
+    "A quantity has a unit, such as `Gi`, but no number.",
+    Part
+);
+
+static QUANTITIES: LazyLock<ShapeFilter> =
+    LazyLock::new(|| ShapeFilter::new(|shape| matches!(shape, Shape::Quantity)));
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    let Some(root) = schema::root(view.item.object.kind.as_str()) else {
+        return;
+    };
+    walk::visit_values(tree, view.item.object.node, root, Some(&QUANTITIES), &mut |visit| {
+        let NodeValue::String(text) = tree.value(visit.node) else {
+            return;
+        };
+        let text = trimmed(text);
+        if text.starts_with(|first: char| first.is_ascii_digit()) {
+            return;
+        }
+        if Quantity::parse(text).is_ok_and(|quantity| !quantity.has_digits()) {
+            let message =
+                format!("`{text}` has a unit but no number: the API server reads it as 0");
+            reporter.report(
+                FindingBuilder::new(tree.span(visit.node), visit.path, message)
+                    .value(text)
+                    .help(format!("write the number, such as `8{text}`, or `0`")),
+            );
+        }
+    });
+}

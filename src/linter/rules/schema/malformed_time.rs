@@ -1,0 +1,50 @@
+use crate::base::model::shape::ShapeKind;
+use crate::base::model::time::Time;
+use crate::base::yaml::NodeValue;
+use crate::linter::rules::schema::location::{substring_span, unquoted_span};
+use crate::linter::rules::schema::select_problems;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit};
+
+rule!(
+    "schema/malformed-time",
+    Decode,
+    Error,
+    Object(check),
+    "A timestamp is not in RFC 3339 format.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
+    for problem in select_problems(view, &RULE) {
+        let (ShapeKind::Time(error), NodeValue::String(value)) =
+            (&problem.kind, tree.value(problem.node))
+        else {
+            continue;
+        };
+        let message = format!("`{value}` is not a time: {error}");
+        let report = FindingBuilder::new(
+            substring_span(tree, text, problem.node, error.range.clone()),
+            &problem.field,
+            message,
+        )
+        .value(value);
+        reporter.report(match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
+            (Some(time), Some(span)) => report
+                .help(format!("write `{time}`"))
+                .safe_fix(format!("write `{time}`"), edit::replace_span(span, time)),
+            (Some(time), None) => report.help(format!("write `{time}`")),
+            (None, _) if is_date(value) => report.help(format!(
+                "add the time of day: `{value}T23:59:59Z` for the end of the day, or \
+                     `{value}T00:00:00Z` for its start"
+            )),
+            (None, _) => report.help("write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
+        });
+    }
+}
+
+/// Whether `text` is a date without a time.
+fn is_date(text: &str) -> bool {
+    text.len() == 10 && Time::parse(&format!("{text}T00:00:00Z")).is_ok()
+}

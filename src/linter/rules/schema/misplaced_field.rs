@@ -1,0 +1,79 @@
+use crate::base::model::shape::ShapeKind;
+use crate::gardener::field_support::join_advice;
+use crate::linter::rules::schema::location::enclosing_objects;
+use crate::linter::rules::schema::lookup::{self, CorrectLocation};
+use crate::linter::rules::schema::{
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
+};
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "schema/misplaced-field",
+    Decode,
+    Error,
+    Object(check),
+    "A field is at the wrong level, or in the wrong kind of object.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let mut intended = None;
+        let ShapeKind::UnknownField { name, .. } = &problem.kind else {
+            continue;
+        };
+        let Some(origin) = lookup::correct_location(view, problem) else {
+            continue;
+        };
+        let is_definitions = matches!(name.as_str(), "machineCapabilities" | "capabilities");
+        let workaround = describe_workaround(view, problem);
+        let (message, help) = match origin {
+            CorrectLocation::Parent if is_definitions => (
+                format!(
+                    "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
+                     capability definitions"
+                ),
+                "define capabilities in `spec.machineCapabilities` of the parent CloudProfile. \
+                 This profile can then use them"
+                    .to_owned(),
+            ),
+            CorrectLocation::Parent => (
+                format!(
+                    "a NamespacedCloudProfile has no field `{name}`: only its parent CloudProfile \
+                     sets it"
+                ),
+                format!("set `spec.{name}` in the parent CloudProfile, and remove it here"),
+            ),
+            CorrectLocation::Child => (
+                format!(
+                    "a CloudProfile has no field `{name}`: only a NamespacedCloudProfile has a \
+                     parent"
+                ),
+                "write `kind: NamespacedCloudProfile`, or remove the field".to_owned(),
+            ),
+            CorrectLocation::Path(path) => (
+                format!(
+                    "the field `{name}` belongs at `{}`: {}",
+                    path.pattern(),
+                    describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+                ),
+                if enclosing_objects(view, &path).1.is_some() {
+                    format!("remove it here: `{path}` already has a value")
+                } else {
+                    intended = Some(path.clone());
+                    format!("move it to `{path}`")
+                },
+            ),
+        };
+        let workaround = workaround.map(|workaround| {
+            format!("{workaround} (checked against {})", super::describe_decoder(view, problem))
+        });
+        let report = FindingBuilder::new(problem.span, &problem.field, message)
+            .value(name)
+            .help(join_advice(Some(help), workaround).unwrap_or_default());
+        reporter.report(match intended {
+            Some(path) => report.intended_field(path),
+            None => report,
+        });
+    }
+}

@@ -1,0 +1,51 @@
+use crate::base::finding::Severity;
+use crate::base::yaml::NodeValue;
+use crate::edit::insert_entry_after;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
+
+rule!(
+    "schema/missing-quantity",
+    Design,
+    Warning,
+    Object(check),
+    "A machine type lacks `cpu`, `gpu` or `memory`."
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
+    let Some(profile) = view.item.body.profile() else {
+        return;
+    };
+    walk::machine_types(profile, |path, machine_type| {
+        let Some(node) = machine_type.node else {
+            return;
+        };
+        let missing: Vec<&str> = ["cpu", "gpu", "memory"]
+            .into_iter()
+            .filter(|field| {
+                tree.get(node, field).is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
+            })
+            .collect();
+        if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
+            return;
+        }
+        let message = format!(
+            "the machine type has no {}: the API server stores missing quantities as 0",
+            messages::quoted_list(missing.iter().copied())
+        );
+        let report = FindingBuilder::new(machine_type.at, path, message);
+        if missing != ["gpu"] {
+            reporter.report(report.help(
+                "write the amount that the machine has, such as `cpu: \"4\"` and `memory: 16Gi`; \
+                 users and the dashboard see these values",
+            ));
+            return;
+        }
+        // Most machines have no GPU, so 0 is probably intended.
+        let report =
+            report.severity(Severity::Note).help("write `gpu: \"0\"` if the machine has no GPU");
+        let edit = insert_entry_after(tree, text, node, "cpu", "gpu", "0".into());
+        reporter.report(report.maybe_safe_fix("write `gpu: \"0\"`", edit));
+    });
+}

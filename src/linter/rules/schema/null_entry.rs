@@ -1,0 +1,52 @@
+use crate::base::model::schema::{self, Shape};
+use crate::base::source::Span;
+use crate::base::yaml::NodeValue;
+use crate::linter::rules::schema::walk;
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "schema/null-entry",
+    Input,
+    Warning,
+    Object(check),
+    "A list entry is null, typically a dash with nothing after it."
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    let Some(root) = schema::root(view.item.object.kind.as_str()) else {
+        return;
+    };
+    if !tree.has_null_items() {
+        return;
+    }
+    walk::visit_values(tree, view.item.object.node, root, None, &mut |visit| {
+        if visit.key.is_some()
+            || tree.value(visit.node) != NodeValue::Null
+            || visit.node == view.item.object.node
+        {
+            return;
+        }
+        let decoded = match visit.shape {
+            Shape::Object(_) => "an empty object",
+            Shape::Map(_) => "an empty map, meaning a flavor without capabilities",
+            Shape::List(_) => "an empty list",
+            Shape::String => "an empty string",
+            _ => return,
+        };
+        let span = tree.span(visit.node);
+        // The span is empty, so point at the preceding dash.
+        let dash = (span.start as usize).checked_sub(1).filter(|offset| {
+            span.is_empty() && view.item.text.as_bytes().get(*offset) == Some(&b'-')
+        });
+        let span = dash.map_or(span, |offset| Span::new(offset, offset + 1));
+        reporter.report(
+            FindingBuilder::new(
+                span,
+                visit.path,
+                format!("this list entry is null, which the API server reads as {decoded}"),
+            )
+            .help("remove the entry, or complete it"),
+        );
+    });
+}

@@ -1,0 +1,32 @@
+use crate::base::model::shape::ShapeKind;
+use crate::linter::rules::schema::{describe_consequence, select_problems};
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
+
+rule!(
+    "schema/number-out-of-range",
+    Decode,
+    Error,
+    Object(check),
+    "An integer is out of range for its field.",
+    Part
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
+    for problem in select_problems(view, &RULE) {
+        let ShapeKind::OutOfRange { range: (min, max) } = problem.kind else {
+            continue;
+        };
+        let raw = tree.raw(tree.target(problem.node), text);
+        let message = format!(
+            "{raw} is out of range, so {}",
+            describe_consequence(view, problem, "cannot decode the object")
+        );
+        reporter.report(
+            FindingBuilder::new(problem.span, &problem.field, message)
+                .value(raw)
+                .help(format!("write a number from {min} to {max}")),
+        );
+    }
+}

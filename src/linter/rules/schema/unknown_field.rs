@@ -1,0 +1,248 @@
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::finding::Severity;
+use crate::base::model::path::FieldPath;
+use crate::base::model::schema::{Field, Shape};
+use crate::base::model::shape::{ShapeKind, ShapeProblem};
+use crate::base::model::spelling::near;
+use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::edit::rename_key;
+use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
+use crate::gardener::release_fields::find_field_change;
+use crate::gardener::shoot::validation::Extension;
+use crate::linter::rules::schema::location::{EnclosingObject, enclosing_objects};
+use crate::linter::rules::schema::lookup::{self, find_field_paths};
+use crate::linter::rules::schema::{
+    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
+};
+use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
+
+rule!(
+    "schema/unknown-field",
+    Decode,
+    Error,
+    Object(check),
+    "A field is not in the object's schema.",
+    Part
+);
+
+/// Maximum number of valid fields listed in the help.
+const MAX_LISTED_FIELDS: usize = 14;
+/// Maximum number of other locations suggested for a field.
+const MAX_SUGGESTED_PATHS: usize = 2;
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let tree = &view.item.document.tree;
+    // Fields that an object already has are never suggested.
+    let mut present: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
+    report_unconfirmed_fields(view, reporter);
+    for problem in select_problems(view, &RULE) {
+        let ShapeKind::UnknownField { name, crowd, .. } = &problem.kind else {
+            continue;
+        };
+        if let Some(change) = find_field_change(view.item.object.kind.as_str(), &problem.field) {
+            let release = view.item.release();
+            let (message, help) = if release.includes(change) {
+                (
+                    format!("`{name}` was removed in Gardener {}", change.release),
+                    "remove it, or set --gardener-version if you run an older release",
+                )
+            } else {
+                (
+                    format!("`{name}` {}, and is unknown in {release}", change.requirement()),
+                    "remove it, or upgrade Gardener first",
+                )
+            };
+            reporter.report(
+                FindingBuilder::new(problem.span, &problem.field, message).value(name).help(help),
+            );
+            continue;
+        }
+        if *crowd {
+            let message = format!(
+                "`{name}` is one of many unknown fields: {}",
+                describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+            );
+            reporter.report(
+                FindingBuilder::new(problem.span, &problem.field, message)
+                    .value(name)
+                    .help("fix the earlier unknown fields first"),
+            );
+            continue;
+        }
+        let steps = enclosing_objects(view, &problem.field).0;
+        if let Some(step) = steps.last() {
+            let known = || {
+                tree.entries(step.node)
+                    .filter_map(|entry| step.object_type.field(tree.key(entry.key)))
+                    .map(|field| field.name)
+                    .collect()
+            };
+            let present = present.entry(step.node).or_insert_with(known);
+            reporter.report(report(view, problem, name, step, present));
+        }
+    }
+}
+
+/// Warns about the unknown fields that the garden may have.
+fn report_unconfirmed_fields(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let item = view.item;
+    let classifier = view.item.field_classifier();
+    let may_have_any =
+        classifier.evidence.has_base() || classifier.release.is_newer_than_snapshots();
+    if !may_have_any || item.source.is_stored() {
+        return;
+    }
+    for (field, support) in item.unchecked_fields(view.settings.preview) {
+        if support == FieldSupport::Confirmed || !is_decoded(view, &field) {
+            continue;
+        }
+        let reason = match (field.section.extension, support) {
+            (Some(_), _) => {
+                format!("it may be newer than {}", field.section.describe_version())
+            }
+            (None, FieldSupport::MaybeNewer) => {
+                format!("it may be new in Gardener {}", item.release())
+            }
+            (None, _) => "your Gardener may have it".to_owned(),
+        };
+        let name = field.name();
+        let message =
+            format!("cpcap does not know the field `{name}` and did not check it; {reason}");
+        let path = classifier.find_intended_path(&field);
+        let advice = match (path, near(name, field.known_siblings())) {
+            (Some(path), _) => format!("it probably belongs at `{}`", path.pattern()),
+            (None, Some(intended)) => format!("did you mean `{intended}`?"),
+            (None, None) => "check its spelling and position".to_owned(),
+        };
+        let help = join_advice(Some(advice), classifier.describe_workaround(&field));
+        reporter.report(
+            FindingBuilder::new(field.span, &field.path, message)
+                .severity(Severity::Warning)
+                .value(name)
+                .help(help.unwrap_or_default()),
+        );
+    }
+}
+
+/// Whether the component that decodes a field is among those that are simulated.
+fn is_decoded(view: &ObjectView<'_>, field: &UnknownField) -> bool {
+    let Some(extension) = field.section.extension else {
+        return true;
+    };
+    if view.item.body.profile().is_some() {
+        return view.part.is_some_and(|part| !part.is_foreign());
+    }
+    let provider = view.item.cursor().field("spec").field("provider");
+    let selected = view.settings.provider_rules.of(*provider.field("type").string());
+    selected.is_some_and(|name| match Extension::find_addon(extension) {
+        Some((addon, section)) => !addon.reads_plain_json(section),
+        None => name == extension || Extension::find_network(extension).is_some(),
+    })
+}
+
+fn report(
+    view: &ObjectView<'_>,
+    problem: &ShapeProblem,
+    name: &str,
+    step: &EnclosingObject,
+    present: &BTreeSet<&str>,
+) -> FindingBuilder {
+    let kind = view.item.object.kind.as_str();
+    let owner = if step.path.is_root() {
+        format!("a {kind}")
+    } else {
+        format!("`{}`", step.path.pattern())
+    };
+    let workaround = describe_workaround(view, problem);
+    let release = match workaround {
+        Some(_) => format!(" as of {}", super::describe_decoder(view, problem)),
+        None => String::new(),
+    };
+    let with_workaround =
+        |advice: String| join_advice(Some(advice), workaround.clone()).unwrap_or_default();
+    let message = format!(
+        "{owner} has no field `{name}`{release}: {}",
+        describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+    );
+    let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
+    let tree = &view.item.document.tree;
+    if let Some(help) = lookalike::suggest_replacement(name) {
+        return report.help(help);
+    }
+    if let Some(entry) = name.strip_prefix('-').filter(|entry| !entry.is_empty()) {
+        return report.help(format!("a space is missing after `-`: write `- {entry}:`"));
+    }
+    let above = find_field_above(tree, step, name);
+    if let Some((field, NodeValue::Null)) = above
+        && match field.shape {
+            Shape::Map(_) | Shape::Raw => true,
+            Shape::Object(inner) => inner.field(name).is_some(),
+            _ => false,
+        }
+    {
+        return report.help(format!("indent it: it belongs in `{}`, which is empty", field.name));
+    }
+    let fields = || step.object_type.fields.iter().map(|field| field.name);
+    if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
+        let report = report
+            .help(with_workaround(format!("did you mean `{intended}`?")))
+            .intended_field(sibling_path(&problem.field, intended));
+        let edit = problem.key.and_then(|key| rename_key(tree, view.item.text, key, intended));
+        return match edit {
+            Some(edit) if name.eq_ignore_ascii_case(intended) => {
+                report.safe_fix(format!("write `{intended}`"), vec![edit])
+            }
+            Some(edit) => report.unsafe_fix(format!("rename to `{intended}`"), vec![edit]),
+            None => report,
+        };
+    }
+    let places = find_field_paths(kind, name);
+    // A preview field is intentional, so point to the flag that enables it.
+    if let Some(preview) = step.object_type.preview_field(name) {
+        let help = format!(
+            "`{}` is part of the worker capabilities preview; pass --preview worker-capabilities \
+             to validate it",
+            preview.name
+        );
+        return report.help(help);
+    }
+    let mut help = String::new();
+    if (1..=MAX_SUGGESTED_PATHS).contains(&places.len()) {
+        let places = messages::quoted_list(places.iter().map(String::as_str));
+        help = format!("a field with this name exists at {places}; ");
+    }
+    let open_map = above.filter(|(field, value)| {
+        help.is_empty() && matches!(field.shape, Shape::Map(_)) && *value == NodeValue::Mapping
+    });
+    if let Some((field, _)) = open_map {
+        help = format!("indent it if it is an entry of `{}`, or else remove it", field.name);
+    } else if help.is_empty() && lookup::is_setting(view, step, name) {
+        help.push_str(&format!("provider settings belong in `{}.providerConfig`", step.path));
+    } else if step.object_type.fields.len() <= MAX_LISTED_FIELDS {
+        help.push_str(&format!("valid fields here: {}", messages::quoted_list(fields())));
+    } else if help.is_empty() && workaround.is_some() {
+        help.push_str("check its spelling and position");
+    } else {
+        help.push_str("remove it here");
+    }
+    report.help(with_workaround(help))
+}
+
+/// The nearest known field that is written before the unknown field `name`, with its value.
+fn find_field_above<'t>(
+    tree: &'t Tree<'_>,
+    step: &EnclosingObject,
+    name: &str,
+) -> Option<(&'static Field, NodeValue<'t>)> {
+    let before = tree.entries(step.node).take_while(|entry| tree.key(entry.key) != name);
+    let known = before.filter_map(|entry| {
+        Some((step.object_type.field(tree.key(entry.key))?, tree.value(entry.value)))
+    });
+    known.last()
+}
+
+/// The path of a sibling field.
+fn sibling_path(path: &FieldPath, other: &str) -> FieldPath {
+    path.parent().unwrap_or_default().field(other)
+}

@@ -1,0 +1,46 @@
+use crate::analysis::landscape::{OtherDocument, OtherKind};
+use crate::base::model::cursor::Spanned;
+use crate::base::model::object::{API_VERSION, GROUP, ObjectKind, group_of};
+use crate::base::model::spelling::near;
+use crate::edit::replace_scalar;
+use crate::linter::rules::{FindingBuilder, Reporter, messages};
+
+use super::retired_group;
+
+rule!(
+    "schema/unknown-group",
+    Input,
+    Error,
+    Other(check),
+    "A CloudProfile, NamespacedCloudProfile or Shoot has a missing or misspelled API group.",
+    Part
+);
+
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
+    let OtherKind::Foreign(foreign) = &other.what else {
+        return;
+    };
+    let (Some(version), Some(kind)) = (*foreign.api_version, foreign.kind) else {
+        return;
+    };
+    // Unrelated groups may have kinds with the same name, so only typos are reported.
+    if !ObjectKind::is_meant_by(kind) || retired_group::is_retired(version) {
+        return;
+    }
+    // The Kubernetes core group has none of these kinds.
+    let problem = match group_of(version).unwrap_or_default() {
+        "" => format!("{} has no API group", messages::quoted(version)),
+        group if near(group, [GROUP]).is_some() => {
+            format!("there is no API group {}", messages::quoted(group))
+        }
+        _ => return,
+    };
+    let written = Spanned::new(version, foreign.api_version.span);
+    let message =
+        format!("{problem}: the API server rejects this {kind}, and cpcap did not check it");
+    let report = FindingBuilder::new(written.span, "apiVersion", message)
+        .value(version)
+        .help(format!("did you mean `{API_VERSION}`?"));
+    let edit = replace_scalar(other.text, written, API_VERSION);
+    reporter.report(report.maybe_unsafe_fix(format!("write `{API_VERSION}`"), edit));
+}

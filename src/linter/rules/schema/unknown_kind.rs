@@ -1,0 +1,66 @@
+use crate::analysis::landscape::{OtherDocument, OtherKind};
+use crate::base::finding::Severity;
+use crate::base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
+use crate::base::model::spelling::near;
+use crate::base::yaml;
+use crate::edit::replace_scalar;
+use crate::linter::rules::{FindingBuilder, Reporter, messages};
+
+rule!(
+    "schema/unknown-kind",
+    Decode,
+    Error,
+    Other(check),
+    "A `core.gardener.cloud/v1beta1` object has a missing or unknown kind.",
+    Part
+);
+
+fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
+    let OtherKind::Unknown(unknown) = &other.what else {
+        return;
+    };
+    if !unknown.known_version {
+        return;
+    }
+    let kind = *unknown.kind;
+    let supported = || ObjectKind::ALL.into_iter().map(ObjectKind::as_str);
+    let known = || supported().chain(skipped_kinds());
+    let names = messages::quoted_list(supported());
+    // `yaml/unrendered-template` reports this.
+    let is_marker = yaml::template(kind).is_some();
+    if is_marker || kind.is_empty() && !other.document.readable() {
+        return;
+    }
+    if kind.is_empty() {
+        reporter.report(
+            FindingBuilder::new(
+                unknown.kind.span,
+                "kind",
+                format!("this {API_VERSION} object has no kind"),
+            )
+            .help(format!("add `kind`; cpcap checks {names}")),
+        );
+        return;
+    }
+    // Such a document is unrelated only if the release is newer than cpcap, or if it is a patch.
+    if other.is_stranger && near(kind, supported()).is_none() {
+        let message =
+            format!("cpcap does not know the kind `{kind}`; a newer Gardener may have it");
+        let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
+        return reporter
+            .report(report.severity(Severity::Warning).help(format!("cpcap checks {names}")));
+    }
+    let message = format!(
+        "{API_VERSION} has no kind `{kind}`: the API server rejects the object, and cpcap did \
+         not check it"
+    );
+    let report = FindingBuilder::new(unknown.kind.span, "kind", message).value(kind);
+    reporter.report(match near(kind, known()) {
+        Some(intended) => {
+            let report = report.help(format!("did you mean `{intended}`? cpcap checks {names}"));
+            let edit = replace_scalar(other.text, unknown.kind, intended);
+            report.maybe_unsafe_fix(format!("write `{intended}`"), edit)
+        }
+        None => report.help(format!("cpcap checks {names}")),
+    });
+}

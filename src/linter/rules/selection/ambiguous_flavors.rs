@@ -1,0 +1,71 @@
+use std::collections::BTreeMap;
+
+use crate::base::sort::StableSort as _;
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+
+use super::classes::ProfileClasses;
+use super::{names, ties};
+
+rule!(
+    "selection/ambiguous-flavors",
+    Selection,
+    Error,
+    Effective(check),
+    "Several flavors of an image version match a machine type equally well."
+);
+
+/// The versions that have these flavors, each with their positions.
+type AmbiguousVersions<'a> = Vec<(&'a IndexedImageVersion<'a, 'a>, &'a [usize])>;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
+        return;
+    };
+    let mut ambiguities: BTreeMap<(Vec<&CapabilityRow<'_>>, Vec<usize>), AmbiguousVersions<'_>> =
+        BTreeMap::new();
+    for class in classes.versions() {
+        for (group, machines) in ties::selected_ties(&classes, class) {
+            if !group.iter().all(|flavor| classes.is_valid_flavor(class.first, *flavor)) {
+                continue;
+            }
+            let rows = group.iter().filter_map(|index| class.first.flavors.get(*index)).collect();
+            ambiguities
+                .entry((rows, machines))
+                .or_default()
+                .extend(class.members.iter().map(|version| (*version, group)));
+        }
+    }
+    for ((_, machine_classes), mut ties) in ambiguities {
+        ties.stable_sort_by_key(|(version, _)| version.version.at());
+        let Some((version, group)) = ties.first() else {
+            continue;
+        };
+        let machines = classes.machines_of(&machine_classes);
+        let versions: Vec<_> = ties.iter().map(|(version, _)| *version).collect();
+        reporter.report(report(view, version, group, &versions, &machines));
+    }
+}
+
+fn report(
+    view: &ProfileView<'_>,
+    version: &IndexedImageVersion<'_, '_>,
+    group: &[usize],
+    versions: &[&IndexedImageVersion<'_, '_>],
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> FindingBuilder {
+    let message = format!(
+        "{} of {} have the same values and are equally compatible with {}. The API server \
+         accepts this, but Gardener cannot choose between the flavors, so machine creation fails",
+        names::format_flavors(group),
+        names::format_versions(versions),
+        names::format_machine_types(machines),
+    );
+    let machine = machines.first().map(|machine| machine.machine_type.name.span);
+    ties::report_tie(view, version, group, machine, message).help(
+        "add the capability that distinguishes the provider images (define it in \
+         `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \
+         does not help",
+    )
+}

@@ -1,0 +1,73 @@
+use std::collections::BTreeMap;
+
+use crate::base::sort::StableSort as _;
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::matching::IndexedImageVersion;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+
+use super::classes::ProfileClasses;
+use super::{names, ties};
+
+rule!(
+    "selection/indistinguishable-flavors",
+    Selection,
+    Error,
+    Effective(check),
+    "An image version has identical flavors that no machine type uses yet."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
+        return;
+    };
+    let mut by_row: BTreeMap<&CapabilityRow<'_>, Vec<(&IndexedImageVersion<'_, '_>, Vec<usize>)>> =
+        BTreeMap::new();
+    for class in classes.versions() {
+        let equal = ties::identical_flavors(class.first);
+        if equal.is_empty() {
+            continue;
+        }
+        let selected = ties::selected_ties(&classes, class);
+        for group in equal {
+            let is_valid = |flavor: &usize| classes.is_valid_flavor(class.first, *flavor);
+            // `selection/ambiguous-flavors` reports those that a machine type selects.
+            if selected.keys().any(|tie| tie.iter().any(|index| group.contains(index)))
+                || !group.iter().all(is_valid)
+            {
+                continue;
+            }
+            let Some(row) = group.first().and_then(|index| class.first.flavors.get(*index)) else {
+                continue;
+            };
+            by_row
+                .entry(row)
+                .or_default()
+                .extend(class.members.iter().map(|version| (*version, group.clone())));
+        }
+    }
+    for mut duplicates in by_row.into_values() {
+        duplicates.stable_sort_by_key(|(version, _)| version.version.at());
+        let versions: Vec<_> = duplicates.iter().map(|(version, _)| *version).collect();
+        if let Some((version, group)) = duplicates.first() {
+            reporter.report(report(view, version, group, &versions));
+        }
+    }
+}
+
+fn report(
+    view: &ProfileView<'_>,
+    version: &IndexedImageVersion<'_, '_>,
+    group: &[usize],
+    versions: &[&IndexedImageVersion<'_, '_>],
+) -> FindingBuilder {
+    let message = format!(
+        "{} of {} have the same values. Nothing fails yet, but if these flavors become the best \
+         match for a machine type, its machines cannot be created",
+        names::format_flavors(group),
+        names::format_versions(versions),
+    );
+    ties::report_tie(view, version, group, None, message).help(
+        "add the capability that distinguishes the provider images, or keep only one flavor. \
+         Omitting a capability is the same as listing all of its values",
+    )
+}

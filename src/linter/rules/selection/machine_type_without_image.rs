@@ -1,0 +1,93 @@
+use std::collections::BTreeMap;
+
+use crate::gardener::matching::IndexedMachineType;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
+
+use super::classes::{MachineClass, ProfileClasses};
+use super::names;
+use super::nearest::{self, ClosestMismatch, MismatchKey};
+
+rule!(
+    "selection/machine-type-without-image",
+    Selection,
+    Warning,
+    Effective(check),
+    "A usable machine type has no compatible image version."
+);
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
+    else {
+        return;
+    };
+    let mut groups: BTreeMap<MismatchKey<'_>, (ClosestMismatch<'_>, Vec<usize>)> = BTreeMap::new();
+    for machine in classes
+        .machines()
+        .iter()
+        .filter(|machine| classes.is_valid(&machine.first.machine_type.capabilities))
+    {
+        if has_compatible_version(&classes, machine) {
+            continue;
+        }
+        let versions = classes.versions().iter().map(|class| class.first);
+        if let Some(nearest) = ClosestMismatch::find(
+            &classes,
+            std::iter::once(machine.first),
+            &nearest::list_flavors(versions),
+        ) {
+            groups
+                .entry(nearest.cause())
+                .or_insert_with(|| (nearest, Vec::new()))
+                .1
+                .push(machine.class);
+        }
+    }
+    for (nearest, machine_classes) in groups.into_values() {
+        reporter.report(report(&classes, &nearest, &classes.machines_of(&machine_classes)));
+    }
+}
+
+/// Whether any version is compatible, or might be once validation errors are fixed.
+fn has_compatible_version(classes: &ProfileClasses<'_>, machine: &MachineClass<'_>) -> bool {
+    classes.versions().iter().any(|version| {
+        let may_be_compatible =
+            |flavor| classes.may_be_compatible(machine.first, version.first, flavor);
+        classes.are_compatible(machine, version)
+            || (0..version.first.flavors.len()).any(may_be_compatible)
+    })
+}
+
+fn report(
+    classes: &ProfileClasses<'_>,
+    nearest: &ClosestMismatch<'_>,
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> FindingBuilder {
+    let machine = machines.first().copied().unwrap_or(nearest.machine);
+    let message = format!(
+        "no image version is compatible with {}, so the API server rejects every worker pool that \
+         uses {}. The closest match is {} of {}: {}",
+        names::format_machine_types(machines),
+        if machines.len() == 1 { "it" } else { "them" },
+        names::format_flavor(nearest.flavor),
+        names::format_versions(&[nearest.version]),
+        names::describe_conflicts(&nearest.conflicts),
+    );
+    let mut report = names::report_machine_type(machine, classes.matcher.machines(), message).help(
+        "add a compatible flavor to an image, correct the machine type's capabilities, or set \
+         `usable: false` until an image exists. Omitting a capability is the same as listing all \
+         of its values",
+    );
+    if let Some(clash) = nearest.conflicts.first() {
+        report = report
+            .also(
+                clash.machine.span,
+                format!("the machine type has {}", names::format_values(&clash.machine)),
+            )
+            .also(
+                clash.flavor.span,
+                format!("the flavor requires {}", names::format_values(&clash.flavor)),
+            );
+        report = classes.label_definition(report, clash.capability);
+    }
+    report
+}

@@ -1,0 +1,52 @@
+//! Rules for image compatibility and flavor selection.
+
+mod ambiguous_flavors;
+mod bastion_fails;
+mod classes;
+mod dead_vocabulary;
+mod default_image_fails;
+mod documented_tie_break_differs;
+mod indistinguishable_flavors;
+mod machine_type_without_image;
+mod machine_type_without_supported_image;
+mod named_values;
+pub(super) mod names;
+mod nearest;
+mod preference_of_absent_value;
+mod preference_only_value;
+mod ties;
+mod unavailable_bastion_machine_type;
+mod unexpected_selection;
+mod unreachable_flavor;
+mod unreached;
+mod version_without_machine_type;
+
+use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[
+    "spec.machineCapabilities",
+    "spec.machineImages",
+    "spec.machineTypes",
+]);
+
+/// The group's rules, in listing order.
+pub static RULES: &[&Rule] = &[
+    &ambiguous_flavors::RULE,
+    &indistinguishable_flavors::RULE,
+    &unreachable_flavor::RULE,
+    &machine_type_without_image::RULE,
+    &machine_type_without_supported_image::RULE,
+    &version_without_machine_type::RULE,
+    &documented_tie_break_differs::RULE,
+    &preference_of_absent_value::RULE,
+    &dead_vocabulary::RULE,
+    &preference_only_value::RULE,
+    &default_image_fails::RULE,
+    &bastion_fails::RULE,
+    &unavailable_bastion_machine_type::RULE,
+];
+
+/// The group's rules by [`RuleRole`].
+pub(super) static ROLES: &[(RuleRole, &[&Rule])] =
+    &[(RuleRole::Unused, &[&unreachable_flavor::RULE, &dead_vocabulary::RULE])];

@@ -1,0 +1,66 @@
+use crate::analysis::messages::bastion as bastion_messages;
+use crate::base::finding::Severity;
+use crate::base::model::cloudprofile::Region;
+use crate::gardener::matching::{regions_without_machine_type, select_bastion};
+use crate::linter::rules::cloudprofile::bastion::requested_machine_type;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::bastion_fails::is_readable;
+use super::names::noun_suffix;
+
+rule!(
+    "selection/unavailable-bastion-machine-type",
+    Selection,
+    Warning,
+    Effective(check),
+    "The bastion's machine type is unusable, or unavailable in all zones of a region."
+);
+
+/// Maximum number of regions listed.
+const NAMED: usize = 3;
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(matcher) = view.matcher.filter(|_| is_readable(view)) else {
+        return;
+    };
+    let bastion = select_bastion(matcher, view.settings.now);
+    // A profile without an explicit machine type may not use bastions at all.
+    let requested = requested_machine_type(matcher.profile());
+    let (Some(chosen), Some(name)) = (bastion.machine, requested) else {
+        return;
+    };
+    let machine = &matcher.machines()[chosen.index];
+    let description = format!(
+        "{}, {}",
+        bastion_messages::describe_machine_type(machine),
+        bastion_messages::describe_criterion(chosen.by)
+    );
+    let path = "spec.bastion.machineType.name";
+
+    let regions: Vec<&Region<'_>> =
+        regions_without_machine_type(matcher.profile(), *machine.machine_type.name).collect();
+    if let Some(first) = regions.first() {
+        let names = messages::quoted_short_list(regions.iter().map(|region| *region.name), NAMED);
+        let suffix = noun_suffix(&regions);
+        let message = format!(
+            "{description}, is not available in any zone of region{suffix} {names}: no bastion can \
+             start there"
+        );
+        let report = FindingBuilder::new(name.span, path, message)
+            .also(first.name.span, "the machine type is unavailable in this region");
+        reporter.report(
+            report
+                .help("use a machine type that is available in at least one zone of every region"),
+        );
+    }
+    if machine.machine_type.usable.value == Some(false) {
+        let message = format!(
+            "{description}, is marked as unusable. Gardener still uses this type for bastions, \
+             which fail if the provider no longer offers it"
+        );
+        let report = FindingBuilder::new(name.span, path, message).severity(Severity::Note);
+        let help = "use a usable machine type, unless this one is reserved for bastions";
+        reporter
+            .report(report.also(machine.machine_type.usable.span, "marked as unusable").help(help));
+    }
+}

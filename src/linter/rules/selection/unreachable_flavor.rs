@@ -1,0 +1,223 @@
+use std::collections::BTreeMap;
+
+use crate::base::finding::Severity;
+use crate::base::sort::StableSort as _;
+use crate::gardener::matching::{IndexedMachineType, ValuesOrigin};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+use super::classes::ProfileClasses;
+use super::names;
+use super::nearest::ClosestMismatch;
+use super::unreached::{UnselectedFlavor, UnselectedReason, unselected_flavors};
+
+rule!(
+    "selection/unreachable-flavor",
+    Selection,
+    Warning,
+    Effective(check),
+    "A flavor is never selected for any machine type."
+);
+
+const REMOVE_OR_RESTRICT: &str = "remove the unused flavor and its `providerConfig` entry. To use \
+    this flavor instead, restrict the preferred flavor so that it matches fewer machine types";
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(classes) = ProfileClasses::without_workers(view) else {
+        return;
+    };
+    let mut by_cause: BTreeMap<UnselectedReason<'_>, Vec<UnselectedFlavor<'_>>> = BTreeMap::new();
+    for class in classes.versions() {
+        for (cause, flavor, winner) in unselected_flavors(&classes, class) {
+            // Inherited flavors are reported on the parent, since a child cannot change them.
+            let own = class
+                .members
+                .iter()
+                .filter(|version| !names::flavor_span(version, flavor).is_elsewhere());
+            by_cause.entry(cause).or_default().extend(own.map(|version| UnselectedFlavor {
+                version,
+                flavor,
+                winner,
+            }));
+        }
+    }
+    for (cause, mut unselected) in by_cause {
+        unselected.stable_sort_by_key(|entry| (entry.version.version.at(), entry.flavor));
+        if let Some(first) = unselected.first().copied() {
+            reporter.report(match cause {
+                UnselectedReason::Outranked(..) => {
+                    report_never_preferred(&classes, first, &unselected)
+                }
+                UnselectedReason::Value(capability, values) => {
+                    report_incompatible(&classes, first, &unselected, Some((capability, &values)))
+                }
+                UnselectedReason::OnlyUnusable(machine) => {
+                    report_only_unusable(first, &unselected, machine)
+                }
+                UnselectedReason::Combination(_) => {
+                    report_incompatible(&classes, first, &unselected, None)
+                }
+            });
+        }
+    }
+}
+
+fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
+    let Some((first, rest)) = unselected.split_first() else {
+        return String::new();
+    };
+    let name = format!(
+        "{} of {}",
+        names::format_flavor(first.flavor),
+        names::format_versions(&[first.version])
+    );
+    if rest.is_empty() {
+        name
+    } else {
+        format!("{name} and {}", messages::pluralize(rest.len(), "further flavor"))
+    }
+}
+
+fn report_only_unusable(
+    first: UnselectedFlavor<'_>,
+    unselected: &[UnselectedFlavor<'_>],
+    machine: &str,
+) -> FindingBuilder {
+    let message = format!(
+        "{} {} selected only for unusable machine types such as {}",
+        describe_flavors(unselected),
+        if unselected.len() == 1 { "is" } else { "are" },
+        messages::quoted(machine)
+    );
+    names::report_flavor(first.version, first.flavor, message)
+        .severity(Severity::Note)
+        .help("remove the flavor together with these machine types, once no worker pool uses them")
+}
+
+fn report_incompatible(
+    classes: &ProfileClasses<'_>,
+    first: UnselectedFlavor<'_>,
+    unselected: &[UnselectedFlavor<'_>],
+    value: Option<(&str, &[&str])>,
+) -> FindingBuilder {
+    let UnselectedFlavor { version, flavor, .. } = first;
+    let compatible = |machine: &&IndexedMachineType<'_, '_>| {
+        version.flavors.get(flavor).is_some_and(|row| classes.is_compatible(machine, row))
+    };
+    let unusable = classes.unusable().iter().copied().find(compatible);
+    let usable = if classes.unusable().is_empty() { "" } else { "usable " };
+    let nearest = ClosestMismatch::find(
+        classes,
+        classes.machines().iter().map(|class| class.first),
+        &std::iter::once((version, flavor)),
+    );
+    let subject = describe_flavors(unselected);
+    let verb = if unselected.len() == 1 { "is" } else { "are" };
+    let mut message = match value {
+        Some((capability, values)) => {
+            format!(
+                "{subject} {verb} never selected: no {usable}machine type has {} for {}",
+                messages::quoted_list(values.iter().copied()),
+                messages::quoted(capability)
+            )
+        }
+        None => {
+            let closest = nearest.as_ref().map_or_else(String::new, |nearest| {
+                let name = messages::quoted(*nearest.machine.machine_type.name);
+                format!(
+                    ". The closest match is {name}: {}",
+                    names::describe_conflicts(&nearest.conflicts)
+                )
+            });
+            format!(
+                "{subject} {verb} never selected: no {usable}machine type is compatible{closest}"
+            )
+        }
+    };
+    let mut help = "add the intended machine types, or remove the flavor and its entry in \
+        `providerConfig`";
+    if let Some(unusable) = unusable {
+        message.push_str(&format!(
+            ". Only unusable machine types such as {} are compatible",
+            messages::quoted(*unusable.machine_type.name)
+        ));
+        help = "remove the flavor together with these machine types, once no worker pool uses them";
+    }
+    // Images come with flavors for machine types that not every landscape offers.
+    let report = names::report_flavor(version, flavor, message).severity(Severity::Note).help(help);
+    let Some(clash) = nearest.as_ref().and_then(|nearest| nearest.conflicts.first()) else {
+        return report;
+    };
+    let label = format!("the closest machine type has {}", names::format_values(&clash.machine));
+    classes.label_definition(report.also(clash.machine.span, label), clash.capability)
+}
+
+fn report_never_preferred(
+    classes: &ProfileClasses<'_>,
+    first: UnselectedFlavor<'_>,
+    unselected: &[UnselectedFlavor<'_>],
+) -> FindingBuilder {
+    let UnselectedFlavor { version, flavor, winner } = first;
+    let winner = winner.unwrap_or_default();
+    let deciding = version.flavors.get(winner).zip(version.flavors.get(flavor));
+    let deciding =
+        deciding.and_then(|(winner, loser)| classes.matcher.layout().deciding(winner, loser));
+    let explanation = deciding.map_or_else(String::new, |bit| {
+        format!(
+            " because its {} capability includes {}",
+            messages::quoted(bit.capability),
+            messages::quoted(bit.value),
+        )
+    });
+    let message = format!(
+        "{} {} never selected: {}. For example, {} ranks higher{explanation}",
+        describe_flavors(unselected),
+        if unselected.len() == 1 { "is" } else { "are" },
+        messages::artifacts::NEVER_PREFERRED,
+        names::format_flavor(winner),
+    );
+    let help = suggest_omitted_value(classes, first, deciding.map(|bit| bit.capability))
+        .unwrap_or_else(|| REMOVE_OR_RESTRICT.to_owned());
+    let mut report = names::report_flavor(version, flavor, message)
+        .also(names::flavor_span(version, winner), "this flavor is preferred")
+        .help(help);
+    let compatible = version.flavors.get(flavor).and_then(|row| {
+        classes.machines().iter().find(|machine| classes.is_compatible(machine.first, row))
+    });
+    if let Some(machine) = compatible {
+        report = report
+            .also(machine.first.machine_type.name.span, "this machine type matches both flavors");
+    }
+    if let Some(definition) =
+        deciding.and_then(|bit| classes.matcher.vocabulary().get(bit.capability))
+    {
+        report = report.also(definition.values_at, "the order of preference is defined here");
+    }
+    report
+}
+
+/// Returns the advice for a preferred flavor that omits a capability that the unused one restricts.
+fn suggest_omitted_value(
+    classes: &ProfileClasses<'_>,
+    unused: UnselectedFlavor<'_>,
+    deciding: Option<&str>,
+) -> Option<String> {
+    let winner = unused.winner?;
+    let flavors = &unused.version.version.capability_flavors;
+    let preferred = &flavors.get(winner)?.capabilities;
+    let own = &flavors.get(unused.flavor)?.capabilities;
+    deciding.into_iter().chain(own.iter().map(|capability| *capability.name)).find_map(|name| {
+        let mut claimed = classes.matcher.flavor_values(preferred, name);
+        let stated = classes.matcher.flavor_values(own, name).values;
+        claimed.values.retain(|value| !stated.contains(value));
+        (claimed.origin == ValuesOrigin::Defaulted && !claimed.values.is_empty()).then(|| {
+            format!(
+                "set {} in {} to what its image supports, such as {}. That flavor omits the \
+                 capability, so it claims every value. Remove the unused flavor only if the \
+                 preferred image supports all of them",
+                messages::quoted(name),
+                names::format_flavor(winner),
+                messages::quoted(claimed.values[0])
+            )
+        })
+    })
+}

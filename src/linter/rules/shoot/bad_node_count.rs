@@ -1,0 +1,30 @@
+use crate::base::source::Span;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/bad-node-count",
+    Static,
+    Error,
+    Fault,
+    "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`.",
+    reads: Pool(&["minimum", "maximum"])
+);
+
+pub(crate) fn report_negative(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
+    let message = format!("the `{name}` of {} is negative", view.describe_pool());
+    view.report(message).help("set a node count of 0 or more")
+}
+
+pub(crate) fn report_maximum_below_minimum(
+    view: &ErrorView<'_>,
+    minimum: i64,
+    span: Span,
+) -> FindingBuilder {
+    let message =
+        format!("the `maximum` of {} is below its `minimum` of {minimum}", view.describe_pool());
+    let report = view
+        .report(message)
+        .help(format!("raise `maximum` to {minimum} or more, or lower `minimum`"));
+    report.also(span, "the minimum")
+}

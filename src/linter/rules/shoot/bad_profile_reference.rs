@@ -1,0 +1,30 @@
+use crate::gardener::shoot::ProfileReferenceError;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/bad-profile-reference",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot's profile reference is invalid."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, reason: ProfileReferenceError) -> FindingBuilder {
+    let (message, help) = match reason {
+        ProfileReferenceError::Both => (
+            "the Shoot has both `cloudProfile` and `cloudProfileName`, but a new Shoot may have \
+             only one of them",
+            "remove `cloudProfileName`, which is forbidden in Kubernetes 1.34 and later",
+        ),
+        ProfileReferenceError::Kind => (
+            "a Shoot can only refer to a CloudProfile or a NamespacedCloudProfile",
+            "write `kind: CloudProfile` or `kind: NamespacedCloudProfile`; the default is \
+             CloudProfile",
+        ),
+        ProfileReferenceError::NoName => {
+            ("the profile reference has no name", "set `cloudProfile.name`")
+        }
+    };
+    view.report(message).help(help)
+}

@@ -1,0 +1,54 @@
+use crate::base::model::object::ObjectKind;
+use crate::gardener::shoot::{ProfileReferenceError, ShootErrorReason};
+use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+
+rule!(
+    "shoot/contradicting-profile-name",
+    Design,
+    Warning,
+    Shoot(check),
+    "`cloudProfileName` and `cloudProfile` reference different profiles."
+);
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    let name = view.written.cloud_profile_name;
+    let reference = view.written.cloud_profile;
+    let (Some(name_text), Some(reference)) = (name.filter(|name| !name.is_empty()), reference)
+    else {
+        return;
+    };
+    let Some(kind) = reference.object_kind() else {
+        return;
+    };
+    // Other rules report a `cloudProfileName` that is forbidden altogether.
+    let rejected = |reason: &ShootErrorReason<'_>| {
+        matches!(
+            reason,
+            ShootErrorReason::Reference(ProfileReferenceError::Both)
+                | ShootErrorReason::RetiredProfileName
+        )
+    };
+    if (kind == ObjectKind::CloudProfile && *reference.name == name_text)
+        || view.faults().any(|error| rejected(&error.reason))
+    {
+        return;
+    }
+    let effect = if kind == ObjectKind::CloudProfile {
+        "overwrites `cloudProfileName`"
+    } else {
+        "removes `cloudProfileName`"
+    };
+    let message = format!(
+        "`cloudProfileName` is {}, but `cloudProfile` refers to the {} {}: the API server uses \
+         `cloudProfile` and silently {effect}",
+        messages::quoted(name_text),
+        kind.as_str(),
+        messages::quoted(*reference.name)
+    );
+    reporter.report(
+        FindingBuilder::new(name.span, "spec.cloudProfileName", message)
+            .value(name_text)
+            .also(reference.name.span, "this profile is used")
+            .help("remove `cloudProfileName`, which is forbidden in Kubernetes 1.34 and later"),
+    );
+}

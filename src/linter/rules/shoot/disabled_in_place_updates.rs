@@ -1,0 +1,20 @@
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/disabled-in-place-updates",
+    Static,
+    Error,
+    Fault,
+    "A worker pool uses in-place updates while their feature gate is disabled."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = format!(
+        "{} uses in-place updates, but the feature gate `InPlaceNodeUpdates` is disabled",
+        view.describe_pool()
+    );
+    let help = "use `AutoRollingUpdate`. If your Gardener installation enables the gate, pass \
+                `--feature-gate InPlaceNodeUpdates=true`";
+    view.report(message).help(help)
+}

@@ -1,0 +1,82 @@
+use crate::analysis::messages::{QuoteStyle, maintenance};
+use crate::gardener::maintenance::{ImagesFault, Outcome};
+use crate::gardener::shoot::fields::WORKERS;
+use crate::linter::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
+use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
+
+rule!(
+    "shoot/failing-maintenance",
+    Time,
+    Warning,
+    Shoot(check),
+    "A version must be updated in the next maintenance window, but has no upgrade path or the \
+     update is rejected."
+);
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    for update in pending_updates(view) {
+        let Outcome::Fails { cause, fault: failure } = update.outcome else {
+            continue;
+        };
+        let obstacle = update.explain_failure(*failure);
+        let help = upgrade_path_help(*failure);
+        let message = format!(
+            "maintenance will fail for {}, which runs {}. This version must be replaced because \
+             {}. However, {obstacle}",
+            update.describe_component(),
+            update.describe_version(),
+            update.describe_cause(cause)
+        );
+        let mut report = update.report(message).help(help);
+        if let Some(listed) = update.find_profile_entry(update.index) {
+            report = view.label_in_profile(
+                report,
+                listed.because(),
+                "the profile's entry for the current version",
+            );
+        }
+        reporter.report(report);
+    }
+    report_blocked_images(view, reporter);
+}
+
+/// Reports a pool whose missing machine type or image blocks the image updates of all pools.
+fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(Err(problem)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
+        return;
+    };
+    let (ImagesFault::UnknownMachineType(index) | ImagesFault::UnknownImage(index)) = *problem;
+    if view.faults().any(|problem| problem.worker == Some(index)) {
+        return;
+    }
+    let Some(worker) = view.judged.shoot.workers.get(index) else {
+        return;
+    };
+    let path = WORKERS.index(index);
+    let machine = path.field("machine");
+    let blocked = |symbol, name| {
+        maintenance::describe_blocked_updates(
+            &view.profile_name(),
+            symbol,
+            name,
+            *worker.name,
+            QuoteStyle::Quoted,
+        )
+    };
+    let report = match (problem, worker.image) {
+        (ImagesFault::UnknownImage(_), Some(image)) => {
+            let message = blocked("image", *image.name);
+            FindingBuilder::new(image.name.span, machine.field("image").field("name"), message)
+                .value(*image.name)
+        }
+        _ => {
+            let message = blocked("machine type", *worker.machine_type);
+            FindingBuilder::new(worker.machine_type.span, machine.field("type"), message)
+                .value(*worker.machine_type)
+        }
+    };
+    reporter.report(report.help(
+        "replace the pool with one that the profile supports, or add the missing entry to the \
+         profile",
+    ));
+}

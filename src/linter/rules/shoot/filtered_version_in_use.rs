@@ -1,0 +1,43 @@
+use crate::gardener::maintenance::{Absence, UpdateCause};
+use crate::linter::rules::shoot::planned_updates::pending_updates;
+use crate::linter::rules::{Reporter, ShootView, messages};
+
+rule!(
+    "shoot/filtered-version-in-use",
+    Time,
+    Warning,
+    Shoot(check),
+    "A worker pool's image version is no longer compatible with the pool, so maintenance forces \
+     an update."
+);
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    for update in pending_updates(view) {
+        let (Some(to), Some(UpdateCause::Missing(Absence::Filtered(filter)))) =
+            (update.outcome.moves(), update.outcome.cause())
+        else {
+            continue;
+        };
+        let although =
+            if update.is_automatic() { "" } else { ", although automatic updates are off" };
+        let message = format!(
+            "the next maintenance window force-updates {} from {} to {}{although}. The current \
+             version {}",
+            update.describe_component(),
+            update.describe_version(),
+            messages::quoted(to.to),
+            update.describe_filter(filter)
+        );
+        let mut report = update.report(message).help(
+            "if the current version does support this pool, correct its entry in the profile. \
+             Otherwise, update the pool before the next maintenance window",
+        );
+        if let Some(listed) = update.find_profile_entry(update.index) {
+            report = view.label_in_profile(report, listed.version.span, "the version in use");
+        }
+        if let Some(listed) = update.find_profile_entry(to.index) {
+            report = view.label_in_profile(report, listed.version.span, "update target");
+        }
+        reporter.report(report);
+    }
+}

@@ -1,0 +1,19 @@
+//! The rules about harmful settings that the API server accepts.
+
+use super::{failing_nodes, failing_reconciliation, skipped_rotation, unusable_network_range};
+use crate::gardener::shoot::validation::HazardKind;
+use crate::linter::rules::Rule;
+
+pub(crate) fn hazard_rule(kind: HazardKind) -> &'static Rule {
+    match kind {
+        HazardKind::FailingNodes => &failing_nodes::RULE,
+        HazardKind::FailingReconciliation => &failing_reconciliation::RULE,
+        HazardKind::UnusableRange => &unusable_network_range::RULE,
+        HazardKind::SkippedRotation => &skipped_rotation::RULE,
+    }
+}
+
+/// Returns the kind of harm that the named rule warns about.
+pub(crate) fn find_hazard_kind(rule: &str) -> Option<HazardKind> {
+    HazardKind::ALL.into_iter().find(|kind| hazard_rule(*kind).name == rule)
+}

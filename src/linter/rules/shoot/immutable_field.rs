@@ -1,0 +1,42 @@
+use crate::base::source::Span;
+use crate::gardener::shoot::ImmutabilityReason;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/immutable-field",
+    Static,
+    Error,
+    Fault,
+    "An update changes an immutable field of a Shoot."
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    name: &str,
+    old: &str,
+    reason: ImmutabilityReason,
+    old_at: Span,
+) -> FindingBuilder {
+    let was = if old.is_empty() {
+        "it was not set before".to_owned()
+    } else {
+        format!("it was {}", messages::quoted(old))
+    };
+    let (because, help) = match reason {
+        ImmutabilityReason::Always => (
+            "this field determines where the Shoot runs",
+            "create a new Shoot and migrate the workload",
+        ),
+        ImmutabilityReason::Strategy => (
+            "a pool cannot switch between rolling and in-place updates",
+            "add a pool with the new strategy first, and remove this one in a later change",
+        ),
+        ImmutabilityReason::InPlace => (
+            "the pool updates its nodes in place, so their settings cannot change",
+            "add a new pool first, and remove this one in a later change",
+        ),
+    };
+    let message = format!("`{name}` cannot change ({was}): {because}");
+    view.label_in_stored(view.report(message).help(help), old_at, "stored value")
+}

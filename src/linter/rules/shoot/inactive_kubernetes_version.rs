@@ -1,0 +1,40 @@
+use crate::base::model::lifecycle::CurrentClassification;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::versions;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/inactive-kubernetes-version",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot uses a Kubernetes version that is expired or not yet available."
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    state: CurrentClassification<'_>,
+    supported: &[&str],
+) -> Option<FindingBuilder> {
+    let version = view.catalog().and_then(|catalog| catalog.kubernetes(view.value()))?;
+    let new = if view.old.is_some() { "worker pool" } else { "Shoot" };
+    let message = format!(
+        "Kubernetes version {} of {} {}, so a new {new} cannot use it",
+        view.quoted_value(),
+        view.profile_name(),
+        versions::describe_state(state, Some(version), view.settings.now)
+    );
+    let mut help = versions::describe_choices(view, supported);
+    if view.old.is_none() {
+        help.push_str(
+            ". If the Shoot already exists, it can keep its version. To validate an update, pass \
+             the previous Shoot with `--old`",
+        );
+    }
+    let report = view.report(message).help(help);
+    Some(view.label_in_profile(
+        report,
+        version.because(),
+        format!("the version is {state} because of this"),
+    ))
+}

@@ -1,0 +1,66 @@
+use crate::gardener::capability::WorkerRequirements;
+use crate::linter::rules::selection::names;
+use crate::linter::rules::shoot::images;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/incompatible-machine-image",
+    Admission,
+    Error,
+    Fault,
+    "An image version's capabilities are incompatible with the worker pool's machine type.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
+);
+
+/// How many flavors a message explains.
+const MAX_FLAVORS: usize = 3;
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    machine: usize,
+    version: usize,
+) -> Option<FindingBuilder> {
+    let catalog = view.catalog()?;
+    let machine = catalog.machine_at(machine);
+    let version = catalog.version_at(version);
+    let worker = view.pool()?;
+    let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
+    let reasons = catalog.matcher.reasons_for(machine, version, requirements);
+    let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
+        format!(
+            "{} does not match ({})",
+            names::format_flavor(index),
+            names::describe_conflicts(clashes)
+        )
+    });
+    let message = format!(
+        "{} uses machine type {}, whose capabilities are incompatible with version {} of \
+         image {}. {}",
+        view.describe_pool(),
+        messages::quoted(*machine.machine_type.name),
+        view.quoted_value(),
+        messages::quoted(*version.image.name),
+        messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "),
+    );
+    let help = images::describe_compatible_versions(
+        view,
+        version.image_index,
+        "no version of the image is compatible with this machine type: choose a different image \
+         or machine type",
+    );
+    let mut report = view.label_in_profile(
+        view.report(message).help(help),
+        machine.machine_type.name.span,
+        "the machine type",
+    );
+    if let Some(clash) = reasons.flavors.first().and_then(|clashes| clashes.first()) {
+        report = view.label_in_profile(
+            report,
+            clash.machine.span,
+            format!("the machine type's {} values", messages::quoted(clash.capability)),
+        );
+        report = view.label_in_profile(report, clash.flavor.span, "the flavor's values");
+    }
+    Some(report)
+}

@@ -1,0 +1,54 @@
+use crate::base::source::Span;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/kubernetes-skew",
+    Static,
+    Error,
+    Fault,
+    "A worker pool's Kubernetes version violates the version skew policy."
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    control_plane: &str,
+    span: Span,
+    above: bool,
+) -> FindingBuilder {
+    let pool = view.describe_pool();
+    let own = view.quoted_value();
+    let theirs = messages::quoted(control_plane);
+    let (message, help) = if above {
+        (
+            format!(
+                "{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"
+            ),
+            "upgrade the control plane first, or remove the pool's `kubernetes.version` to use \
+             the control plane's version",
+        )
+    } else {
+        (
+            format!(
+                "{pool} has Kubernetes {own}, more than three minor versions behind the control \
+                 plane ({theirs})"
+            ),
+            "upgrade the pool first; a kubelet may be at most three minor versions older than the \
+             control plane",
+        )
+    };
+    view.report(message).help(help).also(span, "control plane version")
+}
+
+pub(crate) fn report_incomparable(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = if view.value().is_empty() {
+        "cpcap cannot compare the Shoot with the stored object without a Kubernetes version"
+            .to_owned()
+    } else {
+        format!(
+            "cannot compare Kubernetes version {}: one of the two versions is invalid",
+            view.quoted_value()
+        )
+    };
+    view.report(message).help("write full versions, such as `1.33.1`")
+}

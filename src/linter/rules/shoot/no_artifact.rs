@@ -1,0 +1,84 @@
+use crate::analysis::messages::{self, artifacts};
+use crate::base::finding::{Origin, Severity};
+use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/no-artifact",
+    Provider,
+    Error,
+    Fault,
+    "The profile has no provider image, such as an AMI, for a worker pool in the Shoot's region."
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    reason: &NoArtifact,
+    rejected: bool,
+) -> Option<FindingBuilder> {
+    let catalog = view.catalog()?;
+    let worker = view.pool()?;
+    let image = worker.image?;
+    let name = *image.name;
+    let version = image.version.unwrap_or_default();
+    let problem = format!(
+        "{} (machine type {}) cannot run version {} of image {} in region {}: {}",
+        view.describe_pool(),
+        messages::quoted(*worker.machine_type),
+        messages::quoted(version),
+        messages::quoted(name),
+        messages::quoted(*view.judged.shoot.region),
+        artifacts::describe_lookup_failure(reason),
+    );
+    let message = if rejected {
+        format!("{problem}. The provider's webhook rejects the Shoot")
+    } else {
+        format!("{problem}. The API server admits the Shoot, but machine creation fails")
+    };
+    let mut report = view.report(message).help(suggest_remedy(reason));
+    if !rejected {
+        report = report.severity(Severity::Warning).origin(Origin::Selection);
+    }
+    let span = catalog
+        .version(name, version)
+        .map(|index| catalog.version_at(index).version.version().span);
+    report = view.label_in_profile(report, span, "the version in the profile");
+    let flavors: &[_] = match reason {
+        NoArtifact::Ambiguous(flavors) => flavors.get(..2).unwrap_or(flavors),
+        NoArtifact::NoArchitecture(flavor) | NoArtifact::Nameless(flavor) => {
+            std::slice::from_ref(flavor)
+        }
+        _ => &[],
+    };
+    for flavor in flavors {
+        report = view.label_in_profile(report, *flavor, "`providerConfig` flavor");
+    }
+    Some(report)
+}
+
+fn suggest_remedy(reason: &NoArtifact) -> &'static str {
+    match reason {
+        NoArtifact::UnknownMachineType => {
+            "choose a machine type that the profile has; `cpcap match` lists them"
+        }
+        NoArtifact::Absent(AbsentEntry::Region { elsewhere: true }) => {
+            "choose a version available in the region (see `cpcap match --region`), or add the \
+             provider image to `providerConfig`"
+        }
+        NoArtifact::Absent(_) | NoArtifact::Elsewhere => {
+            "choose a different version, or add the provider image to the profile's \
+             `providerConfig`"
+        }
+        NoArtifact::Incompatible { .. } => {
+            "choose a different version or machine type (see `cpcap match`), or add a compatible \
+             provider image"
+        }
+        NoArtifact::Ambiguous(_) => {
+            "give the `providerConfig` flavors different capabilities, or remove one; `cpcap \
+             match` shows the ambiguity"
+        }
+        NoArtifact::NoArchitecture(_) => "set the architecture in `providerConfig`",
+        NoArtifact::Nameless(_) => "set the image reference in `providerConfig`",
+    }
+}

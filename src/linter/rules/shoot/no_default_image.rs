@@ -1,0 +1,135 @@
+use crate::base::model::shoot::Worker;
+use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
+use crate::gardener::shoot::ProfileCatalog;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, ShootView, messages};
+
+rule!(
+    "shoot/no-default-image",
+    Admission,
+    Error,
+    Fault,
+    "The API server cannot choose a default machine image for a worker pool."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<FindingBuilder> {
+    let worker = view.pool()?;
+    let catalog = view.catalog()?;
+    let written = worker.image.and_then(|image| *image.version).unwrap_or_default();
+    let architecture = messages::quoted(worker.architecture.unwrap_or_default());
+    let machine = messages::quoted(*worker.machine_type);
+    let names = || catalog.image_names();
+    let others = messages::quoted_short_list(find_usable_images(view, catalog, worker), 3);
+    let named = if others.is_empty() {
+        format!(
+            "no image in {} is compatible: choose a different machine type",
+            view.profile_name()
+        )
+    } else {
+        format!("set `machine.image` to a compatible image: {others}")
+    };
+    let (because, help) = match reason {
+        DefaultFault::NoImages => (
+            format!("{} has no machine images", view.profile_name()),
+            "choose another profile".to_owned(),
+        ),
+        DefaultFault::NoSuchImage => (
+            format!("{} has no image {}", view.profile_name(), view.quoted_value()),
+            format!(
+                "{}available images: {}",
+                messages::did_you_mean(messages::closest_match(view.value(), names())),
+                messages::quoted_list(names())
+            ),
+        ),
+        DefaultFault::NoImageFits => (
+            format!(
+                "no image has a version that supports {architecture} or is compatible with \
+                 machine type {machine}"
+            ),
+            "choose a different machine type, or add an image for this architecture to the profile"
+                .to_owned(),
+        ),
+        DefaultFault::NotAVersion => (
+            format!(
+                "{} is neither a version of the image nor a version prefix",
+                messages::quoted(written)
+            ),
+            "use an exact version from the profile or a major or major.minor prefix, or omit the \
+             version"
+                .to_owned(),
+        ),
+        DefaultFault::NoCandidate { image, preview } => {
+            let begins = if written.is_empty() {
+                String::new()
+            } else {
+                format!(" with prefix {}", messages::quoted(written))
+            };
+            let place = if worker.is_in_place() { ", and supports in-place updates" } else { "" };
+            let is_named = worker.image.is_some_and(|image| !image.name.is_empty());
+            let problem = if *preview > 0 {
+                format!(
+                    "all compatible versions of image {}{begins} are in preview and must be \
+                     requested explicitly",
+                    messages::quoted(image)
+                )
+            } else if is_named {
+                format!(
+                    "no version of image {}{begins} supports {architecture} and is compatible \
+                     with machine type {machine}{place}",
+                    messages::quoted(image)
+                )
+            } else {
+                format!(
+                    "Gardener selects image {} because one of its versions supports \
+                     {architecture} or is compatible with machine type {machine}, but no \
+                     version{begins} meets both conditions{place}; later images are not tried",
+                    messages::quoted(image)
+                )
+            };
+            (problem, named)
+        }
+    };
+    let message = format!(
+        "the API server cannot choose a default image version for {} and rejects the Shoot: \
+         {because}",
+        view.describe_pool()
+    );
+    let mut report = view.report(message).help(help);
+    if let DefaultFault::NoSuchImage = reason {
+        report = view.suggest_closest(report, names());
+    }
+    if let DefaultFault::NoCandidate { .. } | DefaultFault::NoImageFits = reason {
+        let machine = catalog.find_machine(*worker.machine_type);
+        let span = machine.map(|machine| machine.machine_type.name.span);
+        report = view.label_in_profile(report, span, "the machine type");
+    }
+    Some(report)
+}
+
+/// The images for which defaulting would succeed if the pool specified them.
+fn find_usable_images<'a>(
+    view: &ShootView<'a>,
+    catalog: &'a ProfileCatalog<'a>,
+    worker: &'a Worker<'a>,
+) -> impl Iterator<Item = &'a str> {
+    let machine = catalog.find_machine(*worker.machine_type);
+    let architecture = worker.architecture.unwrap_or_default();
+    let provider_type = *view.judged.shoot.provider.provider_type;
+    let requirements = Some(WorkerRequirements::of(worker, provider_type));
+    catalog.image_names().filter(move |image| {
+        let wanted = ImageRequest {
+            image: Some(*image),
+            version: None,
+            architecture,
+            in_place: worker.is_in_place(),
+            demand: requirements,
+        };
+        match default_image(catalog.matcher, machine, wanted, catalog.now) {
+            Ok(DefaultImageVersion::Chosen { version, .. }) => {
+                version.version.expirable.classification_at(catalog.now).is_active()
+            }
+            Ok(DefaultImageVersion::Kept) | Err(_) => false,
+        }
+    })
+}

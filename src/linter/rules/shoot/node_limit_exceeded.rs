@@ -1,0 +1,22 @@
+use crate::base::source::Span;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/node-limit-exceeded",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot's worker pools need more nodes than the profile allows."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, minimum: i64, limit: i64, span: Span) -> FindingBuilder {
+    let message = format!(
+        "the pool minimums add up to {minimum} nodes, but {} allows {limit} per Shoot",
+        view.profile_name()
+    );
+    let help = "lower the `minimum` of one or more pools; their `maximum` values do not count \
+                towards the limit";
+    let report = view.report(message).help(help);
+    view.label_in_profile(report, span, "the limit")
+}

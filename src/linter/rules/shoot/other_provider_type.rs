@@ -1,0 +1,26 @@
+use crate::base::source::Span;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/other-provider-type",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot's provider type differs from that of its profile or binding."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, profile: &str, span: Span) -> FindingBuilder {
+    let message = format!(
+        "the Shoot has provider type {}, but {} has type {}; cpcap did not check the worker pools \
+         against the profile",
+        view.quoted_value(),
+        view.profile_name(),
+        messages::quoted(profile)
+    );
+    let report = view.report(message).help(format!(
+        "write `type: {profile}`, or refer to a profile with the Shoot's provider type"
+    ));
+    let report = view.suggest_value(report, Some(profile));
+    view.label_in_profile(report, span, "the profile's provider type")
+}

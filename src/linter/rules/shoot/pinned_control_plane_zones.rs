@@ -1,0 +1,26 @@
+use crate::base::source::Span;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/pinned-control-plane-zones",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot pins its control plane zones, but the profile does not allow it."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, span: Span) -> FindingBuilder {
+    let message = format!(
+        "{} does not allow Shoots to choose the zones of the control plane",
+        view.profile_name()
+    );
+    let help =
+        "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
+    let report = view.report(message).help(help);
+    let span = view
+        .catalog()
+        .filter(|catalog| catalog.profile().allow_zone_pinning.is_some())
+        .map(|_| span);
+    view.label_in_profile(report, span, "zone pinning is disabled here")
+}

@@ -1,0 +1,19 @@
+use crate::base::source::Span;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, edit};
+
+rule!(
+    "shoot/repeated-zone",
+    Admission,
+    Error,
+    Fault,
+    "A worker pool lists a zone twice.",
+    reads: Pool(&[])
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
+    let message = format!("{} lists the zone {} twice", view.describe_pool(), view.quoted_value());
+    let report =
+        view.report(message).help("remove one of the two").also(first, "first listed here");
+    edit::add_duplicate_removal(report, view.item, &view.error.path, view.error.span)
+}

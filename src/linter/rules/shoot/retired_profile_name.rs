@@ -1,0 +1,47 @@
+use crate::base::finding::Edit;
+use crate::edit::{rename_key, scalar_to_reference};
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, ShootView, messages};
+
+rule!(
+    "shoot/retired-profile-name",
+    Static,
+    Error,
+    Fault,
+    "A Shoot with Kubernetes 1.34 or later sets `cloudProfileName`."
+);
+
+pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
+    let message = format!(
+        "`cloudProfileName` is forbidden in Kubernetes 1.34 and later, and this Shoot uses {}",
+        messages::quoted(*view.judged.shoot.kubernetes_version)
+    );
+    let help = match view.written.cloud_profile {
+        Some(_) => "remove it: `cloudProfile` is already set".to_owned(),
+        None => {
+            format!("write `cloudProfile: {{kind: CloudProfile, name: {}}}` instead", view.value())
+        }
+    };
+    let report = view
+        .report(message)
+        .help(help)
+        .also(view.written.kubernetes_version.span, "the Kubernetes version");
+    match convert_to_reference(view) {
+        Some(edits) => report.safe_fix("convert to `cloudProfile`", edits),
+        None => report,
+    }
+}
+
+/// Builds the edits that convert the field to `cloudProfile`, unless that is already set.
+fn convert_to_reference(view: &ShootView<'_>) -> Option<Vec<Edit>> {
+    let tree = &view.item.document.tree;
+    let text = view.item.text;
+    let spec = tree.get(view.item.object.node, "spec")?.value;
+    let entry = tree
+        .get(spec, "cloudProfileName")
+        .filter(|_| tree.get(spec, "cloudProfile").is_none() && tree.target(spec) == spec)?;
+    Some(vec![
+        rename_key(tree, text, entry.key, "cloudProfile")?,
+        scalar_to_reference(tree, text, spec, entry.value, &[("kind", "CloudProfile")])?,
+    ])
+}

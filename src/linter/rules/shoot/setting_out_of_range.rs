@@ -1,0 +1,40 @@
+use crate::gardener::shoot::AllowedRange;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::view::ErrorView;
+
+rule!(
+    "shoot/setting-out-of-range",
+    Static,
+    Error,
+    Fault,
+    "A Shoot setting is out of range, or requires a different update strategy."
+);
+
+pub(crate) fn report_needs_in_place(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
+    let message =
+        format!("`{name}` requires in-place updates, which {} does not use", view.describe_pool());
+    view.report(message)
+        .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
+}
+
+pub(crate) fn report(view: &ErrorView<'_>, name: &str, range: AllowedRange) -> FindingBuilder {
+    let (problem, help) = match range {
+        AllowedRange::NotNegative => ("is negative", "write 0 or more".to_owned()),
+        AllowedRange::Priority => (
+            "is below -1",
+            "use -1 or more; the pool with the highest priority is scaled up first".to_owned(),
+        ),
+        AllowedRange::Share => {
+            ("is not between 0 and 1", "write a number such as `0.5`".to_owned())
+        }
+        AllowedRange::AtMost { most, less_one } => (
+            if less_one {
+                "would reserve all machines, but system components need one"
+            } else {
+                "is above the `maximum` of the pool"
+            },
+            format!("write at most {most}, or raise `maximum`"),
+        ),
+    };
+    view.report(format!("`{name}` of {} {problem}", view.describe_pool())).help(help)
+}

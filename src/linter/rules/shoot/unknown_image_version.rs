@@ -1,0 +1,81 @@
+use crate::linter::rules::shoot::versions::INACTIVE_VERSIONS;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, edit, messages};
+
+rule!(
+    "shoot/unknown-image-version",
+    Admission,
+    Error,
+    Fault,
+    "A worker pool uses a machine image or image version that is not in the profile.",
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    image: &str,
+    has_image: bool,
+    supported: &[&str],
+) -> Option<FindingBuilder> {
+    let catalog = view.catalog()?;
+    // An existing pool may be updated to an expired version, but maintenance would replace it at once.
+    let is_active = |version: &&str| {
+        let index = catalog.version(image, version);
+        index.is_some_and(|index| catalog.matcher.current(index, catalog.now).is_active())
+    };
+    let (supported, expired): (Vec<&str>, Vec<&str>) =
+        supported.iter().copied().partition(is_active);
+    let names = || catalog.image_names();
+    let name = messages::quoted(image);
+    let version = view.quoted_value();
+    let subject = if has_image {
+        format!("version {version} of image {name}")
+    } else {
+        format!("image {name}")
+    };
+    let message =
+        format!("{} uses {subject}, which is not in {}", view.describe_pool(), view.profile_name());
+    let intended = if has_image {
+        messages::unique_closest_match(view.value(), supported.iter().copied())
+    } else {
+        None
+    };
+    let help = if has_image {
+        let list = |versions: &[&str]| {
+            let names = versions.iter().map(|version| format!("{image}:{version}"));
+            messages::quoted_list(names.collect::<Vec<_>>().iter().map(String::as_str))
+        };
+        let compatible = list(&supported);
+        let advice = if compatible.is_empty() {
+            "the image currently has no version compatible with this pool".to_owned()
+        } else {
+            format!(
+                "{}versions compatible with this pool: {compatible}. You can also give only the major or \
+                 major.minor version",
+                messages::did_you_mean(intended)
+            )
+        };
+        if expired.is_empty() {
+            advice
+        } else {
+            format!("{advice}. {INACTIVE_VERSIONS}: {}", list(&expired))
+        }
+    } else {
+        format!(
+            "{}available: {}",
+            messages::did_you_mean(messages::closest_match(image, names())),
+            messages::quoted_list(names())
+        )
+    };
+    let report = view.suggest_value(view.report(message).help(help), intended);
+    let written = view.pool().and_then(|worker| worker.image);
+    let report = match written.filter(|_| !has_image) {
+        Some(written) => {
+            let intended = messages::unique_closest_match(image, names());
+            edit::add_name_fix(report, view.item.text, written.name, intended)
+        }
+        None => report,
+    };
+    let span = catalog.image(image).map(|index| catalog.profile().machine_images[index].name.span);
+    Some(view.label_in_profile(report, span, "the image"))
+}

@@ -1,0 +1,56 @@
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/unknown-machine-type",
+    Admission,
+    Error,
+    Fault,
+    "A worker pool uses a machine type that is not in the profile.",
+    reads: Lookup { spec: &[], pool: &["machine.type", "machine.architecture"] }
+);
+
+/// Maximum number of alternative machine types listed.
+const MAX_LISTED: usize = 5;
+
+pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<FindingBuilder> {
+    let machine_types = &view.catalog()?.profile().machine_types;
+    let all_names = || machine_types.iter().map(|machine_type| *machine_type.name);
+    let near = messages::closest_match(view.value(), compatible.iter().copied())
+        .or_else(|| messages::closest_match(view.value(), all_names()));
+    let intended = if near.is_some_and(|near| compatible.contains(&near)) {
+        messages::unique_closest_match(view.value(), compatible.iter().copied())
+    } else {
+        messages::unique_closest_match(view.value(), all_names())
+    };
+    let near = messages::did_you_mean(near);
+    let message = format!(
+        "{} uses machine type {}, which is not in {}",
+        view.describe_pool(),
+        view.quoted_value(),
+        view.profile_name(),
+    );
+    let help = if compatible.is_empty() {
+        format!("{near}no machine type is available for the pool's architecture and zones")
+    } else {
+        format!(
+            "{near}machine types available for the pool's architecture and zones: {}",
+            messages::quoted_short_list(compatible.iter().copied(), MAX_LISTED)
+        )
+    };
+    Some(view.suggest_value(view.report(message).help(help), intended))
+}
+
+/// Reports an existing pool whose machine type was removed from the profile.
+pub(crate) fn report_removed(view: &ErrorView<'_>) -> Option<FindingBuilder> {
+    let machine_type = view.pool().map_or("", |worker| *worker.machine_type);
+    let message = format!(
+        "{} still uses machine type {}, which {} no longer lists: the API server's capability \
+         check fails with an internal error, so every update of this Shoot is rejected",
+        view.describe_pool(),
+        messages::quoted(machine_type),
+        view.profile_name()
+    );
+    let help = "add the machine type to the profile again, or change the machine type of the pool";
+    view.is_changed().then(|| view.report(message).value(machine_type).help(help))
+}

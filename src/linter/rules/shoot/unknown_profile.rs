@@ -1,0 +1,106 @@
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::object::ObjectKind;
+use crate::linter::rules::shoot::view::ProfileLookup;
+use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
+
+rule!(
+    "shoot/unknown-profile",
+    Input,
+    Warning,
+    Shoot(check),
+    "A Shoot's profile is not in the input, or is partly unreadable."
+);
+
+/// The profile fields that Shoots are validated against, with their display names.
+const PARTS: &[(&str, &str)] = &[
+    ("spec.kubernetes", "Kubernetes versions"),
+    ("spec.machineTypes", "machine types"),
+    ("spec.machineImages", "machine images"),
+    ("spec.machineCapabilities", "capabilities"),
+    ("spec.volumeTypes", "volume types"),
+    ("spec.regions", "regions"),
+    ("spec.limits", "limits"),
+    ("spec.controlPlane", "control plane settings"),
+    ("spec.type", "provider type"),
+];
+
+/// Reports the checks that were skipped because parts of the profile are unreadable.
+fn report_partly_unreadable<'a>(
+    view: &ShootView<'a>,
+    profile: &EffectiveProfile<'a>,
+    reporter: &mut Reporter<'_>,
+) {
+    let unread = |part: &&(&'static str, &'static str)| profile.unread(&[part.0]).is_some();
+    let parts: Vec<&str> = PARTS.iter().filter(unread).map(|(_, name)| *name).collect();
+    let (Some(reference), false) = (view.written.profile(), parts.is_empty()) else {
+        return;
+    };
+    let name = profile.name();
+    let message = format!(
+        "the {} {} is partly unreadable, so cpcap skipped the checks that depend on its {}",
+        name.kind.as_str(),
+        messages::quoted(name.name),
+        messages::join_with_and(&parts)
+    );
+    let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
+        .value(*reference.name);
+    reporter.report(report.help("fix the problems reported for the profile"));
+}
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    let (reference, problem) = match view.profile {
+        ProfileLookup::Unread { rest: Some((profile, _)), .. } => {
+            return report_partly_unreadable(view, profile, reporter);
+        }
+        ProfileLookup::Nothing | ProfileLookup::Unread { .. } | ProfileLookup::Known(..) => return,
+        ProfileLookup::Absent(reference) => (reference, "is not in the input".to_owned()),
+        ProfileLookup::NoParent(reference, no_parent) => (
+            reference,
+            format!(
+                "is in the input, but its parent CloudProfile {} is not",
+                messages::quoted(no_parent.parent)
+            ),
+        ),
+    };
+    let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
+    let kind = by_kind.as_str();
+    let message = format!(
+        "the {kind} {} {problem}, so cpcap did not check the Shoot against the profile's \
+         versions, machine types, images, zones and limits",
+        messages::quoted(*reference.name)
+    );
+    let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
+        .value(*reference.name);
+    let pass =
+        format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`");
+    if matches!(view.profile, ProfileLookup::NoParent(..)) {
+        return reporter.report(report.help(pass));
+    }
+    // A NamespacedCloudProfile can be used only within its namespace.
+    let namespace = *view.item.object.meta.namespace;
+    if let Some(other) =
+        view.referred.anywhere(by_kind, *reference.name).filter(|_| by_kind.namespaced())
+    {
+        let elsewhere = messages::quoted(*other.object.meta.namespace);
+        let label = format!("the {kind} with this name in namespace {elsewhere}");
+        let help = format!(
+            "the profile in namespace {elsewhere} cannot be used by a Shoot in {}. Move both into \
+             the same namespace. If the Shoot's namespace already has a profile with this name, \
+             {pass}",
+            messages::quoted(namespace)
+        );
+        return reporter.report(report.also_in(other.name_at(), label).help(help));
+    }
+    let names = || view.referred.names(by_kind, namespace);
+    let near = messages::closest_match(*reference.name, names());
+    let report = edit::add_name_fix(
+        report.help(format!("{}{pass}", messages::did_you_mean(near))),
+        view.item.text,
+        reference.name,
+        messages::unique_closest_match(*reference.name, names()),
+    );
+    reporter.report(match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
+        Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
+        None => report,
+    });
+}

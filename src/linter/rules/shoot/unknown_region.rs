@@ -1,0 +1,31 @@
+use crate::base::model::spelling::is_location_typo;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/unknown-region",
+    Admission,
+    Error,
+    Fault,
+    "A Shoot uses a region that is not in the profile.",
+    reads: Lookup { spec: &["spec.region"], pool: &[] }
+);
+
+pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
+    let near = messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
+    let message = format!("{} has no region {}", view.profile_name(), view.quoted_value());
+    let report = view
+        .report(message)
+        .help(format!("{near}available: {}", messages::quoted_list(names.iter().copied())));
+    let typos = names.iter().copied().filter(|name| is_location_typo(view.value(), name));
+    view.suggest_closest(report, typos)
+}
+
+pub(crate) fn report_unchecked_restrictions(view: &ErrorView<'_>) -> FindingBuilder {
+    let profile = view.profile_name();
+    let region = view.quoted_value();
+    let message = format!(
+        "the API server cannot check the access restrictions: {profile} has no region {region}"
+    );
+    view.report(message).help("use a region listed in the profile")
+}

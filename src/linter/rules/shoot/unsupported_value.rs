@@ -1,0 +1,39 @@
+use crate::gardener::shoot::EnumeratedField;
+use crate::linter::rules::shoot::view::ErrorView;
+use crate::linter::rules::{FindingBuilder, messages};
+
+rule!(
+    "shoot/unsupported-value",
+    Static,
+    Error,
+    Fault,
+    "A Shoot field has a value outside its allowed set.",
+    reads: Pool(&[])
+);
+
+pub(crate) fn report(
+    view: &ErrorView<'_>,
+    field: EnumeratedField,
+    supported: &[&str],
+) -> FindingBuilder {
+    let field = match field {
+        EnumeratedField::Architecture => "an architecture",
+        EnumeratedField::UpdateStrategy => "an update strategy",
+        EnumeratedField::TaintEffect => "a taint effect",
+        EnumeratedField::Cri => "a container runtime interface",
+    };
+    let message = format!("{} is not {field} that worker pools support", view.quoted_value());
+    let intended = match view.value() {
+        "x86_64" | "x86-64" | "x64" => Some("amd64"),
+        "aarch64" | "arm" => Some("arm64"),
+        other => messages::closest_match(other, supported.iter().copied()),
+    };
+    let intended = intended.filter(|intended| supported.contains(intended));
+    let near = messages::did_you_mean(intended);
+    let values = messages::quoted_list(supported.iter().copied());
+    let (help, only) = match supported {
+        [only] => (format!("{near}the only supported value is {values}"), Some(*only)),
+        _ => (format!("{near}supported values: {values}"), None),
+    };
+    view.suggest_value(view.report(message).help(help), intended.or(only))
+}

@@ -1,0 +1,273 @@
+//! The input of Shoot rules: the manifest, its admission result and its profile.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
+use crate::analysis::resolution::shoot_profiles::ShootProfiles;
+use crate::base::config::Settings;
+use crate::base::model::cursor::{Cursor, Spanned};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
+use crate::base::source::{Place, Span};
+use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
+use crate::gardener::shoot::{AdmittedShoot, ProfileCatalog, ShootError};
+use crate::linter::rules::{FindingBuilder, edit, messages};
+
+/// A Shoot and its admission result.
+#[derive(Debug)]
+pub struct ShootView<'a> {
+    pub item: &'a DecodedObject<'a>,
+    pub written: &'a Shoot<'a>,
+    /// The defaulted Shoot and the errors that the API server reports.
+    pub judged: &'a AdmittedShoot<'a>,
+    /// Errors from the extension's webhook and from provider image lookups.
+    pub of_extension: &'a [ShootError<'a>],
+    /// The profile that it refers to.
+    pub profile: ProfileLookup<'a>,
+    /// The profiles of the run.
+    pub referred: &'a ShootProfiles<'a>,
+    /// All candidates, if several profiles have the referenced name.
+    pub namesakes: &'a [&'a DecodedObject<'a>],
+    /// The stored object that it replaces, if any.
+    pub old: Option<&'a DecodedObject<'a>>,
+    /// The settings of the run.
+    pub settings: &'a Settings,
+    /// The profile, indexed for maintenance planning.
+    pub maintenance: Option<&'a Maintenance<'a, 'a, 'a>>,
+    /// The plan for a maintenance window starting now, unless the Shoot is rejected first.
+    pub planned: Option<PlannedMaintenance<'a>>,
+}
+
+/// The result of the next maintenance window for a Shoot.
+#[derive(Debug)]
+pub struct PlannedMaintenance<'a> {
+    pub cluster: Cluster<'a>,
+    pub plan: Arc<MaintenancePlan<'a>>,
+}
+
+/// The profile of a Shoot.
+#[derive(Clone, Copy, Debug)]
+pub enum ProfileLookup<'a> {
+    /// The reference is missing or invalid.
+    Nothing,
+    /// The profile is not in the input.
+    Absent(ProfileReference<'a>),
+    /// The profile is a NamespacedCloudProfile whose parent is not in the input.
+    NoParent(ProfileReference<'a>, MissingParent<'a>),
+    /// The profile is partly unreadable, or may be in an unreadable document.
+    Unread {
+        /// The name of the underlying CloudProfile, if known.
+        family: Option<&'a str>,
+        /// The readable remainder, if only individual values are unreadable.
+        rest: Option<(&'a EffectiveProfile<'a>, &'a ProfileCatalog<'a>)>,
+    },
+    /// The profile and its lookup index.
+    Known(&'a EffectiveProfile<'a>, &'a ProfileCatalog<'a>),
+}
+
+impl<'a> ShootView<'a> {
+    /// All admission errors, in stage order.
+    pub fn faults(&self) -> impl Iterator<Item = &'a ShootError<'a>> {
+        self.judged.faults()
+    }
+
+    #[must_use]
+    pub fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
+        if let ProfileLookup::Known(_, catalog) = self.profile { Some(catalog) } else { None }
+    }
+
+    /// Whether the spec or metadata differ from the stored object. The API server skips admission
+    /// checks for no-op updates.
+    pub(super) fn is_changed(&self) -> bool {
+        let Some(old) = self.old else { return true };
+        let new = self.item.cursor();
+        let old = old.cursor();
+        let differs = |current: Cursor<'a>, other: Cursor<'a>, name: &str| {
+            !current.field(name).same_as(other.field(name))
+        };
+        let meta = new.field("metadata");
+        let old_meta = old.field("metadata");
+        // Other metadata is managed by the API server and omitted from manifests.
+        differs(new, old, "spec")
+            || ["labels", "annotations", "finalizers"]
+                .iter()
+                .any(|name| differs(meta, old_meta, name))
+    }
+
+    /// Each worker pool, as written and after defaulting.
+    pub(super) fn pools(&self) -> impl Iterator<Item = (&'a Worker<'a>, &'a Worker<'a>)> {
+        self.written.workers.iter().zip(self.judged.shoot.workers.iter())
+    }
+
+    /// The catalog, unless the mutator has rejected the Shoot and left its defaults incomplete.
+    pub(super) fn catalog_if_defaulted(&self) -> Option<&'a ProfileCatalog<'a>> {
+        self.catalog().filter(|_| self.judged.mutation.is_empty())
+    }
+
+    /// The path of the profile's name in the manifest.
+    pub(super) fn reference_path(&self) -> FieldPath {
+        match self.written.cloud_profile {
+            Some(_) => "spec.cloudProfile.name".into(),
+            None => "spec.cloudProfileName".into(),
+        }
+    }
+
+    /// The defaulted pool that an error refers to.
+    #[must_use]
+    pub fn worker(&self, error: &ShootError<'_>) -> Option<&'a Worker<'a>> {
+        self.judged.shoot.workers.get(error.worker?)
+    }
+
+    /// Starts a report for an admission error.
+    pub(in crate::linter::rules) fn report(
+        problem: &ShootError<'_>,
+        message: impl Into<String>,
+    ) -> FindingBuilder {
+        let mut report = FindingBuilder::new(problem.span, &problem.path, message);
+        if let Some(error) = problem.error {
+            report = report.error(error);
+        }
+        if problem.value.is_empty() { report } else { report.value(problem.value) }
+    }
+
+    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
+    pub(in crate::linter::rules) fn suggest_closest<'n>(
+        &self,
+        report: FindingBuilder,
+        error: &ShootError<'_>,
+        names: impl IntoIterator<Item = &'n str>,
+    ) -> FindingBuilder {
+        let view = ErrorView { shoot: self, error };
+        view.suggest_closest(report, names)
+    }
+
+    /// Adds a label in the profile, unless the span is missing or empty.
+    pub(in crate::linter::rules) fn label_in_profile(
+        &self,
+        report: FindingBuilder,
+        span: impl Into<Option<Span>>,
+        text: impl Into<String>,
+    ) -> FindingBuilder {
+        let span = span.into().unwrap_or_default();
+        match self.profile {
+            ProfileLookup::Known(profile, _) if !span.unmarked().is_empty() => {
+                let item = if span.is_elsewhere() {
+                    profile.parent.unwrap_or(profile.item)
+                } else {
+                    profile.item
+                };
+                report.also_in(Place { file: item.file, span: span.unmarked() }, text)
+            }
+            _ => report,
+        }
+    }
+
+    /// Adds a label in the stored object.
+    pub(super) fn label_in_stored(
+        &self,
+        report: FindingBuilder,
+        span: Span,
+        text: impl Into<String>,
+    ) -> FindingBuilder {
+        match self.old {
+            Some(item) if !span.is_empty() => report.also_in(Place { file: item.file, span }, text),
+            _ => report,
+        }
+    }
+
+    /// `the CloudProfile `name``
+    pub(in crate::linter::rules) fn profile_name(&self) -> String {
+        match self.profile {
+            ProfileLookup::Known(profile, _) => {
+                let name = profile.name();
+                format!("the {} `{}`", name.kind.as_str(), name.name)
+            }
+            ProfileLookup::Absent(reference) | ProfileLookup::NoParent(reference, _) => {
+                let kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
+                format!("the {} `{}`", kind.as_str(), *reference.name)
+            }
+            ProfileLookup::Nothing | ProfileLookup::Unread { .. } => "the profile".to_owned(),
+        }
+    }
+
+    /// `pool `name``
+    pub(in crate::linter::rules) fn describe_pool(&self, error: &ShootError<'_>) -> String {
+        self.worker(error).map_or_else(
+            || "the Shoot".to_owned(),
+            |worker| format!("pool {}", messages::quoted(*worker.name)),
+        )
+    }
+}
+
+/// One admission error of a Shoot. Dereferences to the view of the whole Shoot.
+pub(crate) struct ErrorView<'a> {
+    pub shoot: &'a ShootView<'a>,
+    pub error: &'a ShootError<'a>,
+}
+
+impl<'a> Deref for ErrorView<'a> {
+    type Target = ShootView<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        self.shoot
+    }
+}
+
+impl<'a> ErrorView<'a> {
+    /// The rejected value.
+    pub(super) fn value(&self) -> &'a str {
+        self.error.value
+    }
+
+    pub(super) fn quoted_value(&self) -> String {
+        messages::quoted(self.error.value)
+    }
+
+    /// The defaulted pool that the error refers to.
+    pub(super) fn pool(&self) -> Option<&'a Worker<'a>> {
+        self.shoot.worker(self.error)
+    }
+
+    pub(super) fn describe_pool(&self) -> String {
+        self.shoot.describe_pool(self.error)
+    }
+
+    /// `` of pool `name` ``, or nothing for a cluster-wide field.
+    pub(super) fn pool_suffix(&self) -> String {
+        match self.error.worker {
+            Some(_) => format!(" of {}", self.describe_pool()),
+            None => String::new(),
+        }
+    }
+
+    /// Starts the report for the error.
+    pub(super) fn report(&self, message: impl Into<String>) -> FindingBuilder {
+        ShootView::report(self.error, message)
+    }
+
+    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
+    pub(super) fn suggest_closest<'n>(
+        &self,
+        report: FindingBuilder,
+        names: impl IntoIterator<Item = &'n str>,
+    ) -> FindingBuilder {
+        self.suggest_value(report, messages::unique_closest_match(self.value(), names))
+    }
+
+    /// Attaches an unsafe fix that replaces the value.
+    pub(super) fn suggest_value(
+        &self,
+        report: FindingBuilder,
+        value: Option<&str>,
+    ) -> FindingBuilder {
+        let old = Spanned::new(self.error.value, self.error.span);
+        edit::add_name_fix(report, self.item.text, old, value)
+    }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{PlannedMaintenance as Planned, ProfileLookup as Profile};

@@ -1,0 +1,181 @@
+//! Converts the violations of a Shoot into findings.
+
+use super::{
+    blocked_update, conflicting_settings, deprecated_setting, duplicate_value, forbidden_setting,
+    immutable_field, invalid_network_range, invalid_operation, invalid_provider_config,
+    malformed_kubernetes_version, malformed_name, malformed_value, missing_value, name_too_long,
+    overdue_rotation, setting_out_of_range, too_many_volumes, unavailable_in_version,
+    unknown_feature, unknown_zone, unsupported_value, upgrade_blocker, workerless_setting,
+    zone_without_subnet,
+};
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
+use crate::base::source::Place;
+use crate::base::yaml::NodeId;
+use crate::edit::{remove_entry, rename_key, scalar_to_reference};
+use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
+use crate::linter::rules::{FindingBuilder, Rule, edit};
+
+fn rule_for(kind: ViolationKind) -> &'static Rule {
+    match kind {
+        ViolationKind::Missing => &missing_value::RULE,
+        ViolationKind::Malformed => &malformed_value::RULE,
+        ViolationKind::MalformedName => &malformed_name::RULE,
+        ViolationKind::MalformedVersion => &malformed_kubernetes_version::RULE,
+        ViolationKind::NameTooLong => &name_too_long::RULE,
+        ViolationKind::Unsupported => &unsupported_value::RULE,
+        ViolationKind::OutOfRange => &setting_out_of_range::RULE,
+        ViolationKind::Duplicate => &duplicate_value::RULE,
+        ViolationKind::TooManyVolumes => &too_many_volumes::RULE,
+        ViolationKind::Disallowed => &forbidden_setting::RULE,
+        ViolationKind::Conflict => &conflicting_settings::RULE,
+        ViolationKind::Workerless => &workerless_setting::RULE,
+        ViolationKind::UnavailableInVersion => &unavailable_in_version::RULE,
+        ViolationKind::UnknownFeature => &unknown_feature::RULE,
+        ViolationKind::Network => &invalid_network_range::RULE,
+        ViolationKind::UnknownZone => &unknown_zone::RULE,
+        ViolationKind::ZoneWithoutSubnet => &zone_without_subnet::RULE,
+        ViolationKind::UndecodableConfig => &invalid_provider_config::RULE,
+        ViolationKind::Operation => &invalid_operation::RULE,
+        ViolationKind::Immutable => &immutable_field::RULE,
+        ViolationKind::BlockedUpdate => &blocked_update::RULE,
+        ViolationKind::Deprecated => &deprecated_setting::RULE,
+        ViolationKind::OverdueRotation => &overdue_rotation::RULE,
+        ViolationKind::UpgradeBlocker => &upgrade_blocker::RULE,
+    }
+}
+
+/// The API server's name for the error type of a finding.
+///
+/// [`ErrorType`] is a released, exhaustive enum that lacks two of the server's types. The two
+/// rules that report them store the closest variant.
+#[must_use]
+pub fn error_type_name(rule: &str, error_type: Option<ErrorType>) -> Option<&'static str> {
+    if rule == too_many_volumes::RULE.name {
+        Some("FieldValueTooMany")
+    } else if rule == malformed_kubernetes_version::RULE.name {
+        Some("InternalError")
+    } else {
+        error_type.map(ErrorType::as_str)
+    }
+}
+
+/// Appends the finding for a violation. Upgrade blockers are errors if the user chose the target.
+pub(crate) fn report_violation(
+    violation: &Violation,
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
+    has_upgrade_target: bool,
+    findings: &mut Vec<Finding>,
+) {
+    let rule = rule_for(violation.kind);
+    report_violation_as(rule, violation, item, old, has_upgrade_target, findings);
+}
+
+/// Like [`report_violation`], under another rule than that of the violation's kind.
+pub(crate) fn report_violation_as(
+    rule: &'static Rule,
+    violation: &Violation,
+    item: &DecodedObject<'_>,
+    old: Option<&DecodedObject<'_>>,
+    has_upgrade_target: bool,
+    findings: &mut Vec<Finding>,
+) {
+    let report = FindingBuilder::new(violation.span, &violation.reported_path, &violation.message);
+    let mut report = match violation.phase {
+        ValidationPhase::Static => report.origin(Origin::Static),
+        ValidationPhase::Admission => report.origin(Origin::Admission),
+        ValidationPhase::ProviderMutation | ValidationPhase::ProviderValidation => {
+            report.origin(Origin::Provider)
+        }
+        ValidationPhase::Warning => report.origin(Origin::Documented).severity(Severity::Warning),
+        ValidationPhase::Upgrade if has_upgrade_target => report.severity(Severity::Error),
+        ValidationPhase::Upgrade => report,
+    };
+    if let Some(related) = violation.related {
+        let file = old.filter(|_| related.in_old_shoot).map_or(item.file, |old| old.file);
+        report = report.also_in(Place { file, span: related.span }, related.label);
+    }
+    if let Some(Remedy::ReplaceValue(value)) = violation.remedy {
+        let written = Spanned::new(violation.value.as_deref().unwrap_or_default(), violation.span);
+        report = edit::add_name_fix(report, item.text, written, Some(value));
+    } else if let Some((title, edits)) = edit_field(violation, item) {
+        // A suggested spelling is a guess, and most removals change how the cluster behaves.
+        let needs_review = violation.remedy == Some(Remedy::Remove)
+            || violation.kind == ViolationKind::UndecodableConfig;
+        report = if needs_review {
+            report.unsafe_fix(title, edits)
+        } else {
+            report.safe_fix(title, edits)
+        };
+    }
+    rule.reporter_of(item, findings).report(report);
+    if let Some(finding) = findings.last_mut() {
+        finding.error_type = violation.error_type;
+        finding.value.clone_from(&violation.value);
+        finding.help.clone_from(&violation.help);
+        // If a value has several errors, show the one about the field itself first.
+        finding.follows = violation.reported_path != violation.manifest_path;
+        finding.afterwards = violation.deferred;
+        if violation.phase == ValidationPhase::ProviderMutation {
+            finding.stage = Some(Stage::Mutation);
+        }
+    }
+}
+
+/// Returns the title and edits of a fix that removes or replaces a field.
+fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String, Vec<Edit>)> {
+    let remedy = violation.remedy?;
+    let path = &violation.manifest_path;
+    let tree = &item.document.tree;
+    let text = item.text;
+    let map = find_owner(path, item)?;
+    let name = path.last_name();
+    let entry = tree.get(map, name)?;
+    let remove = || Some((format!("remove `{name}`"), vec![remove_field(path, item)?]));
+    let (key, fields): (_, &[(&str, &str)]) = match remedy {
+        Remedy::Remove | Remedy::RemoveUnused => return remove(),
+        Remedy::ReplaceValue(_) => return None,
+        Remedy::RenameKey(key) => (key, &[]),
+        Remedy::UseProfileReference => ("cloudProfile", &[("kind", "CloudProfile")]),
+        Remedy::UseCredentialsReference => {
+            ("credentialsRef", &[("apiVersion", "v1"), ("kind", "Secret")])
+        }
+    };
+    if let Some(successor) = tree.get(map, key) {
+        let successor = tree.get(successor.value, "name").unwrap_or(successor);
+        return remove().filter(|_| tree.to_json(successor.value) == tree.to_json(entry.value));
+    }
+    let mut edits = vec![rename_key(tree, text, entry.key, key)?];
+    if fields.is_empty() {
+        return Some((format!("rename `{name}` to `{key}`"), edits));
+    }
+    edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
+    Some((format!("replace `{name}` with `{key}`"), edits))
+}
+
+/// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
+fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
+    let tree = &item.document.tree;
+    path.parent()?.steps().iter().try_fold(item.object.node, |node, step| {
+        step.node(tree, node).filter(|child| tree.target(*child) == *child)
+    })
+}
+
+/// Removes a field together with the sections that would become empty.
+fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
+    let tree = &item.document.tree;
+    let map = find_owner(path, item)?;
+    if tree.entries(map).nth(1).is_some() {
+        return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
+    }
+    // A pool without `kubelet` would inherit the cluster-wide settings.
+    let is_pool_kubelet = |section: &FieldPath| {
+        section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
+    };
+    let section =
+        path.parent().filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
+    remove_field(&section, item)
+}

@@ -1,0 +1,80 @@
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::Severity;
+use crate::gardener::merge;
+use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
+
+use super::measure::{ByteSize, LIMIT};
+
+rule!(
+    "size/large-status",
+    Size,
+    Error,
+    Admission(check),
+    "A NamespacedCloudProfile with its merged status is near or above the etcd size limit."
+);
+
+fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(family) = &view.family else { return };
+    let own = view.own.item;
+    let parent = family.parent.item;
+    // Rendering the status is expensive, and most profiles are far below the limit.
+    if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
+        return;
+    }
+    let spec = merge::render(&family.new.merged, parent.raw(), own.raw());
+    let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
+    let status = rendered + provider_config_size(parent) + provider_config_size(own);
+    let size = own.size() + status;
+    // Warn at 80% of the limit.
+    if size * 5 < LIMIT * 4 {
+        return;
+    }
+    let name = *parent.object.meta.name;
+    let whole = format!(
+        "the merged status grows this object from {} to {} ({size} bytes)",
+        ByteSize(own.size()),
+        ByteSize(size)
+    );
+    let (severity, message) = if size > LIMIT {
+        let message = format!(
+            "{whole}, which exceeds the etcd limit of {}. The status cannot be written, so no \
+             Shoot can use the profile",
+            ByteSize(LIMIT)
+        );
+        (Severity::Error, message)
+    } else {
+        let message = format!(
+            "{whole}, which is {}% of the etcd limit of {}",
+            size * 100 / LIMIT,
+            ByteSize(LIMIT)
+        );
+        (Severity::Warning, message)
+    };
+    reporter.report(
+        FindingBuilder::new(
+            own.object.meta.name.span,
+            "status.cloudProfileSpec",
+            message,
+        )
+        .severity(severity)
+        .value(size)
+        .also(
+            parent.object.meta.name.span.elsewhere(),
+            format!(
+                "the status contains a copy of this parent, which is {} before defaults are added",
+                ByteSize(parent.size())
+            ),
+        )
+        .help(format!(
+            "remove unused entries from the parent `{name}` first, then from this object. A \
+             NamespacedCloudProfile is at least as large as its parent"
+        )),
+    );
+}
+
+fn provider_config_size(item: &DecodedObject<'_>) -> u64 {
+    let tree = &item.document.tree;
+    let part =
+        tree.get(item.object.node, "spec").and_then(|spec| tree.get(spec.value, "providerConfig"));
+    part.map_or(0, |part| tree.json_size(part.value))
+}

@@ -1,0 +1,27 @@
+use crate::linter::rules::{ObjectView, Reporter};
+
+use super::measure::{ByteSize, HELP, LIMIT, report_size, stored_size};
+
+rule!(
+    "size/near-limit",
+    Size,
+    Warning,
+    Object(check),
+    "An object uses at least 80% of the etcd size limit."
+);
+
+fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
+    let Some((size, included)) = stored_size(view) else {
+        return;
+    };
+    if size > LIMIT || size * 5 < LIMIT * 4 {
+        return;
+    }
+    let message = format!(
+        "the object is about {} including {included}, which is {}% of the etcd limit of {}",
+        ByteSize(size),
+        size * 100 / LIMIT,
+        ByteSize(LIMIT)
+    );
+    reporter.report(report_size(view.item, size, message).help(HELP));
+}

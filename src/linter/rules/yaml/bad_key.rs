@@ -1,0 +1,37 @@
+use crate::base::yaml::ProblemKind;
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/bad-key",
+    Input,
+    Error,
+    Document(check),
+    "A key is null, a list, a map or an integer above 9223372036854775807.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let ProblemKind::Key(reason) = problem.kind else {
+            continue;
+        };
+        let raw = view.text.get(problem.span.range()).unwrap_or_default();
+        let help = if raw.starts_with(['{', '[']) {
+            "keys must be strings; if this is a template marker such as `{{ … }}`, lint the \
+             rendered output"
+        } else if raw.is_empty() {
+            "add the missing key before the colon"
+        } else {
+            "quote the key to make it a string"
+        };
+        reporter.report(
+            FindingBuilder::new(
+                problem.span,
+                "",
+                format!("{reason}: kubectl rejects the document"),
+            )
+            .help(help),
+        );
+    }
+}

@@ -1,0 +1,40 @@
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/bad-merge",
+    Input,
+    Error,
+    Document(check),
+    "The value of a merge key `<<` is not a map or a list of maps.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    // spiff templates contain many of these, so report only the first.
+    let mut spiff = false;
+    for problem in select_problems(view, &RULE) {
+        if view.text.get(problem.span.range()).is_some_and(|raw| raw.starts_with("((")) {
+            if !std::mem::replace(&mut spiff, true) {
+                let message = "`(( … ))` is spiff's syntax, so this is an unrendered template \
+                 and `<<` has no map to merge";
+                reporter.report(FindingBuilder::new(problem.span, "", message).help(
+                    "lint the rendered template, for example with `spiff merge FILE | cpcap lint \
+                     -`",
+                ));
+            }
+            continue;
+        }
+        let report = FindingBuilder::new(
+            problem.span,
+            "",
+            "`<<` can only merge a map or a list of maps: kubectl rejects the document",
+        )
+        .help(
+            "point the alias at a map; to reuse any other value, write `key: *alias` without `<<`",
+        );
+        reporter.report(
+            report.maybe_also(problem.related.filter(|key| *key != problem.span), "merged here"),
+        );
+    }
+}

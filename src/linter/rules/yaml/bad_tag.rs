@@ -1,0 +1,42 @@
+use crate::base::yaml::ProblemKind;
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/bad-tag",
+    Input,
+    Error,
+    Document(check),
+    "An explicit tag such as `!!int` does not match its value.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let ProblemKind::Tag(name) = &problem.kind else {
+            continue;
+        };
+        let raw = view.text.get(problem.span.range()).unwrap_or_default();
+        let expected = match name.as_str() {
+            "int" => "an integer",
+            "bool" => "a boolean",
+            "float" => "a number",
+            "null" => "null",
+            "timestamp" => "a timestamp",
+            "binary" => "base64",
+            _ => "of that type",
+        };
+        reporter.report(
+            FindingBuilder::new(
+                problem.span,
+                "",
+                format!(
+                    "the value is tagged `!!{name}` but is not {expected}: kubectl rejects the \
+                     document"
+                ),
+            )
+            .value(raw)
+            .help("remove the tag, or use a matching value; Kubernetes manifests rarely need tags"),
+        );
+    }
+}

@@ -1,0 +1,42 @@
+use crate::analysis::landscape::separators;
+use crate::base::finding::Edit;
+use crate::base::source::Span;
+use crate::edit::layout::detect_newline;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/missing-separator",
+    Input,
+    Error,
+    Document(check),
+    "The `---` separator between two manifests is missing.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    if view.templated {
+        return;
+    }
+    let starts = separators::unseparated_manifests(view.document, view.text);
+    let Some((first, rest)) = starts.split_first() else {
+        return;
+    };
+    let separator = format!("---{}", detect_newline(view.text));
+    let edits = starts
+        .iter()
+        .map(|manifest| Edit { span: Span::at(manifest.start), text: separator.clone() })
+        .collect();
+    let mut report = FindingBuilder::new(
+        first.key,
+        "",
+        "a second manifest begins here without a separator: kubectl reads both as one object and \
+         keeps the last value of each duplicate key",
+    )
+    .help("add a `---` line between the two manifests")
+    .also(first.earlier, "the first manifest begins here")
+    .safe_fix("insert the separator", edits);
+    for manifest in rest {
+        report = report.also(manifest.key, "another manifest begins here");
+    }
+    reporter.report(report);
+}

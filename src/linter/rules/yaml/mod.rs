@@ -1,0 +1,90 @@
+//! Rules for YAML and JSON syntax.
+
+mod alias_bomb;
+mod bad_key;
+mod bad_merge;
+mod bad_separator;
+mod bad_tag;
+mod control_character;
+mod directive;
+mod duplicate_key;
+mod ignored_content;
+mod late_merge_key;
+mod missing_separator;
+mod not_finite_number;
+mod not_utf8;
+mod parser_messages;
+mod self_reference;
+pub(super) mod syntax_error;
+mod too_deep;
+mod unclosed;
+mod unknown_anchor;
+mod unportable_syntax;
+pub(crate) mod unrendered_template;
+
+pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
+pub(crate) use syntax_error::parse_failure;
+
+use crate::base::yaml::{ProblemKind, SyntaxProblem};
+use crate::linter::rules::{DocumentView, FieldDependencies, Rule};
+
+/// The fields that the group's rules read, unless they declare their own.
+const READS: FieldDependencies = FieldDependencies::Section(&[]);
+
+/// The group's rules, in listing order.
+pub static RULES: &[&Rule] = &[
+    &not_utf8::RULE,
+    &unrendered_template::RULE,
+    &syntax_error::RULE,
+    &unportable_syntax::RULE,
+    &control_character::RULE,
+    &too_deep::RULE,
+    &bad_separator::RULE,
+    &missing_separator::RULE,
+    &ignored_content::RULE,
+    &directive::RULE,
+    &duplicate_key::RULE,
+    &bad_key::RULE,
+    &late_merge_key::RULE,
+    &bad_merge::RULE,
+    &unknown_anchor::RULE,
+    &self_reference::RULE,
+    &alias_bomb::RULE,
+    &bad_tag::RULE,
+    &not_finite_number::RULE,
+];
+
+/// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled
+/// separately.
+fn rule_for(kind: &ProblemKind) -> &'static Rule {
+    match kind {
+        ProblemKind::Encoding(_) => &not_utf8::RULE,
+        ProblemKind::Syntax(_) | ProblemKind::GaveUp | ProblemKind::JsonSyntax(_) => {
+            &syntax_error::RULE
+        }
+        ProblemKind::Separator => &bad_separator::RULE,
+        ProblemKind::Directive => &directive::RULE,
+        ProblemKind::IgnoredContent => &ignored_content::RULE,
+        ProblemKind::Unportable(_) => &unportable_syntax::RULE,
+        ProblemKind::ControlCharacter(_) => &control_character::RULE,
+        ProblemKind::DuplicateKey { .. } => &duplicate_key::RULE,
+        ProblemKind::LateMerge { .. } => &late_merge_key::RULE,
+        ProblemKind::MergeValue => &bad_merge::RULE,
+        ProblemKind::Key(_) => &bad_key::RULE,
+        ProblemKind::UnknownAnchor(_) => &unknown_anchor::RULE,
+        ProblemKind::SelfReference(_) => &self_reference::RULE,
+        ProblemKind::AliasBudget => &alias_bomb::RULE,
+        ProblemKind::Tag(_) => &bad_tag::RULE,
+        ProblemKind::NotFinite => &not_finite_number::RULE,
+        ProblemKind::Depth => &too_deep::RULE,
+    }
+}
+
+/// Returns the document's problems that belong to `rule`, or none for an unrendered template.
+fn select_problems<'a>(
+    view: &'a DocumentView<'_>,
+    rule: &'static Rule,
+) -> impl Iterator<Item = &'a SyntaxProblem> {
+    let problems = if view.templated { &[] } else { view.document.problems.as_slice() };
+    problems.iter().filter(move |problem| rule_for(&problem.kind).name == rule.name)
+}

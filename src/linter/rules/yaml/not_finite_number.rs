@@ -1,0 +1,28 @@
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
+
+rule!(
+    "yaml/not-finite-number",
+    Input,
+    Error,
+    Document(check),
+    "A value is `.inf` or `.nan`, which JSON cannot represent.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let raw = view.text.get(problem.span.range()).unwrap_or_default();
+        let message = format!(
+            "`{raw}` is a number that JSON cannot express, so kubectl cannot send the document"
+        );
+        let mut report = FindingBuilder::new(problem.span, "", message)
+            .value(raw)
+            .help("quote it if it is a string, or use a finite number");
+        if !view.document.json {
+            report = report
+                .unsafe_fix("quote it", edit::replace_span(problem.span, format!("\"{raw}\"")));
+        }
+        reporter.report(report);
+    }
+}

@@ -1,0 +1,42 @@
+use crate::base::yaml::{ProblemKind, TextError};
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/not-utf8",
+    Input,
+    Error,
+    Document(check),
+    "The file contains invalid UTF-8 outside a comment, or is UTF-16 without a byte order mark.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let ProblemKind::Encoding(error) = problem.kind else {
+            continue;
+        };
+        let convert = "save the file as UTF-8, or convert it with `iconv -f ISO-8859-1 -t UTF-8`";
+        let (message, help) = match error {
+            TextError::Utf8 { .. } if view.text.contains('\0') => (
+                "the file is not text: it contains NUL bytes",
+                "pass a YAML or JSON file, or exclude this one",
+            ),
+            TextError::Utf8 { .. } if view.text.starts_with('\u{feff}') => (
+                "invalid UTF-8 in a file with a UTF-8 byte order mark; the file was not validated",
+                "retype the character and save the file as UTF-8",
+            ),
+            TextError::Utf8 { .. } => (
+                "invalid UTF-8 outside a comment: kubectl would replace the invalid bytes with \
+                 U+FFFD. The file was not validated",
+                convert,
+            ),
+            TextError::Utf16 { .. } => (
+                "the file is UTF-16, but is malformed or has no byte order mark; it was not \
+                 validated",
+                "save the file as UTF-8",
+            ),
+        };
+        reporter.report(FindingBuilder::new(problem.span, "", message).help(help));
+    }
+}

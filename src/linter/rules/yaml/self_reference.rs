@@ -1,0 +1,30 @@
+use crate::base::yaml::ProblemKind;
+use crate::linter::rules::yaml::select_problems;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/self-reference",
+    Input,
+    Error,
+    Document(check),
+    "A value contains itself through an alias.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    for problem in select_problems(view, &RULE) {
+        let ProblemKind::SelfReference(name) = &problem.kind else {
+            continue;
+        };
+        let report = FindingBuilder::new(
+            problem.span,
+            "",
+            format!(
+                "the alias `*{name}` is inside its own anchor `&{name}`, so the value would \
+                 contain itself: kubectl rejects the document"
+            ),
+        )
+        .help("write out the inner value, or move the anchor to the part that you want to repeat");
+        reporter.report(report.maybe_also(problem.related, "the anchor is defined here"));
+    }
+}

@@ -1,0 +1,91 @@
+use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD};
+use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
+use crate::analysis::messages::pluralize;
+use crate::base::finding::Severity;
+use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
+
+rule!(
+    "yaml/unrendered-template",
+    Input,
+    Error,
+    Document(check),
+    "The file is an unrendered Helm, Go, Jinja, shell, Mako or ERB template.",
+    Part
+);
+
+fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
+    let Some(template) = view.template else {
+        return;
+    };
+    let engine = template.marker.engine;
+    let marker = view.text.get(template.marker.span.range()).unwrap_or_default();
+    if let Some((message, help)) = explain_generated_value(marker).filter(|_| !template.broken) {
+        return reporter.report(
+            FindingBuilder::new(template.marker.span, "", message)
+                .severity(Severity::Warning)
+                .help(help),
+        );
+    }
+    let (severity, message, help) = if template.broken {
+        let message = format!(
+            "this is {engine}, which is not YAML until you render it: cpcap did not check this \
+             document{}",
+            describe_other_markers(template.more, "document")
+        );
+        let help = "render it with your own tool, and pass the result to `cpcap check --rendered` or \
+                    `cpcap lint -`. To skip it, add it to `exclude` in .cpcap.yaml";
+        (Severity::Error, message, help)
+    } else {
+        let message = format!(
+            "kubectl sends this placeholder as text unless something replaces it. cpcap did not \
+             check this value{}",
+            describe_other_markers(template.more, "line")
+        );
+        (Severity::Warning, message, PLACEHOLDER_HELP)
+    };
+    reporter.report(
+        FindingBuilder::new(template.marker.span, "", message)
+            .severity(severity)
+            .value(marker.lines().next().unwrap_or_default())
+            .help(help),
+    );
+}
+
+/// Counts the remaining markers, since each file gets only one finding.
+fn describe_other_markers(number: usize, noun: &str) -> String {
+    match number {
+        0 => String::new(),
+        number => format!(
+            ". Template markers also appear in {}",
+            pluralize(number, format!("more {noun}"))
+        ),
+    }
+}
+
+/// The message and help for unknown values that do not come from a template engine.
+fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)> {
+    if marker == SYNCHRONIZED_IMAGES {
+        return Some((
+            "the images from `machineImageUpdates` are unknown, so checks that need them were \
+             skipped",
+            "to check them, lint the CloudProfile from the cluster",
+        ));
+    }
+    if marker == SYNCHRONIZED_VERSIONS {
+        return Some((
+            "the versions from `kubernetesVersionUpdateConfig` are unknown, so checks that need \
+             them were skipped",
+            "to check them, lint the CloudProfile from the cluster",
+        ));
+    }
+    if marker == WITHHELD {
+        return Some((
+            "this embedded manifest was not checked, because it may be mixed with secret data",
+            "separate the embedded manifests with `---`",
+        ));
+    }
+    marker.starts_with("ENC[").then_some((
+        "values encrypted with SOPS were not checked",
+        "to check them, run `sops decrypt FILE | cpcap lint -`",
+    ))
+}
