@@ -47,7 +47,8 @@ pub use analysis::{impact, resolution, uses};
 pub use base::{config, finding, model, source};
 pub use compat::*;
 pub use gardener::{effective, maintenance, matching};
-pub use linter::{fix, lint};
+pub use linter::lint;
+pub use ops::lint::fix;
 pub use ops::{diff, maintain, resolve, retire};
 
 /// The URL of a rule's documentation, if `CPCAP_DOCS_URL` was set at compile time.

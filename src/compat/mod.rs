@@ -19,10 +19,10 @@ pub use crate::{
 
 /// Linting and automatic fixes. The same modules are at the crate root.
 pub mod check {
-    pub use crate::linter::fix;
     pub use crate::linter::lint;
     #[doc(hidden)]
     pub use crate::linter::{apply, rules, suppress};
+    pub use crate::ops::lint::fix;
 }
 
 #[doc(hidden)]

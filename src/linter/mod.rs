@@ -1,9 +1,8 @@
-//! Lint rules, the lint pipeline, suppressions and automatic fixes.
+//! Lint rules, the lint pipeline and suppressions.
 
 #[doc(hidden)]
 pub mod apply;
 pub(crate) mod base_findings;
-pub mod fix;
 pub mod lint;
 pub(crate) mod neighbors;
 #[doc(hidden)]

@@ -8,6 +8,7 @@ pub(crate) mod check;
 pub mod diff;
 pub(crate) mod duplicates;
 pub(crate) mod editing;
+pub(crate) mod lint;
 pub mod maintain;
 #[doc(hidden)]
 pub mod migrate;

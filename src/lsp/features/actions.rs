@@ -16,7 +16,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::source::Span;
 use crate::edit::layout::detect_newline;
-use crate::linter::fix::{Patch, is_kept};
+use crate::ops::lint::fix::{Patch, is_kept};
 use crate::ops::retire::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
 
 /// A code action request.

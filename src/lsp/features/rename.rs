@@ -14,8 +14,8 @@ use crate::analysis::messages;
 use crate::base::finding::{Edit, Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::edit::quote_like;
-use crate::linter::fix::Patch;
 use crate::linter::lint::lint_as_update;
+use crate::ops::lint::fix::Patch;
 
 /// Why a symbol cannot be renamed.
 #[derive(Debug)]

@@ -4,8 +4,8 @@ use std::collections::HashSet;
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::linter::fix::{FixJob, fix_applied};
 use crate::linter::lint::LintOutcome;
+use crate::ops::lint::fix::{FixJob, fix_applied};
 
 /// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
 const MAX_TRIAL_BYTES: usize = 4 << 20;

@@ -1,0 +1,3 @@
+//! The computation behind `cpcap lint`.
+
+pub mod fix;
