@@ -27,6 +27,8 @@
 #![cfg_attr(not(test), warn(clippy::too_many_lines))]
 
 pub mod analysis;
+#[doc(hidden)]
+mod apply;
 pub mod base;
 #[doc(hidden)]
 pub mod cli;

@@ -1,4 +1,4 @@
-//! Findings as plain data. `check::rules` produces them and `output::findings` prints them. Their
+//! Findings as plain data. `linter::rules` produces them and `output::findings` prints them. Their
 //! fields are described in `docs/reference/output-formats.md`.
 
 use std::borrow::Cow;

@@ -4,10 +4,10 @@ use super::impact_risks::label_changes;
 use crate::analysis::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
+use crate::apply::Decisions;
 use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::linter::apply::Decisions;
 use crate::linter::rules;
 use crate::linter::rules::change::version_drift;
 use crate::ops::diff::{

@@ -21,7 +21,12 @@ pub use crate::{
 pub mod check {
     pub use crate::linter::lint;
     #[doc(hidden)]
-    pub use crate::linter::{apply, rules, suppress};
+    pub use crate::linter::{rules, suppress};
+
+    #[doc(hidden)]
+    pub mod apply {
+        pub use crate::apply::*;
+    }
     pub use crate::ops::lint::fix;
 }
 

@@ -1,7 +1,5 @@
 //! Lint rules, the lint pipeline and suppressions.
 
-#[doc(hidden)]
-pub mod apply;
 pub(crate) mod base_findings;
 pub mod lint;
 pub(crate) mod neighbors;

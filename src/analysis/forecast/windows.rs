@@ -65,7 +65,7 @@ impl<'a> ForecastWindow<'a> {
 }
 
 /// The controller's plan for the next window, before admission. Lint rules only explain why an
-/// update is due, and `check::lint::shoot_forecast` reports it if a forced one is rejected.
+/// update is due, and `linter::lint::shoot_forecast` reports it if a forced one is rejected.
 pub(crate) fn plan_for_lint<'a>(
     plans: &PlanCache<'a>,
     subject: ForecastSubject<'_, 'a>,

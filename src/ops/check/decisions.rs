@@ -3,10 +3,10 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::ManifestId;
 use crate::base::coverage::CoverageGap;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::{FileId, Sources};
-use crate::linter::apply::ManifestId;
 use crate::linter::lint::{Decision, ObjectDecision};
 use crate::ops::diff::{ChangeState, Comparison};
 

@@ -23,11 +23,11 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
+use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::linter::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::ops::diff::hazards::add_hazards;
 
 /// Owns what the result of [`analyze_pairs`] borrows.

@@ -1,5 +1,5 @@
 //! Compares two revisions of profiles and Shoots. `pairing` matches their objects, and `analysis`
-//! applies the change to the simulated API server (`check::apply`), computes its impacts and lists
+//! applies the change to the simulated API server (`apply`), computes its impacts and lists
 //! what cannot be determined. `ops::assessment` decides what the result means.
 
 mod analysis;

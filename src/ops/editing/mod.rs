@@ -15,10 +15,10 @@ pub(super) use selection::require_editable;
 pub(crate) use selection::{EditError, EditTarget, list_edit_targets};
 
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
+use crate::apply::rejections_caused_by;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::linter::apply::rejections_caused_by;
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{
     BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,

@@ -7,6 +7,7 @@ use super::unrestricted::describe_unrestricted_versions;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::apply::lint_applied;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
@@ -14,7 +15,6 @@ use crate::base::source::{Source, Sources};
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::Catalog;
-use crate::linter::apply::lint_applied;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::size::client_side_apply;
 

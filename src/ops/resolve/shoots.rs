@@ -8,6 +8,7 @@ use crate::analysis::resolution::effective_profile::{
 };
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::{Manifests, Snapshot};
+use crate::apply::StoredForms;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::list_item_path;
@@ -16,7 +17,6 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
-use crate::linter::apply::StoredForms;
 use crate::linter::lint::LintRequest;
 use crate::ops::maintain::DocumentLocation;
 use crate::ops::resolve::{

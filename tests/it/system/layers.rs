@@ -29,9 +29,9 @@ fn modules() -> BTreeMap<String, String> {
 }
 
 /// Each layer may import only those before it.
-const LAYERS: [&str; 11] = [
-    "base", "gardener", "analysis", "edit", "linter", "ops", "output", "host", "sources", "lsp",
-    "cli",
+const LAYERS: &[&str] = &[
+    "base", "gardener", "analysis", "edit", "linter", "apply", "ops", "output", "host", "sources",
+    "lsp", "cli",
 ];
 
 /// The source of a module without comments and unit tests.

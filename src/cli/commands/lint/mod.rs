@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
+use crate::apply::lint_applied;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
@@ -19,7 +20,6 @@ use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::fixes;
 use crate::host::progress;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
-use crate::linter::apply::lint_applied;
 use crate::linter::lint::LintOutcome;
 use crate::ops::lint::fix::FixJob;
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};

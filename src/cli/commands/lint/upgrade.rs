@@ -1,11 +1,11 @@
 //! Implements `--target-gardener`, and `--target-kubernetes` for stored Shoots.
 
 use super::args::LintArgs;
+use crate::apply::lint_applied;
 use crate::base::config::Settings;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Io, progress};
-use crate::linter::apply::lint_applied;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };

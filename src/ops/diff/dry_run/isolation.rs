@@ -5,10 +5,10 @@ use std::collections::HashMap;
 
 use super::edits::SimulatedObject;
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::{ObjectChange, Store, is_rejection, simulate_changes};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::linter::apply::{ObjectChange, Store, is_rejection, simulate_changes};
 use crate::ops::diff::pairing::PairedRevisions;
 
 /// Simulates the changes to one kind, while the other kinds stay as they are stored.

@@ -10,6 +10,7 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::analysis::uses::required_fields::changed_unreadable_field;
+use crate::apply::KeptFields;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
@@ -27,7 +28,6 @@ use crate::gardener::shoot::unmanaged::read_shoot;
 use crate::gardener::shoot::{
     ProfileAvailability, ProfileCatalog, ShootRequest, admit_shoot, default_shoot,
 };
-use crate::linter::apply::KeptFields;
 use crate::ops::diff::pairs::deletions::decide_deletion;
 use crate::ops::diff::pairs::objects::{ComparedRevisions, ObjectPair};
 use crate::ops::diff::{ChangeState, ShootEvent, ShootPlan};

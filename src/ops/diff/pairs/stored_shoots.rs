@@ -5,10 +5,10 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::apply::{ApplyRequest, Simulation};
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::gardener::apply::has_unresolved_versions;
-use crate::linter::apply::{ApplyRequest, Simulation};
 
 /// The same Shoots in the same order, as they are stored and with their new manifests merged in.
 pub(crate) struct SimulatedShoots<T> {

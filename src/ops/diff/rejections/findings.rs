@@ -5,15 +5,15 @@ use std::collections::HashSet;
 use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::source_map::SourceMap;
+use crate::apply::{
+    Decisions, DriftedVersions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection,
+    list_decisions, simulate_changes, simulate_over_base,
+};
 use crate::base::config::Settings;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
-use crate::linter::apply::{
-    Decisions, DriftedVersions, MaterializedObjects, ObjectChange, Simulation, Store, is_rejection,
-    list_decisions, simulate_changes, simulate_over_base,
-};
 use crate::linter::lint;
 use crate::linter::rules::{self, RuleRole};
 use crate::linter::suppress::set_anchors;

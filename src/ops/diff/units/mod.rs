@@ -15,6 +15,7 @@ use super::pairs::selection::FileSelection;
 use super::pairs::unreadable::HiddenObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{join_truncated, quoted};
+use crate::apply::KeptFields;
 use crate::base::coverage::{CoverageGap, GapCode, NOT_APPLIED, UNIT_CHANGED};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::diagnostic::DiagnosticKind;
@@ -24,7 +25,6 @@ use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
 use crate::base::yaml::YamlDocument;
 use crate::gardener::apply::FieldOverlay;
-use crate::linter::apply::KeptFields;
 use crate::ops::diff::results::diagnostics::Diagnostic;
 
 pub(super) use handovers::find_endangered_shoots;

@@ -2,12 +2,12 @@
 
 use super::ObjectIndex;
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::KeptFields;
 use crate::base::finding::Finding;
 use crate::base::model::shoot::Shoot;
 use crate::base::source::units::{LandscapeUnits, Membership};
 use crate::gardener::apply::{ShootVersions, VersionField};
 use crate::gardener::maintenance::Cluster;
-use crate::linter::apply::KeptFields;
 use crate::linter::rules::change::version_drift;
 
 /// Reports one version for each Shoot in which the change introduces such a conflict.

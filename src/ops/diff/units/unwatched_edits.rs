@@ -4,12 +4,12 @@ use std::collections::HashSet;
 
 use super::{MAX_LISTED, ObjectForms, ObjectIndex, report};
 use crate::analysis::messages::{join_truncated, quoted};
+use crate::apply::KeptFields;
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::source::units::{LandscapeUnits, UnitMember};
 use crate::gardener::apply::FieldOverlay;
-use crate::linter::apply::KeptFields;
 
 /// Such an edit is still validated, because the next sync sends it.
 pub(super) fn report_waiting_edits(

@@ -9,12 +9,12 @@ mod selection;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
+use crate::apply::lint_applied;
 use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
-use crate::linter::apply::lint_applied;
 use crate::linter::lint::LintOutcome;
 
 pub use crate::edit::patch::Patch;

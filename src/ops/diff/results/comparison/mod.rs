@@ -6,9 +6,9 @@ use std::ops::Deref;
 
 use crate::analysis::impact::{Change, ObjectImpact, ReleaseImpact, ShootRisk, ShootUpdate};
 use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::linter::apply::Decisions;
 use crate::ops::diff::NeighborHazard;
 use crate::ops::diff::results::diagnostics::Diagnostics;
 use crate::ops::diff::results::edited_value::FieldEdit;

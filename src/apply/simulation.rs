@@ -4,18 +4,18 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::assumptions::{self, AppliedRevision};
+use crate::apply::object::{
+    ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
+};
+use crate::apply::passes::AppliedObject;
+use crate::apply::request::foreign_fields;
+use crate::apply::store::{ApplyStatus, BATCH_SIZE, Store};
+use crate::apply::{advice, drift, dry_run, order, retained};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
-use crate::linter::apply::assumptions::{self, AppliedRevision};
-use crate::linter::apply::object::{
-    ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
-};
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::request::foreign_fields;
-use crate::linter::apply::store::{ApplyStatus, BATCH_SIZE, Store};
-use crate::linter::apply::{advice, drift, dry_run, order, retained};
 use crate::linter::rules::change::unknown_stored_state;
 
 /// The manifests of one object in two revisions.

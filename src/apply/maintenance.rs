@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
+use crate::apply::defaulting::readable_profile;
+use crate::apply::object::{MaterializedObjects, MergedRequest};
+use crate::apply::store::{BATCH_SIZE, Store};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
 use crate::gardener::apply::{ShootVersions, VersionField};
 use crate::gardener::shoot::validation::plan_cleanup;
-use crate::linter::apply::defaulting::readable_profile;
-use crate::linter::apply::object::{MaterializedObjects, MergedRequest};
-use crate::linter::apply::store::{BATCH_SIZE, Store};
 use crate::linter::lint;
 
 /// A version field, and the version to which maintenance updates it.

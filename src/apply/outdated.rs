@@ -4,6 +4,11 @@
 use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::admission::is_rejection;
+use crate::apply::kept::KeptFields;
+use crate::apply::object::{MergedRequest, StoredObject, object_name};
+use crate::apply::simulation::ObjectChange;
+use crate::apply::store::{BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
@@ -11,11 +16,6 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::Sources;
 use crate::base::yaml::{self, YamlDocument};
 use crate::gardener::apply::{LAST_APPLIED, ObjectForms, PendingEdits, find_pending_edits};
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::kept::KeptFields;
-use crate::linter::apply::object::{MergedRequest, StoredObject, object_name};
-use crate::linter::apply::simulation::ObjectChange;
-use crate::linter::apply::store::{BATCH_SIZE, Store};
 
 /// The exported objects that lack edits of the base.
 #[derive(Debug, Default)]

@@ -4,15 +4,15 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::messages::describe_object;
+use crate::apply::admission::find_rejection;
+use crate::apply::dry_run::{dry_run_all, split_change};
+use crate::apply::object::ApplyRequest;
+use crate::apply::passes::AppliedObject;
+use crate::apply::slots::Slot;
+use crate::apply::store::{ApplyResponse, ApplyStatus, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::sort::StableSort as _;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
-use crate::linter::apply::admission::find_rejection;
-use crate::linter::apply::dry_run::{dry_run_all, split_change};
-use crate::linter::apply::object::ApplyRequest;
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::slots::Slot;
-use crate::linter::apply::store::{ApplyResponse, ApplyStatus, Store};
 use crate::linter::rules::change::{apply_order, dry_run_order};
 
 /// A changed object that has not been applied yet.

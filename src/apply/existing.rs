@@ -4,11 +4,11 @@ use std::cell::OnceCell;
 use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::admission::is_rejection;
+use crate::apply::passes::AppliedObject;
+use crate::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
+use crate::apply::store::Store;
 use crate::base::finding::Finding;
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
-use crate::linter::apply::store::Store;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
 /// Like [`simulate_changes`], but sets aside the findings that the change has no part in.

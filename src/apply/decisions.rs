@@ -3,12 +3,12 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::object::{ApplyRequest, object_name};
+use crate::apply::simulation::{ObjectChange, Simulation};
+use crate::apply::store::ApplyStatus;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
-use crate::linter::apply::object::{ApplyRequest, object_name};
-use crate::linter::apply::simulation::{ObjectChange, Simulation};
-use crate::linter::apply::store::ApplyStatus;
 use crate::linter::lint::Decision;
 use crate::linter::rules::change::removed_in_use;
 

@@ -6,9 +6,9 @@ use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
+use crate::apply::slots::Slot;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::Sources;
-use crate::linter::apply::slots::Slot;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::{apply_order, dry_run_order};
 

@@ -3,16 +3,16 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::apply::admission::is_rejection;
+use crate::apply::object::object_name;
+use crate::apply::simulation::{ObjectChange, Simulation, simulate_changes};
+use crate::apply::store::{ApplyStatus, Store};
+use crate::apply::uncompared::report_uncompared_shoots;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::object_name;
-use crate::linter::apply::simulation::{ObjectChange, Simulation, simulate_changes};
-use crate::linter::apply::store::{ApplyStatus, Store};
-use crate::linter::apply::uncompared::report_uncompared_shoots;
 use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::linter::rules::change::version_drift;
 use crate::linter::rules::size::client_side_apply;

@@ -5,6 +5,10 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::admission::is_rejection;
+use crate::apply::object::ApplyRequest;
+use crate::apply::passes::AppliedObject;
+use crate::apply::store::{ApplyStatus, Store};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
@@ -12,10 +16,6 @@ use crate::gardener::apply::{
     Populator, ShootVersions, StoredDependency, VersionField, assume_stored_values, field_at,
     is_exported,
 };
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::ApplyRequest;
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::store::{ApplyStatus, Store};
 use crate::linter::rules::change::{
     assumed_default, populated_field, removed_in_use, unknown_stored_state,
 };

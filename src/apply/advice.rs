@@ -3,16 +3,16 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::admission::is_rejection;
+use crate::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
+use crate::apply::passes::AppliedObject;
+use crate::apply::request::merge_request;
+use crate::apply::slots::Slot;
+use crate::apply::steps::retain_edited;
+use crate::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Label};
 use crate::base::model::object::ObjectKind;
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::request::merge_request;
-use crate::linter::apply::slots::Slot;
-use crate::linter::apply::steps::retain_edited;
-use crate::linter::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::linter::base_findings::{ManifestState, find_in_base};
 use crate::linter::rules::change::{apply_order, circular_dependency, removed_in_use};
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::object::{ApplyRequest, MergedRequest, StoredObject};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
@@ -12,7 +13,6 @@ use crate::gardener::apply::{
     FieldOverlay, LAST_APPLIED, POPULATED_FIELDS, Populator, ShootVersions, StoredDependency,
     VersionField, field_at, is_exported, retained_fields,
 };
-use crate::linter::apply::object::{ApplyRequest, MergedRequest, StoredObject};
 use crate::linter::rules::change::unknown_stored_state::report_dependency;
 use crate::linter::rules::change::{assumed_default, field_conflict, populated_field};
 

@@ -3,15 +3,15 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::apply::admission::is_rejection;
+use crate::apply::object::{ApplyRequest, object_name};
+use crate::apply::passes::AppliedObject;
+use crate::apply::slots::Slot;
+use crate::apply::steps::retain_edited;
+use crate::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::{ApplyRequest, object_name};
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::slots::Slot;
-use crate::linter::apply::steps::retain_edited;
-use crate::linter::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::linter::rules::change::{dry_run_order, rejected_on_reapply};
 
 /// Dry-runs `requests`, which are sorted by kind. An object whose profile is among `pending`, and

@@ -3,10 +3,10 @@
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::StoredObjects;
 use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::apply::object::MaterializedObjects;
+use crate::apply::update::{replace_rejections, simulate_update};
 use crate::base::config::{Operation, Settings};
 use crate::base::model::object::ObjectKind;
-use crate::linter::apply::object::MaterializedObjects;
-use crate::linter::apply::update::{replace_rejections, simulate_update};
 use crate::linter::lint::{LintOutcome, LintedUpdate, lint_snapshot};
 
 /// The stored objects that have a manifest in a snapshot.

@@ -10,6 +10,8 @@ use crate::analysis::resolution::effective_profile::{
 };
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::uses::in_use::has_full_versions;
+use crate::apply::object::{MaterializedObjects, MergedRequest, StoredObject};
+use crate::apply::store::Store;
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
@@ -19,8 +21,6 @@ use crate::gardener::apply::{
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::gardener::shoot::unmanaged::{ImagePolicy, read_shoot};
 use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
-use crate::linter::apply::object::{MaterializedObjects, MergedRequest, StoredObject};
-use crate::linter::apply::store::Store;
 use crate::linter::lint;
 
 impl<'a> Store<'a> {

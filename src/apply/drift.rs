@@ -5,15 +5,15 @@ use std::collections::HashMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
+use crate::apply::admission::find_rejection;
+use crate::apply::kept::KeptFields;
+use crate::apply::passes::AppliedObject;
+use crate::apply::store::{ApplyStatus, Store};
 use crate::base::diagnostic::SideEffect;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::gardener::apply::{ShootVersions, VersionField, has_unresolved_versions};
-use crate::linter::apply::admission::find_rejection;
-use crate::linter::apply::kept::KeptFields;
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::store::{ApplyStatus, Store};
 use crate::linter::rules::change::{implicit_update, rejected_on_reapply, version_drift};
 
 /// The versions in manifests that have drifted, and how certain that is.

@@ -7,18 +7,16 @@ use serde_json::Value as Json;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::projects::ProjectNames;
+use crate::apply::admission::{admit_requests, is_rejection};
+use crate::apply::kept::KeptFields;
+use crate::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
+use crate::apply::request::{merge_fields, merge_request};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
 use crate::gardener::apply::ShootVersions;
-use crate::linter::apply::admission::{admit_requests, is_rejection};
-use crate::linter::apply::kept::KeptFields;
-use crate::linter::apply::object::{
-    ApplyRequest, MaterializedObjects, MergedRequest, StoredObject,
-};
-use crate::linter::apply::request::{merge_fields, merge_request};
 use crate::linter::rules::change::{exported_metadata, repeated_merge_key};
 use crate::linter::rules::size::client_side_apply;
 

@@ -2,12 +2,12 @@
 
 use std::collections::HashSet;
 
+use crate::apply::admission::is_rejection;
+use crate::apply::object::{ApplyRequest, object_name};
+use crate::apply::store::{ApplyStatus, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::{ApplyRequest, object_name};
-use crate::linter::apply::store::{ApplyStatus, Store};
 
 /// The final result for one manifest of a revision.
 #[derive(Clone, Debug)]

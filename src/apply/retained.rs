@@ -7,6 +7,11 @@ use serde_json::Value as Json;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_with_and, quoted};
+use crate::apply::admission::is_rejection;
+use crate::apply::object::{MergedRequest, StoredObject};
+use crate::apply::passes::AppliedObject;
+use crate::apply::request::merge_request;
+use crate::apply::store::{BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Label};
 use crate::base::model::cursor::Cursor;
@@ -15,11 +20,6 @@ use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::gardener::apply::merge_key;
-use crate::linter::apply::admission::is_rejection;
-use crate::linter::apply::object::{MergedRequest, StoredObject};
-use crate::linter::apply::passes::AppliedObject;
-use crate::linter::apply::request::merge_request;
-use crate::linter::apply::store::{BATCH_SIZE, Store};
 
 /// The most fields of one list entry that are tried. Each attempt validates the whole object.
 const MAX_ATTEMPTS: usize = 4;
