@@ -35,13 +35,13 @@ pub mod cli;
 mod edit;
 pub mod gardener;
 mod host;
+mod input;
 mod linter;
 #[doc(hidden)]
 pub mod lsp;
 pub mod ops;
 #[doc(hidden)]
 pub mod output;
-mod sources;
 
 mod compat;
 

@@ -11,9 +11,9 @@ use clap::{Arg, Command, Error, ValueEnum};
 
 use crate::host::paths::{find_checkout_root, normalize_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io};
+use crate::input::inputs;
+use crate::input::repository::Confinement;
 use crate::output::findings::{Checkout, FindingFormat};
-use crate::sources::inputs;
-use crate::sources::repository::Confinement;
 
 /// An output format and its file, or `None` for stdout.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,8 +9,8 @@ use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliResult, Exit, Io};
+use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::linter::lint::describe_uncertainty;
-use crate::sources::runner::{self, InputRequest, LoadedInputs};
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
 /// part of its verdict.

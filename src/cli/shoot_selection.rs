@@ -10,8 +10,8 @@ use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
-use crate::sources::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::sources::values;
+use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use crate::input::values;
 
 /// Selects Shoots by name.
 #[derive(Clone, Debug, Default, Args)]

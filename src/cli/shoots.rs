@@ -7,7 +7,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Sources;
 use crate::gardener::shoot::ShootError;
 use crate::host::{Exit, Io};
-use crate::sources::input_errors;
+use crate::input::input_errors;
 
 /// Prints the decoding errors of `profiles` and their parents, once per object.
 pub(super) fn print_profile_decoding_errors(

@@ -2,8 +2,8 @@
 
 use clap::Args;
 
-use crate::sources::flags::{ClockArgs, InputArgs, PreviewArgs};
-use crate::sources::settings::args::SettingsArgs;
+use crate::input::flags::{ClockArgs, InputArgs, PreviewArgs};
+use crate::input::settings::args::SettingsArgs;
 
 /// Run the language server.
 ///

@@ -8,9 +8,9 @@ use crate::analysis::landscape::InputFile;
 use crate::base::config::file::{ConfigFile, ConfigProblem, NAME};
 use crate::base::config::{Gates, known_gate};
 use crate::base::source::{Source, Sources, Span};
+use crate::input::repository::Confinement;
+use crate::input::settings::validate_config;
 use crate::lsp::features::{self, PositionEncoding};
-use crate::sources::repository::Confinement;
-use crate::sources::settings::validate_config;
 
 /// Whether a file is a configuration file.
 pub(super) fn is_config(path: &Path) -> bool {

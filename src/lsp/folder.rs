@@ -10,15 +10,15 @@ use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::decode_text;
 use crate::host::Io;
 use crate::host::paths::normalize_path;
+use crate::input::inputs::{self, absolute_name};
+use crate::input::runner::{InputRequest, LoadedInputs, Loader};
+use crate::input::settings;
+use crate::input::settings::LoadedConfig;
 use crate::linter::lint::{LintOutcome, lint_with_context};
 use crate::lsp::args::LspArgs;
 use crate::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
 use crate::ops::lint::fix::{FixJob, fix};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
-use crate::sources::inputs::{self, absolute_name};
-use crate::sources::runner::{InputRequest, LoadedInputs, Loader};
-use crate::sources::settings;
-use crate::sources::settings::LoadedConfig;
 
 /// The server's arguments and process environment.
 #[derive(Clone, Copy)]

@@ -30,7 +30,7 @@ use lsp_server::Message;
 
 use crate::host::io::system_time;
 use crate::host::{Exit, Io, disk};
-use crate::sources::values::TimeArg;
+use crate::input::values::TimeArg;
 use args::LspArgs;
 use folder::ServerEnvironment;
 use framing::IncomingFrame;

@@ -16,10 +16,10 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec, ParsedFile, parse_fi
 use crate::base::source::FileId;
 use crate::host::io::system_time;
 use crate::host::{Exit, Io};
+use crate::input::values::TimeArg;
 use crate::linter::lint::describe_uncertainty;
 use crate::lsp::args::LspArgs;
 use crate::lsp::features::check::{FolderReport, SuccessCount};
-use crate::sources::values::TimeArg;
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let clock = || TimeArg::or_now(args.clock.now, system_time());

@@ -19,16 +19,16 @@ use crate::base::source::{FileId, Source, Sources};
 use crate::edit::{FileTexts, find_secret_lines, unified_diff};
 use crate::host::disk::{replace_input, with_signals_deferred};
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::flags::{
+    ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
+};
+use crate::input::runner::{self, InputRequest, LoadedInputs};
+use crate::input::settings::args::GateArgs;
+use crate::input::values::TimeArg;
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
 use crate::output::views::migrate::MigrationReport;
-use crate::sources::flags::{
-    ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,
-};
-use crate::sources::runner::{self, InputRequest, LoadedInputs};
-use crate::sources::settings::args::GateArgs;
-use crate::sources::values::TimeArg;
 
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};

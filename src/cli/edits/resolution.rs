@@ -17,8 +17,8 @@ use crate::edit::{
     FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference, input_files,
 };
 use crate::host::{CliError, Io};
-use crate::sources::landscapes::{LandscapePreview, RenderedLandscape};
-use crate::sources::runner::LoadedInputs;
+use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
+use crate::input::runner::LoadedInputs;
 
 /// The edits that a command planned for one landscape.
 pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits);

@@ -4,13 +4,13 @@ use super::{EditCommand, PendingEdits, ReportFormat, landscape_policy};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::host::{Exit, Io};
+use crate::input::runner::LoadedInputs;
+use crate::input::settings;
+use crate::input::settings::args::SettingsArgs;
 use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::edit_review::{ACCEPT_HELP, EditReview};
 use crate::output::{Document, TerminalOptions};
-use crate::sources::runner::LoadedInputs;
-use crate::sources::settings;
-use crate::sources::settings::args::SettingsArgs;
 
 /// The indentation of the lines below a message on stderr.
 const DETAIL_INDENT: usize = 2;

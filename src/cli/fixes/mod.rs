@@ -15,9 +15,9 @@ use crate::cli::edits::{print_diff, write_source};
 use crate::edit::{FileTexts, find_dropped_comments, first_difference};
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
+use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{FixCounts, LintOutcome};
 use crate::ops::lint::fix::{FixJob, FixResult, fix_applied, is_drift, list_aliased_drifts};
-use crate::sources::runner::LoadedInputs;
 
 use rendered::{FixedManifest, TransferredFixes, transfer_fixes};
 use unfixed::{SideEffect, UnfixedField, print_unfixed};

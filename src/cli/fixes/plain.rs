@@ -7,8 +7,8 @@ use super::verifier::{AllowedChanges, EditVerifier};
 use crate::base::source::{FileId, Sources};
 use crate::edit::first_difference;
 use crate::host::{CliResult, Io};
-use crate::sources::landscapes::LandscapePreview;
-use crate::sources::runner::LoadedInputs;
+use crate::input::landscapes::LandscapePreview;
+use crate::input::runner::LoadedInputs;
 
 /// Returns those `files` whose contents in `fixed` would, or might, change another object.
 pub(super) fn find_side_effects(

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use crate::host::Io;
-use crate::sources::landscapes::UnrenderedUser;
-use crate::sources::runner::LoadedInputs;
+use crate::input::landscapes::UnrenderedUser;
+use crate::input::runner::LoadedInputs;
 
 /// A field that no edit of the source files changes as intended.
 pub(super) struct UnfixedField {

@@ -7,10 +7,10 @@ use crate::base::model::object::GROUP;
 use crate::base::source::{FileId, Source, Sources};
 use crate::edit::{FileTexts, changed_paths};
 use crate::host::{CliResult, Io};
-use crate::sources::landscapes::{
+use crate::input::landscapes::{
     FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser, name_manifest,
 };
-use crate::sources::runner::LoadedInputs;
+use crate::input::runner::LoadedInputs;
 
 /// What may change in the landscape that is being fixed, by the keys of its manifests.
 #[derive(Default)]

@@ -30,7 +30,7 @@ fn modules() -> BTreeMap<String, String> {
 
 /// Each layer may import only those before it.
 const LAYERS: &[&str] = &[
-    "base", "gardener", "analysis", "edit", "linter", "apply", "ops", "output", "host", "sources",
+    "base", "gardener", "analysis", "edit", "linter", "apply", "ops", "output", "host", "input",
     "lsp", "cli",
 ];
 

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
-use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::sources::values::{self, TimeArg};
+use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use crate::input::values::{self, TimeArg};
 
 /// Add a Kubernetes or image version, or promote one from preview.
 ///

@@ -16,6 +16,8 @@ use crate::cli::edits::{
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::runner::{InputRequest, LoadedInputs};
+use crate::input::{inputs, values};
 use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, PreviousStage,
     RelatedChanges, add_version,
@@ -24,8 +26,6 @@ use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::AddReport;
 use crate::output::views::diff::EditEffects;
-use crate::sources::runner::{InputRequest, LoadedInputs};
-use crate::sources::{inputs, values};
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 

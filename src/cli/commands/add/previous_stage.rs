@@ -4,8 +4,8 @@ use crate::analysis::landscape::InputFile;
 use crate::base::source::Sources;
 use crate::cli::edits::landscape_policy;
 use crate::host::Io;
-use crate::sources::flags::{InputArgs, StoredArgs};
-use crate::sources::runner::{InputRequest, LoadedInputs, Loader};
+use crate::input::flags::{InputArgs, StoredArgs};
+use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 
 pub(super) struct StageFiles {
     pub name: String,

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::destination::{Destination, DestinationParser};
-use crate::sources::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
-use crate::sources::settings::args::SettingsArgs;
+use crate::input::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
+use crate::input::settings::args::SettingsArgs;
 
 /// Check a branch before it is merged; to compare two files, use `diff`.
 ///

@@ -12,16 +12,16 @@ use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
 use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
+use crate::input::exports::ExportRequest;
+use crate::input::landscapes::Workspace;
+use crate::input::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
+use crate::input::reader::InputReader;
+use crate::input::repository::{FileTree, Repository, find_base};
+use crate::input::runner::{Loader, RevisionManifests};
+use crate::input::{baseline, inputs};
 use crate::ops::changed_files::{ChangeReview, ChangedFile, Reach};
 use crate::ops::check::UnreadFile;
 use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
-use crate::sources::exports::ExportRequest;
-use crate::sources::landscapes::Workspace;
-use crate::sources::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
-use crate::sources::reader::InputReader;
-use crate::sources::repository::{FileTree, Repository, find_base};
-use crate::sources::runner::{Loader, RevisionManifests};
-use crate::sources::{baseline, inputs};
 
 pub(super) struct LoadedChange {
     pub revisions: RevisionManifests,

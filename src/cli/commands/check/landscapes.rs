@@ -11,6 +11,10 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::reader::InputReader;
+use crate::input::runner::{LoadedInputs, Loader, RevisionManifests};
+use crate::input::settings;
+use crate::input::settings::server::{configure_server, selected_release};
 use crate::ops::assessment::LandscapePolicy;
 use crate::ops::changed_files::{ChangedFile, Definitions};
 use crate::ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
@@ -18,10 +22,6 @@ use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::ops::diff::ServerDryRun;
 use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
-use crate::sources::reader::InputReader;
-use crate::sources::runner::{LoadedInputs, Loader, RevisionManifests};
-use crate::sources::settings;
-use crate::sources::settings::server::{configure_server, selected_release};
 
 /// Checks the loaded landscapes against one set of exports.
 pub(super) struct LandscapeCheck<'a> {

@@ -8,8 +8,8 @@ mod output;
 
 use crate::cli::destination::resolve_destinations;
 use crate::host::{CliResult, Exit, Io, memory};
+use crate::input::runner::{InputRequest, Loader};
 use crate::ops::changed_files::PolicyChange;
-use crate::sources::runner::{InputRequest, Loader};
 
 use args::{CheckArgs, CheckFormat};
 use change::LoadedChange;

@@ -9,13 +9,13 @@ use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io, disk};
+use crate::input::inputs::has_manifest_extension;
+use crate::input::repository::{FileTree, is_manifest_name};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
 use crate::output::pages::{self, ComparedInputs, ComparisonInfo};
 use crate::output::views::check::CheckReport;
 use crate::output::views::diff::ReportExtent;
-use crate::sources::inputs::has_manifest_extension;
-use crate::sources::repository::{FileTree, is_manifest_name};
 
 /// Fails if an output file is a YAML file, or a JSON file of the base revision.
 pub(super) fn reject_overwriting_inputs(

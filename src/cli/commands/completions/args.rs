@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::sources::flags::IgnoredQuietArgs;
+use crate::input::flags::IgnoredQuietArgs;
 
 /// Print a shell completion script.
 ///

@@ -20,10 +20,10 @@ use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
 use crate::gardener::provider;
 use crate::host::Io;
+use crate::input::repository::ref_names;
 use crate::linter::rules;
 use crate::ops::assessment::DeniedKind;
 use crate::output::findings::FindingFormat;
-use crate::sources::repository::ref_names;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
 pub(super) fn attach_candidates(

@@ -15,9 +15,9 @@ use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::gardener::matching::NamePattern;
 use crate::host::Io;
-use crate::sources::exports::ExportSample;
-use crate::sources::flags::InputArgs;
-use crate::sources::reader::InputReader;
+use crate::input::exports::ExportSample;
+use crate::input::flags::InputArgs;
+use crate::input::reader::InputReader;
 
 /// Larger files are skipped, because the user is waiting.
 const MAX_FILE_SIZE: u64 = 8 << 20;

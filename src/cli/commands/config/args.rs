@@ -2,8 +2,8 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::sources::flags::ConfigFileArgs;
-use crate::sources::settings::args::SettingsArgs;
+use crate::input::flags::ConfigFileArgs;
+use crate::input::settings::args::SettingsArgs;
 
 /// Show the effective configuration.
 ///

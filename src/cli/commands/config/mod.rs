@@ -13,10 +13,10 @@ use crate::base::sanitize;
 use crate::base::source::{Sources, Span};
 use crate::base::yaml::{self, AnnotationStep};
 use crate::host::{CliResult, Exit, Io};
+use crate::input::settings::args::SettingsArgs;
+use crate::input::settings::server::{configure_server, selected_release};
+use crate::input::settings::{self, LoadedConfig};
 use crate::output::views::config::{self as view, Origin};
-use crate::sources::settings::args::SettingsArgs;
-use crate::sources::settings::server::{configure_server, selected_release};
-use crate::sources::settings::{self, LoadedConfig};
 
 use args::{ConfigArgs, ConfigFormat};
 

@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 
 use crate::base::model::time::Time;
+use crate::input::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
+use crate::input::settings::args::GateArgs;
+use crate::input::values::{self, TimeArg};
 use crate::ops::assessment::DeniedKind;
 use crate::output::pages::{ComparedInputs, ComparisonInfo};
 use crate::output::views::diff::ReportExtent;
-use crate::sources::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
-use crate::sources::settings::args::GateArgs;
-use crate::sources::values::{self, TimeArg};
 
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;

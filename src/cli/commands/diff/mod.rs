@@ -9,14 +9,14 @@ use crate::analysis::landscape::parse_files;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Exit, Io, memory};
+use crate::input::input_errors;
+use crate::input::landscapes::LandscapeManifests;
+use crate::input::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
 use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
 use crate::ops::diff::{ChangeState, ComparisonStorage, ParsedRevisions, compare_revisions};
 use crate::ops::maintain;
 use crate::output::pages;
 use crate::output::views::diff::{ChangeReport, DiffReport};
-use crate::sources::input_errors;
-use crate::sources::landscapes::LandscapeManifests;
-use crate::sources::runner::{InputRequest, Loader, for_each_landscape, require_one_landscape};
 
 use args::{DiffArgs, DiffFormat};
 use revisions::DiffInputs;

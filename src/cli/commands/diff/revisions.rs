@@ -8,10 +8,10 @@ use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
-use crate::sources::landscapes::{LandscapeManifests, Workspace};
-use crate::sources::reader::InputReader;
-use crate::sources::repository::{Commit, FileTree, Repository};
-use crate::sources::runner::{Loader, RevisionManifests};
+use crate::input::landscapes::{LandscapeManifests, Workspace};
+use crate::input::reader::InputReader;
+use crate::input::repository::{Commit, FileTree, Repository};
+use crate::input::runner::{Loader, RevisionManifests};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {

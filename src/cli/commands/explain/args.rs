@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::sources::flags::DisplayArgs;
+use crate::input::flags::DisplayArgs;
 
 /// Show the documentation of a lint rule or a risk.
 ///

@@ -8,7 +8,7 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::config::file::NAME;
 use crate::host::disk;
 use crate::host::{CliError, CliResult, Exit, Io};
-use crate::sources::landscapes::{Proposal, propose_landscapes};
+use crate::input::landscapes::{Proposal, propose_landscapes};
 
 use args::InitArgs;
 

@@ -6,10 +6,10 @@ use clap::{ArgGroup, Args};
 
 use crate::base::release::GardenerRelease;
 use crate::cli::destination::{Destination, DestinationParser};
-use crate::sources::flags::{
+use crate::input::flags::{
     ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
 };
-use crate::sources::settings::args::SettingsArgs;
+use crate::input::settings::args::SettingsArgs;
 
 /// Validate manifests and find mistakes.
 ///
@@ -95,7 +95,7 @@ pub(in crate::cli) struct LintArgs {
     /// Takes a Kubernetes minor version such as 1.35. Reports an error for each Shoot setting that
     /// must change before the upgrade. Without this option, settings that block the next minor
     /// version are reported as notes.
-    #[arg(long, value_name = "VERSION", value_parser = crate::sources::values::parse_kubernetes_target, help_heading = "Rules")]
+    #[arg(long, value_name = "VERSION", value_parser = crate::input::values::parse_kubernetes_target, help_heading = "Rules")]
     pub target_kubernetes: Option<u64>,
     /// Report what a Gardener upgrade would break.
     ///

@@ -20,12 +20,12 @@ use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::fixes;
 use crate::host::progress;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
+use crate::input::flags::OperationArg;
+use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
+use crate::input::{baseline, input_errors, settings};
 use crate::linter::lint::LintOutcome;
 use crate::ops::lint::fix::FixJob;
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
-use crate::sources::flags::OperationArg;
-use crate::sources::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
-use crate::sources::{baseline, input_errors, settings};
 
 use args::LintArgs;
 

@@ -5,8 +5,8 @@ use std::collections::HashSet;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::base::model::object::ObjectKind;
+use crate::input::runner::LoadedInputs;
 use crate::linter::lint::LintOutcome;
-use crate::sources::runner::LoadedInputs;
 
 /// Removes the findings about Shoots that are neither named nor users of a named profile.
 pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, loaded: &LoadedInputs<'_>) {

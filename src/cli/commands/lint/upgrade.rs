@@ -6,11 +6,11 @@ use crate::base::config::Settings;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Sources;
 use crate::host::{CliError, CliResult, Io, progress};
+use crate::input::runner::LoadedInputs;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
 use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
-use crate::sources::runner::LoadedInputs;
 
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(

@@ -6,8 +6,8 @@ use super::args::LintArgs;
 use crate::base::config::file::ManifestSource;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult};
+use crate::input::runner::LoadedInputs;
 use crate::linter::lint::LintOutcome;
-use crate::sources::runner::LoadedInputs;
 
 /// Fails if a path names a values file, and no object was validated.
 pub(super) fn reject_unrendered(

@@ -6,11 +6,11 @@ use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::shoot_selection::ShootArgs;
-use crate::sources::flags::{
+use crate::input::flags::{
     ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
-use crate::sources::settings::args::ReleaseArgs;
-use crate::sources::values::{self, TimeArg};
+use crate::input::settings::args::ReleaseArgs;
+use crate::input::values::{self, TimeArg};
 
 /// Simulate automatic and forced Shoot upgrades.
 ///

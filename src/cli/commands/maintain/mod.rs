@@ -18,16 +18,16 @@ use crate::cli::commands::retire::args::GroupBy;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::flags::DisplayArgs;
+use crate::input::input_errors;
+use crate::input::reader::InputReader;
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::input::values::TimeArg;
 use crate::ops::maintain::{
     self, ForecastOptions, MaintenanceForecast, ShootForecast, build_calendar,
 };
 use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
-use crate::sources::flags::DisplayArgs;
-use crate::sources::input_errors;
-use crate::sources::reader::InputReader;
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::sources::values::TimeArg;
 
 use args::{MaintainArgs, MaintainFormat};
 

@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::sources::flags::IgnoredQuietArgs;
+use crate::input::flags::IgnoredQuietArgs;
 
 /// Print a man page.
 #[derive(Debug, Args)]

@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::gardener::matching::{NamePattern, Query, VersionPattern};
-use crate::sources::flags::{
+use crate::input::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
 };
-use crate::sources::settings::args::ReleaseArgs;
-use crate::sources::values::ImageSelector;
+use crate::input::settings::args::ReleaseArgs;
+use crate::input::values::ImageSelector;
 
 const USAGE: &str = "\
 cpcap match [OPTIONS] --machine-type <NAME> [PATH]...

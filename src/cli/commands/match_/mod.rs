@@ -23,12 +23,12 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName};
 use crate::gardener::provider::lookup::Catalog;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::input::values::TimeArg;
+use crate::input::{input_errors, values};
 use crate::output::views::match_::{
     self as view, MatchDisplayOptions, MatchQuery, MatchView, QuietColumns,
 };
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::sources::values::TimeArg;
-use crate::sources::{input_errors, values};
 
 use args::{MatchArgs, MatchFormat};
 

@@ -13,7 +13,7 @@ use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
-use crate::sources::profile_selection::ProfileSelection;
+use crate::input::profile_selection::ProfileSelection;
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use clap::{ArgAction, Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
+use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
-use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 
 /// Migrate profiles to machine capabilities, or add a capability.
 ///

@@ -8,12 +8,12 @@ use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
     plan_migration,
 };
 use crate::output::views::migrate as view;
-use crate::sources::runner::{InputRequest, LoadedInputs};
 
 use args::{MigrateArgs, MigrateFormat};
 

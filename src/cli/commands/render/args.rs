@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::analysis::resolution::rendered::RenderShape;
-use crate::sources::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
-use crate::sources::flags::{InputArgs, ProviderArgs};
-use crate::sources::settings::args::GateArgs;
+use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, ProfileArgs};
+use crate::input::flags::{InputArgs, ProviderArgs};
+use crate::input::settings::args::GateArgs;
 
 /// Merge NamespacedCloudProfiles with their parents; for Kustomize, use `--render`.
 ///

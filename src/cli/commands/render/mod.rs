@@ -22,11 +22,11 @@ use crate::base::source::FileId;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::merge::DroppedVersions;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::input_errors;
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::linter::lint::{LintOutcome, LintRequest, describe_uncertainty};
 use crate::output::findings::rendered::{self as report, RenderOutput};
 use crate::output::views::render;
-use crate::sources::input_errors;
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{RenderArgs, RenderFormat};
 

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 
-use crate::sources::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
-use crate::sources::settings::args::SettingsArgs;
+use crate::input::flags::{ClockArgs, InputArgs, OperationArg, ProfileArgs};
+use crate::input::settings::args::SettingsArgs;
 
 /// Generate an HTML report for a set of profiles.
 ///

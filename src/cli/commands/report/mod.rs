@@ -16,14 +16,14 @@ use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::host::{CliError, CliResult, Exit, Io, progress};
+use crate::input::repository::Confinement;
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
+use crate::input::settings;
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
 use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
-use crate::sources::repository::Confinement;
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::sources::settings;
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;

@@ -8,8 +8,8 @@ use crate::analysis::resolution::extension;
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::source::{Place, Sources};
 use crate::gardener::provider;
+use crate::input::input_errors;
 use crate::linter::lint::describe_uncertainty;
-use crate::sources::input_errors;
 
 /// Messages about the parts of a profile that were not validated.
 #[derive(Debug, Default)]

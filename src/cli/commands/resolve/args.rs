@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::shoot_selection::ShootArgs;
-use crate::sources::flags::{
+use crate::input::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, OperationArg, PreviewArgs, ProfileArgs,
     ProviderArgs,
 };
-use crate::sources::settings::args::GateArgs;
+use crate::input::settings::args::GateArgs;
 
 /// Show Shoots after defaulting.
 ///

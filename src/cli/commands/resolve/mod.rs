@@ -10,11 +10,11 @@ use crate::base::model::time::Time;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::flags::DisplayArgs;
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
 use crate::output::Document;
 use crate::output::views::resolve as view;
-use crate::sources::flags::DisplayArgs;
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{ResolveArgs, ResolveFormat};
 

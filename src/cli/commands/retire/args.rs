@@ -3,8 +3,8 @@
 use clap::{Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
-use crate::sources::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::sources::values::{self, TimeArg};
+use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use crate::input::values::{self, TimeArg};
 
 /// Deprecate and remove a version or machine type.
 ///

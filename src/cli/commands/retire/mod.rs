@@ -14,6 +14,9 @@ use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::landscapes::find_unevaluated_mentions;
+use crate::input::runner::{InputRequest, LoadedInputs};
+use crate::input::values::{self, TimeArg};
 use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::ops::retire::{
@@ -23,9 +26,6 @@ use crate::ops::retire::{
 use crate::output::views::diff::EditEffects;
 use crate::output::views::retire::{Notifications, PlanGroups, RetireReport};
 use crate::output::{Document, json};
-use crate::sources::landscapes::find_unevaluated_mentions;
-use crate::sources::runner::{InputRequest, LoadedInputs};
-use crate::sources::values::{self, TimeArg};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
 

@@ -2,8 +2,8 @@
 
 use clap::{Args, ValueEnum};
 
-use crate::sources::flags::DisplayArgs;
-use crate::sources::values;
+use crate::input::flags::DisplayArgs;
+use crate::input::values;
 
 /// List the lint rules.
 #[derive(Debug, Args)]

@@ -3,8 +3,8 @@
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, ValueEnum};
 
+use crate::input::flags::IgnoredQuietArgs;
 use crate::output::schemas;
-use crate::sources::flags::IgnoredQuietArgs;
 
 /// Print a JSON Schema for manifests, output or configuration.
 ///

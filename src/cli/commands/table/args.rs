@@ -8,12 +8,12 @@ use clap::{Args, ValueEnum};
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
-use crate::ops::table::{TableFilters, TableKind};
-use crate::sources::flags::{
+use crate::input::flags::{
     ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
 };
-use crate::sources::settings::args::ReleaseArgs;
-use crate::sources::values::{self, ImageSelector};
+use crate::input::settings::args::ReleaseArgs;
+use crate::input::values::{self, ImageSelector};
+use crate::ops::table::{TableFilters, TableKind};
 
 /// Show a compatibility or availability matrix.
 ///

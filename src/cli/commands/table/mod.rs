@@ -14,14 +14,14 @@ use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use crate::input::{input_errors, values};
 use crate::ops::table::{
     self, ProfileTable, TableFilters, TableRegion, TableRequest, TableStyle, TableSubject,
 };
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::profile_order::order_parents_first;
 use crate::output::views::table::{self as view, TableDisplayOptions};
-use crate::sources::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::sources::{input_errors, values};
 
 use args::{MatrixFormat, TableArgs};
 

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::shoot_selection::ShootArgs;
+use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
+use crate::input::settings::args::ReleaseArgs;
 use crate::output::views::uses::UsageFilter;
-use crate::sources::flags::{ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs};
-use crate::sources::settings::args::ReleaseArgs;
 
 /// Show which Shoots use each version and machine type.
 ///

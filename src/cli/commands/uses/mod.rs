@@ -14,8 +14,8 @@ use crate::base::config::Preview;
 use crate::base::model::path::FieldPath;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::host::{CliResult, Exit, Io, memory};
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::output::views::uses::{self, UsesView};
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{UsesArgs, UsesFormat};
 

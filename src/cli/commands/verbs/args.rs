@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 
+use crate::input::flags::{DisplayArgs, InputArgs, ProfileArgs};
+use crate::input::settings::args::ReleaseArgs;
+use crate::input::values;
 use crate::output::views::verbs::RbacSubject;
-use crate::sources::flags::{DisplayArgs, InputArgs, ProfileArgs};
-use crate::sources::settings::args::ReleaseArgs;
-use crate::sources::values;
 
 /// Show the RBAC verbs required for NamespacedCloudProfiles.
 ///

@@ -10,10 +10,10 @@ use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::merge;
 use crate::host::{CliResult, Exit, Io, memory};
+use crate::input::input_errors;
+use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::output::json;
 use crate::output::views::verbs::{self as table, RbacSubject, RequiredVerbs};
-use crate::sources::input_errors;
-use crate::sources::runner::{CommandSubject, InputRequest, LoadedInputs};
 
 use args::{VerbsArgs, VerbsFormat};
 

@@ -14,8 +14,8 @@ use super::verifier::{AllowedChanges, EditVerifier};
 use crate::base::source::FileId;
 use crate::edit::{FileTexts, Transfer, first_difference, input_files};
 use crate::host::{CliResult, Io};
-use crate::sources::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
-use crate::sources::runner::LoadedInputs;
+use crate::input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
+use crate::input::runner::LoadedInputs;
 
 /// A rendered manifest with fixes.
 pub(super) struct FixedManifest<'a> {

@@ -13,7 +13,7 @@ use crate::cli::fixes::verifier::AllowedChanges;
 use crate::edit::{
     FileTexts, SourceEdit, ValueOrigin, apply_source_edits, changed_paths, replaced_paths,
 };
-use crate::sources::landscapes::RenderedLandscape;
+use crate::input::landscapes::RenderedLandscape;
 
 /// The number of origins or overrides that are tried for one version.
 const MAX_ATTEMPTS: usize = 16;

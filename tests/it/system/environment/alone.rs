@@ -155,9 +155,9 @@ fn sources_start_git_and_open_no_connection() {
     assert_eq!(
         starts,
         [
-            "src/sources/landscapes/rendering/render.rs: program",
-            "src/sources/repository/git.rs: \"git\"",
-            "src/sources/runner/stored/live.rs: \"kubectl\""
+            "src/input/landscapes/rendering/render.rs: program",
+            "src/input/repository/git.rs: \"git\"",
+            "src/input/runner/stored/live.rs: \"kubectl\""
         ]
     );
 }

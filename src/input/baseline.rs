@@ -1,0 +1,89 @@
+//! Reads and writes baseline files.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::landscape::InputFile;
+use crate::base::config::baseline::{Baseline, accept, read};
+use crate::base::finding::Finding;
+use crate::base::source::{FileId, Place, Sources};
+use crate::base::yaml;
+use crate::host::paths::{identify_path, resolve_argument};
+use crate::host::{CliError, CliResult, Io, disk};
+use crate::input::inputs;
+use crate::input::repository::Confinement;
+use crate::input::settings::args::SettingsArgs;
+use crate::input::settings::{LoadedConfig, relative_path};
+
+/// Returns the baseline path from the flags or the configuration, relative to `cwd`.
+pub(crate) fn configured_path(
+    args: &SettingsArgs,
+    config: Option<&LoadedConfig>,
+    cwd: &Path,
+) -> Option<PathBuf> {
+    let configured = || Some(config?.resolve_path(config?.file.baseline.as_ref()?, cwd));
+    args.baseline.clone().or_else(configured)
+}
+
+/// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
+pub(crate) fn load_baseline(
+    path: &Path,
+    inputs: &[InputFile],
+    limit: u64,
+    sources: &mut Sources,
+    io: &mut Io<'_>,
+) -> CliResult<Baseline> {
+    let absolute = io.cwd.join(path);
+    Confinement::new(&io.cwd).check(&absolute).map_err(|error| {
+        CliError::Config(format!("cannot read the baseline {}: {error}", path.display()))
+    })?;
+    let input = inputs::read_file(&absolute, path, limit, sources).map_err(|reason| {
+        let help = if absolute.symlink_metadata().is_ok() {
+            ""
+        } else {
+            "; create it with `--write-baseline`"
+        };
+        CliError::Config(format!("cannot read the baseline {}: {reason}{help}", path.display()))
+    })?;
+    let names = relative_input_names(path, inputs, sources, &io.cwd);
+    match read(&yaml::read(sources.get(input.file).text())) {
+        Ok(accepted) => Ok(Baseline { file: input.file, accepted, names }),
+        Err((span, message)) => {
+            let place = Place { file: input.file, span };
+            io.print_excerpt("error", &message, None, place, sources);
+            Err(CliError::Config(format!("invalid baseline {}", path.display())))
+        }
+    }
+}
+
+/// Writes a baseline that suppresses `findings`.
+pub(crate) fn save_baseline(
+    path: &Path,
+    findings: &[Finding],
+    inputs: &[InputFile],
+    sources: &Sources,
+    cwd: &Path,
+) -> std::io::Result<()> {
+    let written = accept(findings, &relative_input_names(path, inputs, sources, cwd));
+    let text = serde_json::to_string_pretty(&written)? + "\n";
+    Confinement::new(cwd).check(&cwd.join(path)).map_err(std::io::Error::other)?;
+    disk::write_output(&cwd.join(path), text.as_bytes())
+}
+
+/// Returns the input paths relative to the baseline, with forward slashes on all platforms.
+fn relative_input_names(
+    baseline: &Path,
+    inputs: &[InputFile],
+    sources: &Sources,
+    cwd: &Path,
+) -> BTreeMap<FileId, String> {
+    let absolute = identify_path(cwd, baseline);
+    let dir = absolute.parent().unwrap_or(cwd);
+    let name = |input: &InputFile| {
+        let path = relative_path(dir, &resolve_argument(cwd, sources.get(input.file).name()))
+            .display()
+            .to_string();
+        (input.file, path.replace(std::path::MAIN_SEPARATOR, "/"))
+    };
+    inputs.iter().map(name).collect()
+}

@@ -1,0 +1,276 @@
+//! Finds files that could affect a Gardener object but were not rendered or read.
+
+pub(crate) mod unlisted_patches;
+
+use std::collections::HashSet;
+
+use crate::base::config::file::NAME;
+use crate::base::model::object::ObjectKind;
+use crate::host::paths::is_finder_metadata;
+use crate::input::inputs;
+use crate::input::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
+use crate::input::landscapes::coverage::templates::{add_template_values_gap, find_template_gaps};
+use crate::input::landscapes::files::content::{
+    contains_gardener_objects, has_gardener_values, names_gardener_kind, object_identities,
+    top_level_value,
+};
+use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::input::landscapes::rendering::helm::GardenerChart;
+use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::input::landscapes::unit_changes::deployer_gaps::suggest_listing;
+use crate::input::repository::{FileTree, is_within, split_path};
+
+pub(crate) const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
+const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";
+
+pub(crate) fn find_gaps(
+    loader: &mut ManifestLoader<'_>,
+    revision: Revision<'_>,
+    search: GapSearch<'_>,
+) {
+    let tree = revision.tree;
+    let inventory = loader.inventory(revision, search.directory);
+    for kustomization in inventory.root_kustomizations() {
+        if inventory.builds_gardener_objects(tree, kustomization) {
+            find_kustomize_gaps(loader, tree, kustomization, search);
+        } else if revision.is_head {
+            note_remote_base(loader, kustomization);
+        }
+    }
+    for chart in &inventory.charts {
+        find_chart_gaps(loader, tree, chart, search);
+    }
+    find_values_gaps(loader, tree, &inventory, search, &|_| true);
+    if search.mode == LoadMode::Configured {
+        for path in &inventory.object_files {
+            let is_changed = loader.is_changed(path);
+            if loader.is_unrendered(path)
+                && !loader.cache.loaded_paths.contains(path)
+                && !inventory.fragments.contains(path)
+                && !loader.cache.unchecked.contains_key(path)
+                && (is_changed || may_use_profiles(&tree.read_lossy(path)))
+            {
+                let problem = "contains Gardener objects, but belongs to no landscape";
+                let help = suggest_patching(loader, &inventory, path)
+                    .or_else(|| suggest_listing(loader, &inventory, path));
+                let help = help.as_deref().unwrap_or("add it to the sources of a landscape");
+                loader.add_gap(path, problem, help, is_changed);
+            }
+        }
+    }
+    if search.mode != LoadMode::Plain {
+        find_template_gaps(loader, revision, search.directory);
+    }
+    for checkout in &tree.nested_checkouts {
+        let files = FileTree::from_directory(&tree.root.join(checkout), tree.max_file_size);
+        let has_users = |path: &&str| {
+            let text = files.read_lossy(path);
+            !loader.is_excluded(&format!("{checkout}/{path}"))
+                && contains_gardener_objects(&text)
+                && may_use_profiles(&text)
+        };
+        if is_within(checkout, search.directory) && files.manifests_in("").iter().any(has_users) {
+            let problem =
+                "contains Gardener objects, but is a separate git repository and was not read";
+            loader.add_gap(checkout, problem, "pass it with --with", false);
+        }
+    }
+}
+
+fn note_remote_base(loader: &mut ManifestLoader<'_>, kustomization: &Kustomization) {
+    if kustomization.has_remote_reference()
+        && loader.is_unrendered(&kustomization.file)
+        && loader.base.is_some()
+        && kustomization.fragments().any(|path| loader.is_changed(path))
+    {
+        let message = format!(
+            "{} has a remote base and was not built. Nothing in it refers to Gardener objects",
+            loader.display_name(&kustomization.file)
+        );
+        loader.add_note(&kustomization.file, UNRENDERED, message, "");
+    }
+}
+
+fn find_kustomize_gaps(
+    loader: &mut ManifestLoader<'_>,
+    tree: &FileTree,
+    kustomization: &Kustomization,
+    search: GapSearch<'_>,
+) {
+    let help = match search.mode {
+        LoadMode::Plain => "use --render or `cpcap check`",
+        LoadMode::Configured => "add the kustomization to `landscapes` as a `kustomize` source",
+        LoadMode::Discovered | LoadMode::Selected => return,
+    };
+    let is_selected = kustomization.inputs.iter().any(|path| search.selects(path));
+    // A new overlay is one omission, however many files it has.
+    let is_new = search.mode == LoadMode::Configured
+        && loader.base.is_some_and(|base| !base.contains(&kustomization.file))
+        && loader.is_unrendered(&kustomization.file);
+    for path in kustomization.inputs.iter().filter(|_| is_new) {
+        if loader.is_unrendered(path)
+            && loader.is_changed(path)
+            && !loader.cache.loaded_paths.contains(path)
+        {
+            let reason = "is part of a kustomization that no landscape builds";
+            loader.cache.unchecked.insert(path.clone(), reason.to_owned());
+        }
+    }
+    for path in kustomization.fragments() {
+        if !loader.is_unrendered(path) {
+            continue;
+        }
+        let text = tree.read_lossy(path);
+        let targets_gardener = names_gardener_kind(&text);
+        let targets_other_kind = !targets_gardener
+            && top_level_value(&text, "apiVersion")
+                .is_some_and(|version| version != "builtin" && !version.starts_with("kustomize."));
+        let is_changed = !targets_other_kind && loader.has_changed_data(path);
+        if !is_changed && !targets_gardener {
+            continue;
+        }
+        let root = &loader.head.root;
+        let reported = if is_new { &kustomization.file } else { path };
+        let gap = loader.add_gap(reported, NOT_RENDERED, help, is_changed && is_selected);
+        if is_changed && text.contains("CloudProfile") {
+            gap.unreliable_paths.extend(
+                kustomization.resources.iter().map(|path| inputs::absolute_name(&root.join(path))),
+            );
+        }
+    }
+}
+
+fn find_chart_gaps(
+    loader: &mut ManifestLoader<'_>,
+    tree: &FileTree,
+    chart: &GardenerChart,
+    search: GapSearch<'_>,
+) {
+    let mut changed: Vec<&String> = chart.inputs.iter().collect();
+    changed.retain(|path| {
+        !path.ends_with(".md")
+            && !is_finder_metadata(path)
+            && loader.is_unrendered(path)
+            && loader.is_changed(path)
+    });
+    if !loader.is_unrendered(&chart.file) {
+        return;
+    }
+    if search.mode == LoadMode::Plain {
+        if changed.is_empty() {
+            loader.add_gap(&chart.file, NOT_RENDERED, CONFIGURE_HELM, false);
+        }
+        for path in changed {
+            loader.add_gap(path, NOT_RENDERED, CONFIGURE_HELM, search.selects(path));
+        }
+        return;
+    }
+    let help = format!(
+        "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
+        search.config_path(tree, chart.directory())
+    );
+    let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
+    loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
+    for path in changed.into_iter().filter(|path| **path != chart.file) {
+        loader
+            .cache
+            .unchecked
+            .insert(path.clone(), "is part of a chart that no landscape renders".to_owned());
+    }
+}
+
+/// Finds changed files that were values in the base, but are deleted or have lost their keys.
+/// `configured` holds the values files of the base's landscapes.
+pub(crate) fn find_former_values_gaps(
+    loader: &mut ManifestLoader<'_>,
+    base: Revision<'_>,
+    search: GapSearch<'_>,
+    configured: &HashSet<String>,
+) {
+    let head = loader.head;
+    let inventory = loader.inventory(base, search.directory);
+    // The removal of a landscape, a release or a chart is reported on its own.
+    let deployed: HashSet<&str> =
+        inventory.deployers.iter().flat_map(|deployer| values_files(base.tree, deployer)).collect();
+    let mut removed_charts: Vec<&GardenerChart> = inventory.charts.iter().collect();
+    removed_charts.retain(|chart| !head.contains(&chart.file));
+    let is_candidate = |path: &str| {
+        !configured.contains(path)
+            && !deployed.contains(path)
+            && !removed_charts.iter().any(|chart| {
+                inventory.may_be_values(chart, path)
+                    && chart.reads_values(path, &base.tree.read_lossy(path))
+            })
+    };
+    find_values_gaps(loader, base.tree, &inventory, search, &is_candidate);
+}
+
+/// A script can pass any file to Helm, so files that nothing refers to are matched by their keys.
+fn find_values_gaps(
+    loader: &mut ManifestLoader<'_>,
+    tree: &FileTree,
+    inventory: &SourceInventory,
+    search: GapSearch<'_>,
+    is_candidate: &dyn Fn(&str) -> bool,
+) {
+    for path in tree.manifests_in(search.directory) {
+        if !loader.is_changed(path)
+            || loader.is_excluded(path)
+            || loader.cache.values_paths.contains(path)
+            || inventory.object_files.contains(path)
+            || loader.cache.unchecked.contains_key(path)
+            || !is_candidate(path)
+        {
+            continue;
+        }
+        let text = tree.read_lossy(path);
+        let chart = inventory.charts.iter().find(|chart| {
+            // The file of a rendered chart can still reach its templates.
+            let is_rendered = loader.cache.rendered_paths.contains(path)
+                && (chart.reads_files
+                    || loader.base.is_none()
+                    || split_path(path).0.ends_with("/ci"));
+            !is_rendered && inventory.may_be_values(chart, path) && chart.reads_values(path, &text)
+        });
+        let help = match chart {
+            Some(chart)
+                if search.mode == LoadMode::Configured
+                    && !loader.is_unrendered(&chart.file)
+                    && !loader.cache.deployer_paths.contains(&chart.file) =>
+            {
+                format!(
+                    "add `{file}` to `values` of the `helm` source for `{chart}` in {NAME}. \
+                 For a separate release, add the source `- helm: {{chart: {chart}, values: [{file}]}}`",
+                    chart = search.config_path(tree, chart.directory()),
+                    file = search.config_path(tree, path)
+                )
+            }
+            Some(chart) if search.mode != LoadMode::Plain => format!(
+                "add `- helm: {{chart: {}, values: [{}]}}` to the sources of a landscape in {NAME}",
+                search.config_path(tree, chart.directory()),
+                search.config_path(tree, path)
+            ),
+            _ => CONFIGURE_HELM.to_owned(),
+        };
+        let is_unclaimed_values = path.contains("values")
+            && loader.is_unrendered(path)
+            && !inventory.fragments.contains(path)
+            && !inventory.unrelated_values.contains(path)
+            && top_level_value(&text, "kind").is_none()
+            && (has_gardener_values(&text) || names_gardener_kind(&text));
+        if (chart.is_some() || is_unclaimed_values) && loader.has_changed_data(path) {
+            let may_feed_template = chart.is_none() && search.mode != LoadMode::Plain;
+            if !(may_feed_template && add_template_values_gap(loader, path, search.directory)) {
+                loader.add_gap(path, NOT_RENDERED, &help, search.selects(path));
+            }
+        }
+    }
+}
+
+/// Returns whether a file with Gardener objects may have more than CloudProfiles.
+fn may_use_profiles(text: &str) -> bool {
+    let identities = object_identities(text);
+    identities.is_empty() || identities.iter().any(|(kind, ..)| *kind != ObjectKind::CloudProfile)
+}

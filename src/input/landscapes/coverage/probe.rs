@@ -1,0 +1,328 @@
+//! Loads the landscapes again with other contents for some files, to see whether those matter.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::path::Path;
+
+use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::base::config::file::LandscapeConfig;
+use crate::base::source::{FileId, Sources};
+use crate::input::landscapes::assembly::discovery::discover;
+use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::hunks::{CodeLines, words};
+use crate::input::landscapes::files::markers::Markers;
+use crate::input::landscapes::files::value_lines::Scalars;
+use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::loading::loader::cache::LoaderCache;
+use crate::input::landscapes::loading::probe_monitor::{ProbeMonitor, ProbeOutcome};
+use crate::input::landscapes::loading::sources::load_landscape;
+use crate::input::landscapes::scanning::object_filter::ObjectFilter;
+use crate::input::repository::{FileTree, split_path};
+
+/// The prefixes of the Helm functions whose result differs between runs.
+const VOLATILE_FUNCTIONS: [&str; 11] = [
+    "rand",
+    "uuidv4",
+    "now",
+    "genCA",
+    "genPrivateKey",
+    "genSelfSignedCert",
+    "genSignedCert",
+    "htpasswd",
+    "bcrypt",
+    "encryptAES",
+    "shuffle",
+];
+
+/// Other contents for a file of the newer revision.
+pub(crate) struct ProbedFile<'p> {
+    pub path: &'p str,
+    pub text: String,
+}
+
+/// A part of the repository that can be loaded on its own.
+struct ProbeUnit {
+    /// A landscape with one of its sources. `None` stands for everything that discovery finds.
+    landscape: Option<LandscapeConfig>,
+    unmodified: UnitContents,
+}
+
+#[derive(Default)]
+struct UnitContents {
+    manifests: Vec<FileId>,
+    paths: BTreeSet<String>,
+    errors: Vec<RenderError>,
+}
+
+pub(crate) struct Prober<'p, 'a> {
+    original: &'p ManifestLoader<'a>,
+    config_directory: &'p str,
+    /// Separate from those of the report. Equal texts of a manifest share an ID.
+    sources: Sources,
+    cache: LoaderCache,
+    monitor: ProbeMonitor,
+    units: Vec<ProbeUnit>,
+    /// The manifests that differed in the last probe.
+    difference: ProbeDifference,
+}
+
+#[derive(Default)]
+struct ProbeDifference {
+    unmodified: Vec<FileId>,
+    probed: Vec<FileId>,
+}
+
+impl<'p, 'a> Prober<'p, 'a> {
+    /// Loads the unmodified sources, which reuses the renders of `original`.
+    pub(crate) fn new(
+        original: &'p ManifestLoader<'a>,
+        landscapes: &[LandscapeConfig],
+        config_directory: &'p str,
+        filter: ObjectFilter,
+    ) -> Self {
+        let mut prober = Self {
+            original,
+            config_directory,
+            sources: Sources::default(),
+            cache: original.cache.for_probes(),
+            monitor: ProbeMonitor::new(filter),
+            units: Vec::new(),
+            difference: ProbeDifference::default(),
+        };
+        let mut parts = Vec::from_iter(landscapes.is_empty().then_some(None));
+        for landscape in landscapes {
+            parts.extend(landscape.sources.iter().map(|source| {
+                Some(LandscapeConfig {
+                    sources: vec![source.clone()],
+                    name: landscape.name.clone(),
+                    variables: landscape.variables.clone(),
+                    ..LandscapeConfig::default()
+                })
+            }));
+        }
+        let mut volatile_files = HashMap::new();
+        for landscape in parts {
+            let unmodified = prober.load(original.head, landscape.as_ref());
+            let is_volatile = unmodified.paths.iter().any(|path| {
+                let is_volatile = || has_volatile_function(original.head, path);
+                *volatile_files.entry(path.clone()).or_insert_with(is_volatile)
+            });
+            if is_volatile {
+                prober.find_volatile_fields(landscape.as_ref(), &unmodified);
+            }
+            prober.units.push(ProbeUnit { landscape, unmodified });
+        }
+        prober.monitor.start_probing();
+        prober
+    }
+
+    /// Returns whether any landscape reads a file.
+    pub(crate) fn reads(&self, path: &str) -> bool {
+        self.units.iter().any(|unit| unit.unmodified.paths.contains(path))
+    }
+
+    /// Compares the objects of the newer revision with those that it would have with `files`.
+    pub(crate) fn probe(&mut self, files: &[ProbedFile<'_>]) -> ProbeOutcome {
+        self.difference = ProbeDifference::default();
+        if !self.monitor.admit_probe() {
+            return ProbeOutcome::Undetermined;
+        }
+        let head = self.original.head;
+        let mut tree: Option<FileTree> = None;
+        for ProbedFile { path, text } in files {
+            let current = tree.as_ref().unwrap_or(head);
+            tree = Some(current.with_contents(path, text.clone().into_bytes()));
+        }
+        let is_probed = |path: &str| files.iter().any(|file| file.path == head.real_path(path));
+        let changes_references =
+            files.iter().any(|file| KUSTOMIZATION_FILE_NAMES.contains(&split_path(file.path).1));
+        self.cache.forget_files(&is_probed);
+        let inventories = changes_references.then(|| std::mem::take(&mut self.cache.inventories));
+        let units = std::mem::take(&mut self.units);
+        let mut outcome = ProbeOutcome::Same;
+        for unit in &units {
+            // No unit reads a deleted file, but each chart may have had it.
+            let is_read = |file: &ProbedFile<'_>| {
+                unit.unmodified.paths.contains(file.path) || !head.contains(file.path)
+            };
+            if outcome < ProbeOutcome::Different && files.iter().any(is_read) {
+                let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
+                let own = self.compare(&unit.unmodified, &probed);
+                if own > outcome {
+                    outcome = own;
+                    self.difference = self.find_difference(&unit.unmodified, &probed);
+                }
+            }
+        }
+        self.units = units;
+        self.cache.forget_files(&is_probed);
+        if let Some(inventories) = inventories {
+            self.cache.inventories = inventories;
+        }
+        outcome
+    }
+
+    /// Returns the numbers of the `markers` in `files` that reach a Gardener object.
+    pub(crate) fn trace(
+        &mut self,
+        files: &[ProbedFile<'_>],
+        markers: Markers,
+        max_renders: usize,
+    ) -> HashSet<usize> {
+        self.monitor.start_trace(markers, max_renders);
+        self.probe(files);
+        self.monitor.finish_trace()
+    }
+
+    /// Returns the values that the objects lost in the last probe.
+    pub(crate) fn list_lost_values(&self) -> Scalars {
+        let read = |files: &[FileId]| {
+            let mut values = Scalars::default();
+            for file in files {
+                for object in self.monitor.filter.read(self.sources.get(*file).text()) {
+                    values.add("", &object);
+                }
+            }
+            values
+        };
+        read(&self.difference.unmodified).without(&read(&self.difference.probed))
+    }
+
+    fn find_difference(&self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeDifference {
+        let only_in = |own: &UnitContents, other: &UnitContents| -> Vec<FileId> {
+            let shared: HashSet<&FileId> = other.manifests.iter().collect();
+            let files = own.manifests.iter().copied();
+            files.filter(|file| !shared.contains(file)).collect()
+        };
+        let (mut unmodified, probed) = (only_in(unmodified, probed), only_in(probed, unmodified));
+        // A probe ends at the first difference, so the objects of later jobs only seem to be lost.
+        let path = |file: &FileId| self.sources.get(*file).path();
+        let paths: HashSet<&str> = probed.iter().map(path).collect();
+        let is_paired = |file: &FileId| paths.contains(path(file));
+        if unmodified.iter().any(is_paired) {
+            unmodified.retain(is_paired);
+        }
+        ProbeDifference { unmodified, probed }
+    }
+
+    fn load(&mut self, head: &FileTree, landscape: Option<&LandscapeConfig>) -> UnitContents {
+        self.cache.probe = Some(std::mem::take(&mut self.monitor));
+        let mut loader = ManifestLoader {
+            head,
+            base: self.original.base,
+            sources: &mut self.sources,
+            display_root: self.original.display_root,
+            exclude: self.original.exclude,
+            ignored: self.original.ignored.clone(),
+            options: self.original.options.clone(),
+            cache: std::mem::take(&mut self.cache),
+        };
+        let mut contents = UnitContents::default();
+        let mut manifests: Vec<InputFile> = Vec::new();
+        if let Some(landscape) = landscape {
+            let revision = loader.head_revision();
+            let loaded =
+                load_landscape(&mut loader, revision, self.config_directory, landscape, false);
+            manifests = loaded.manifests;
+            loader.add_embedded(&mut manifests);
+        } else {
+            match discover(&mut loader, &[String::new()]) {
+                Ok(found) => manifests.extend(found.into_iter().flat_map(|found| found.new)),
+                Err(failure) => contents.errors.push(failure.error),
+            }
+        }
+        loader.take_gaps();
+        self.cache = loader.cache;
+        let cache = &mut self.cache;
+        self.monitor = cache.probe.take().unwrap_or_default();
+        // Without the reference to it, a patch would pass for a plain manifest.
+        let original = &self.original.cache;
+        manifests.retain(|input| {
+            let path = head.relative_path(Path::new(self.sources.get(input.file).path()));
+            !path.is_some_and(|path| {
+                original.rendered_paths.contains(&path) && !original.loaded_paths.contains(&path)
+            })
+        });
+        manifests.append(&mut self.monitor.releases);
+        contents.manifests = manifests.iter().map(|input| input.file).collect();
+        let failures = cache.failures.drain(..);
+        contents.errors.extend(failures.map(|failure| failure.error));
+        contents.paths.append(&mut cache.rendered_paths);
+        contents.paths.append(&mut cache.loaded_paths);
+        contents.paths.extend(cache.deployer_paths.drain());
+        contents
+    }
+
+    /// Renders the jobs that the change affects a second time. Without this, a generated password
+    /// would confirm every edit.
+    fn find_volatile_fields(&mut self, landscape: Option<&LandscapeConfig>, first: &UnitContents) {
+        let outputs = self.cache.outputs.clone();
+        let unaffected = &self.cache.base_outputs;
+        self.cache.outputs.retain(|key, _| unaffected.contains(key));
+        let second = self.load(self.original.head, landscape);
+        self.cache.outputs = outputs;
+        for (first, second) in first.manifests.iter().zip(&second.manifests) {
+            if first != second {
+                let [first, second] = [first, second].map(|file| self.sources.get(*file).text());
+                self.monitor.filter.ignore_differences(first, second);
+            }
+        }
+    }
+
+    fn compare(&mut self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeOutcome {
+        if let Some(outcome) = self.monitor.take_outcome() {
+            return outcome;
+        }
+        if self.monitor.is_tracing() {
+            return ProbeOutcome::Undetermined;
+        }
+        if probed.errors.len() > unmodified.errors.len() {
+            return if probed.errors.iter().any(RenderError::is_defect) {
+                ProbeOutcome::Broken
+            } else {
+                ProbeOutcome::Undetermined
+            };
+        }
+        let removed = self.subtract(&unmodified.manifests, &probed.manifests);
+        let added = self.subtract(&probed.manifests, &unmodified.manifests);
+        let filter = &self.monitor.filter;
+        let code = |texts: &[&str]| {
+            let mut stable = texts.to_vec();
+            stable.retain(|text| !filter.is_volatile(text));
+            let lines = CodeLines::new(&stable.join("\n"));
+            lines.significant().collect::<Vec<_>>().join("\n")
+        };
+        if filter.summarize(removed.iter().copied()) != filter.summarize(added.iter().copied()) {
+            ProbeOutcome::Different
+        } else if code(&removed) != code(&added) {
+            ProbeOutcome::Reformatted
+        } else {
+            ProbeOutcome::Same
+        }
+    }
+
+    /// Returns the texts of the `manifests` that remain if each of `others` removes one.
+    fn subtract(&self, manifests: &[FileId], others: &[FileId]) -> Vec<&str> {
+        let text = |file: &FileId| self.sources.get(*file).text();
+        let mut counts: HashMap<FileId, usize> = HashMap::new();
+        for file in others {
+            *counts.entry(*file).or_default() += 1;
+        }
+        let remaining = manifests.iter().filter(|file| match counts.get_mut(file) {
+            Some(count @ 1..) => {
+                *count -= 1;
+                false
+            }
+            _ => true,
+        });
+        remaining.map(text).collect()
+    }
+}
+
+/// A packaged chart cannot be inspected.
+fn has_volatile_function(tree: &FileTree, path: &str) -> bool {
+    let is_volatile = |word: &str| VOLATILE_FUNCTIONS.iter().any(|name| word.starts_with(name));
+    path.ends_with(".tgz")
+        || path.split('/').any(|part| part == "templates")
+            && words(&tree.read_lossy(path)).any(is_volatile)
+}

@@ -1,0 +1,150 @@
+//! Translates Argo CD Applications and ApplicationSets into the work of Argo CD's controllers.
+
+mod application;
+mod budget;
+mod defects;
+mod definition;
+mod directory;
+mod fields;
+mod generators;
+mod go_template;
+mod helm;
+mod ignored_fields;
+mod kustomize;
+mod patterns;
+mod repository;
+mod set_policy;
+mod source;
+mod sync;
+mod template;
+mod translate;
+mod unknown;
+
+use serde_json::Value;
+
+use crate::base::config::file::ManifestSource;
+use crate::base::deployment::ApplyMode;
+use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::input::landscapes::deployers::fields::remove_field;
+use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
+use crate::input::landscapes::deployers::unit::DeploymentUnit;
+use crate::input::landscapes::files::content::kinds_in;
+use crate::input::landscapes::rendering::render::RenderJob;
+
+use application::Application;
+pub(crate) use application::normalize_destination;
+
+const APPLICATION: DeployerKind =
+    DeployerKind { group: Some("argoproj.io"), name: "Application", label: "Argo CD Application" };
+const APPLICATION_SET: DeployerKind =
+    DeployerKind { name: "ApplicationSet", label: "Argo CD ApplicationSet", ..APPLICATION };
+
+const RENDER_INPUTS: [&str; 7] = [
+    "/helm/fileParameters",
+    "/helm/parameters",
+    "/helm/valueFiles",
+    "/helm/values",
+    "/helm/valuesObject",
+    "/kustomize/components",
+    "/kustomize/patches",
+];
+
+pub(super) struct ArgoCd;
+
+impl Deployer for ArgoCd {
+    fn name(&self) -> &'static str {
+        "Argo CD"
+    }
+
+    fn kinds(&self) -> &'static [DeployerKind] {
+        &[APPLICATION, APPLICATION_SET]
+    }
+
+    fn markers(&self) -> &'static [&'static str] {
+        &["argoproj.io/"]
+    }
+
+    fn read_object(&self, object: &Value, definition: &mut Definition) {
+        definition::read(object, definition);
+    }
+
+    fn find_missing_field(&self, kind: DeployerKind, object: &Value) -> Option<&'static str> {
+        let spec = &object["spec"];
+        if kind == APPLICATION {
+            definition::find_missing_source(spec)
+        } else if spec["generators"].is_array() {
+            definition::find_missing_source(&spec["template"]["spec"])
+        } else {
+            Some("a list of `generators`")
+        }
+    }
+
+    fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
+        let find = |name| self.kinds().iter().find(|kind| kind.name == name).copied();
+        kinds_in(text).find_map(find).filter(|_| text.contains("argoproj.io/"))
+    }
+
+    fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {
+        definition::resolve(definition, context);
+    }
+
+    fn list_chart_jobs(
+        &self,
+        definition: &Definition,
+        chart: &str,
+        context: &SourceContext<'_>,
+    ) -> Option<Vec<RenderJob>> {
+        definition::list_chart_jobs(&definition.settings, chart, context)
+    }
+
+    fn to_source(&self, path: String) -> Option<ManifestSource> {
+        Some(ManifestSource::ArgoCd { path, destination: None })
+    }
+
+    fn is_configured_by(&self, source: &ManifestSource) -> bool {
+        matches!(source, ManifestSource::ArgoCd { .. })
+    }
+
+    fn has_destinations(&self) -> bool {
+        true
+    }
+
+    fn apply_mode(&self) -> Option<ApplyMode> {
+        Some(ApplyMode::Client)
+    }
+
+    fn translate(
+        &self,
+        object: &Value,
+        definition: &Definition,
+        context: &UnitContext<'_>,
+    ) -> Vec<DeploymentUnit> {
+        let applications = Application::list(object, &context.source);
+        let translate = |application| {
+            let mut unit = translate::translate(application, definition, context)?;
+            set_policy::apply(&object["spec"], application, definition, &mut unit);
+            Some(unit)
+        };
+        applications.iter().filter_map(translate).collect()
+    }
+
+    fn remove_render_inputs(&self, object: &mut Value) {
+        let spec =
+            if object["kind"] == APPLICATION_SET.name { "/spec/template/spec" } else { "/spec" };
+        let Some(Value::Object(spec)) = object.pointer_mut(spec) else {
+            return;
+        };
+        for (key, value) in spec {
+            let sources = match (key.as_str(), value) {
+                ("source", source) => std::slice::from_mut(source),
+                ("sources", Value::Array(sources)) => sources,
+                _ => continue,
+            };
+            for source in sources.iter_mut().filter(|source| source["chart"].is_null()) {
+                for pointer in RENDER_INPUTS {
+                    remove_field(source, pointer);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,212 @@
+//! Reads the variables of a Kustomization and the values of a HelmRelease.
+
+use serde_json::{Value, json};
+
+use crate::base::model::version::Version;
+use crate::base::yaml;
+use crate::input::landscapes::deployers::definition::Definition;
+use crate::input::landscapes::deployers::fields::merge;
+use crate::input::landscapes::deployers::flux::target_path::Assignment;
+use crate::input::landscapes::deployers::interface::UnitContext;
+use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::input::landscapes::files::content::{list_at, string_at};
+use crate::input::landscapes::rendering::expressions::is_variable_name;
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::variables::{
+    SecretVariable, UndefinedVariable, Variables,
+};
+
+/// Returns the items of `substituteFrom` and `valuesFrom`, each with the object that it names.
+pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectReference, &Value)> {
+    list_at(object, "/spec/postBuild/substituteFrom")
+        .iter()
+        .chain(list_at(object, "/spec/valuesFrom"))
+        .map(|item| (ObjectReference::read(item, object), item))
+}
+
+fn list_keys(object: &Value) -> impl Iterator<Item = &String> {
+    ["data", "stringData"]
+        .into_iter()
+        .filter_map(|field| object[field].as_object())
+        .flat_map(|data| data.keys())
+}
+
+/// Reads a key of a ConfigMap or Secret. Returns `None` if it is missing or encrypted.
+fn read_key(object: &Value, key: &str) -> Option<String> {
+    let data = object["data"][key].as_str();
+    match object["stringData"][key].as_str() {
+        _ if object["sops"].is_object() => None,
+        Some(text) => Some(text.to_owned()),
+        None if object["kind"] == "Secret" => {
+            let encoded = data?.bytes().filter(|byte| !byte.is_ascii_whitespace());
+            String::from_utf8(yaml::base64(encoded)?).ok()
+        }
+        None => data.map(str::to_owned),
+    }
+}
+
+/// Returns the Namespace in which Flux is installed. Its labels tell the version.
+pub(super) fn installation() -> ObjectReference {
+    ObjectReference {
+        kind: "Namespace".to_owned(),
+        namespace: String::new(),
+        name: "flux-system".to_owned(),
+    }
+}
+
+/// Flux 2.9 made undefined variables an error. An unknown version counts as the newest.
+fn is_strict(objects: &ObjectStore) -> bool {
+    let version = objects.find(&installation()).and_then(|namespace| {
+        Version::parse(
+            namespace.object["metadata"]["labels"]["app.kubernetes.io/version"].as_str()?,
+        )
+    });
+    version.is_none_or(|version| (version.major, version.minor) >= (2, 9))
+}
+
+/// Sets the variables of `postBuild`, unless Flux substitutes nothing.
+pub(super) fn add_variables(
+    object: &Value,
+    definition: &Definition,
+    context: &UnitContext<'_>,
+    unit: &mut DeploymentUnit,
+) {
+    let mut variables = Variables { follows_build: true, ..Variables::default() };
+    let objects = context.source.objects;
+    let mut is_unknown = false;
+    let mut is_complete = true;
+    for (reference, item) in list_references(object) {
+        let Some(found) = objects.find(&reference) else {
+            is_complete = false;
+            if item["optional"] != true {
+                is_unknown = true;
+                unit.gaps.push(UnitGap {
+                    file: definition.file.clone(),
+                    line: None,
+                    problem: format!(
+                        "has {}, which needs the {} `{}`, but that is not in the repository",
+                        definition.describe(),
+                        reference.kind,
+                        reference.name
+                    ),
+                    help: "add it, or correct the name".to_owned(),
+                    cause: json!(["substituteFrom", reference.kind, reference.name]),
+                    scope: GapScope::Addition,
+                });
+            }
+            continue;
+        };
+        unit.definitions.extend_from_slice(&found.files);
+        for key in list_keys(&found.object) {
+            let value = read_key(&found.object, key).filter(|_| reference.kind != "Secret");
+            if value.is_none() {
+                let secret = SecretVariable {
+                    file: found.files.first().unwrap_or(&definition.file).clone(),
+                    written: json!([found.object["data"][key], found.object["stringData"][key]]),
+                };
+                variables.secrets.insert(key.clone(), secret);
+            }
+            let value = value.map(|value| value.replace('\n', ""));
+            variables.values.insert(key.clone(), value);
+        }
+    }
+    let post_build = &object["spec"]["postBuild"];
+    for (name, value) in post_build["substitute"].as_object().into_iter().flatten() {
+        let text = value.as_str().map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
+        variables.values.insert(name.clone(), Some(text));
+    }
+    let invalid = variables.values.keys().filter(|name| !is_variable_name(name));
+    unit.defects.extend(invalid.map(|name| format!("`{name}` is not a valid variable name")));
+    let is_enabled =
+        !variables.values.is_empty() || is_unknown || post_build["substituteStrategy"] == "Always";
+    variables.undefined = if context.variables.is_some() && (!is_enabled || is_unknown) {
+        UndefinedVariable::DefaultOnly
+    } else if is_unknown {
+        UndefinedVariable::Unknown
+    } else if is_complete && is_strict(objects) {
+        UndefinedVariable::Rejected
+    } else {
+        UndefinedVariable::Empty
+    };
+    for (name, value) in context.variables.unwrap_or_default() {
+        let known = variables.values.entry(name.clone()).or_default();
+        known.get_or_insert_with(|| value.clone());
+    }
+    unit.variables = (is_enabled || context.variables.is_some()).then_some(variables);
+}
+
+/// Passes `valuesFrom` and `values` to Helm in a file, since other users can read a command line.
+/// Returns whether all values are known.
+pub(super) fn add_values(
+    object: &Value,
+    definition: &Definition,
+    context: &UnitContext<'_>,
+    job: &mut RenderJob,
+    unit: &mut DeploymentUnit,
+) -> bool {
+    let mut values = json!({});
+    let mut is_complete = true;
+    let inline = object["spec"].get("values").filter(|inline| !inline.is_null());
+    let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
+    for (reference, item) in list_references(object) {
+        let found = context.source.objects.find(&reference);
+        let files = found.map_or(&[][..], |found| &found.files);
+        unit.definitions.extend_from_slice(files);
+        job.has_secret_values |= found.is_some() && reference.kind == "Secret";
+        let key = item["valuesKey"].as_str().unwrap_or("values.yaml");
+        let subject = format!("the key `{key}` of the {} `{}`", reference.kind, reference.name);
+        let has_key = found.map(|found| list_keys(&found.object).any(|own| own == key));
+        let text = found.and_then(|found| read_key(&found.object, key));
+        match (text, string_at(item, "/targetPath")) {
+            (Some(text), "") => match parse_values(&text) {
+                Some(parsed) => merge(&mut values, &parsed),
+                // Helm explains what is wrong.
+                None => job.add_values(text),
+            },
+            (Some(text), path) => match Assignment::parse(path, &text, item["literal"] == true) {
+                Some(assignments) => Assignment::apply_all(&assignments, &mut values, &mut inline),
+                None => unit.defects.push(format!(
+                    "{subject} cannot be assigned to `{path}`; to keep commas and braces, set `literal: true`"
+                )),
+            },
+            (None, _) if has_key != Some(true) && item["optional"] == true => {
+                is_complete &= found.is_some();
+            }
+            (None, _) if has_key == Some(false) => unit.defects.push(format!("{subject} does not exist")),
+            (None, _) => {
+                is_complete = false;
+                unit.gaps.push(UnitGap {
+                    file: files.first().unwrap_or(&definition.file).clone(), line: None,
+                    problem: format!(
+                        "was used without the values that HelmRelease `{}` reads from {} `{}`, which are encrypted or not in the repository",
+                        definition.name, reference.kind, reference.name
+                    ),
+                    help: "keep the values of Gardener objects in the HelmRelease or in a ConfigMap"
+                        .to_owned(),
+                    cause: json!(["valuesFrom", item]),
+                    scope: GapScope::Unrendered(files.to_vec()),
+                });
+            }
+        }
+    }
+    merge(&mut values, &inline);
+    let text = values.to_string();
+    is_complete &= !text.contains("${");
+    if values != json!({}) {
+        job.add_values(text);
+    }
+    is_complete
+}
+
+fn parse_values(text: &str) -> Option<Value> {
+    let documents = yaml::read(text);
+    let first = documents.first().map_or(Some(Value::Null), |document| {
+        let root = document.readable().then(|| document.tree.root())?;
+        Some(root.map_or(Value::Null, |root| document.tree.to_json(root)))
+    });
+    match first? {
+        Value::Null => Some(json!({})),
+        values => Some(values).filter(Value::is_object),
+    }
+}

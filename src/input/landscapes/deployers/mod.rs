@@ -1,0 +1,136 @@
+//! The tools that deploy manifests, behind one interface.
+//!
+//! A deployer only translates its own objects. `landscapes::walk` renders the result and follows the
+//! deployer objects in it.
+
+mod argo;
+mod definition;
+mod fields;
+mod flux;
+mod helmfile;
+mod interface;
+mod kustomize_charts;
+mod objects;
+mod unit;
+
+use serde_json::Value;
+
+use crate::base::config::file::ManifestSource;
+use crate::input::landscapes::files::content::{kinds_in, list_at, parse_documents, string_at};
+use crate::input::repository::split_path;
+
+pub(crate) use argo::normalize_destination;
+pub(crate) use definition::{Definition, DeployerKind};
+pub(crate) use fields::remove_field;
+pub(crate) use interface::{Deployer, SourceContext, UnitContext};
+pub(crate) use objects::{ObjectReference, ObjectStore};
+pub(crate) use unit::{
+    DeploymentUnit, GapScope, PartContent, SourceRevision, UndeployedFile, UnitGap, UnitPart,
+    UnitPolicy,
+};
+
+const DEPLOYERS: &[&dyn Deployer] =
+    &[&helmfile::Helmfile, &kustomize_charts::KustomizeCharts, &flux::Flux, ARGO_CD];
+
+pub(crate) const ARGO_CD: &dyn Deployer = &argo::ArgoCd;
+
+/// Returns the deployer that an item of `sources` follows.
+pub(crate) fn find_configured(source: &ManifestSource) -> Option<&'static dyn Deployer> {
+    let mut deployers = DEPLOYERS.iter().copied();
+    deployers.find(|deployer| deployer.is_configured_by(source))
+}
+
+/// Returns whether a file is worth parsing for the objects of a deployer.
+pub(crate) fn has_deployer_marker(text: &str) -> bool {
+    let mut markers = DEPLOYERS.iter().flat_map(|deployer| deployer.markers());
+    markers.any(|marker| text.contains(marker))
+}
+
+pub(crate) fn is_source_object(object: &Value) -> bool {
+    DEPLOYERS.iter().any(|deployer| deployer.is_source_object(object))
+}
+
+impl DeployerKind {
+    pub(crate) fn from_object(object: &Value) -> Option<Self> {
+        let group = string_at(object, "/apiVersion").split('/').next()?;
+        Self::named(string_at(object, "/kind")).filter(|kind| kind.group == Some(group))
+    }
+
+    /// Returns whether a text has the name or the API group of any kind.
+    pub(crate) fn is_mentioned_in(text: &str) -> bool {
+        has_deployer_marker(text) || kinds_in(text).any(|name| Self::named(name).is_some())
+    }
+
+    /// Returns the kind whose fields an object has, along with its name or its API group.
+    pub(crate) fn resembled_by(object: &Value) -> Option<Self> {
+        let group = string_at(object, "/apiVersion").split('/').next();
+        DEPLOYERS.iter().flat_map(|deployer| deployer.kinds()).copied().find(|kind| {
+            kind.is_rendered()
+                && (kind.group == group || object["kind"] == kind.name)
+                && kind.deployer().find_missing_field(*kind, object).is_none()
+        })
+    }
+
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        let mut kinds = DEPLOYERS.iter().flat_map(|deployer| deployer.kinds());
+        kinds.find(|kind| kind.group.is_some() && kind.name == name).copied()
+    }
+
+    pub(crate) fn deployer(self) -> &'static dyn Deployer {
+        let mut deployers = DEPLOYERS.iter().copied();
+        let owner = deployers.find(|deployer| deployer.kinds().contains(&self));
+        owner.unwrap_or_else(|| unreachable!("no deployer lists the kind {}", self.name))
+    }
+
+    /// Returns whether objects of this kind are translated and rendered.
+    pub(crate) fn is_rendered(self) -> bool {
+        self.deployer().apply_mode().is_some()
+    }
+}
+
+impl Definition {
+    /// Returns the definitions in any document of a file.
+    pub(crate) fn find_all(file: &str, text: &str, documents: &[Value]) -> Vec<Self> {
+        let mut definitions = Vec::new();
+        for document in documents {
+            definitions.extend(Self::from_object(file, document));
+            let patches =
+                ["/patches", "/patchesJson6902"].iter().flat_map(|field| list_at(document, field));
+            definitions.extend(patches.filter_map(|patch| Self::from_patch(file, patch)));
+        }
+        for deployer in DEPLOYERS {
+            definitions.extend(deployer.find_definitions(file, documents));
+        }
+        if definitions.is_empty() && text.contains("{{") {
+            let kind = DEPLOYERS.iter().find_map(|deployer| deployer.classify_template(file, text));
+            definitions.extend(kind.map(|kind| Self::from_template(kind, file, text)));
+        }
+        definitions
+    }
+
+    pub(crate) fn from_object(file: &str, object: &Value) -> Option<Self> {
+        let kind = DeployerKind::from_object(object)?;
+        let mut definition = Self::new(kind, file, string_at(object, "/metadata/name"));
+        kind.deployer().read_object(object, &mut definition);
+        Some(definition)
+    }
+
+    /// Reads a kustomization's patch for a deployer's object. An empty name selects all of a kind.
+    fn from_patch(file: &str, patch: &Value) -> Option<Self> {
+        let inline = parse_documents(string_at(patch, "/patch"));
+        let target = patch.get("target").or(inline.first())?;
+        let kind = DeployerKind::named(string_at(target, "/kind"))?;
+        let name = target["name"].as_str().unwrap_or(string_at(target, "/metadata/name"));
+        let name = if name.contains(['*', '|']) { "" } else { name };
+        let mut definition = Self::new(kind, file, name);
+        definition.add_values_file(split_path(file).0, string_at(patch, "/path"));
+        definition.overrides = patch.clone();
+        Some(definition)
+    }
+
+    /// Completes the definition, and moves the targets that are not in this repository to `remotes`.
+    pub(crate) fn resolve(&mut self, context: &SourceContext<'_>) {
+        self.kind.deployer().resolve(self, context);
+        self.separate_remotes(|target| !context.tree.has_files_in(target));
+    }
+}

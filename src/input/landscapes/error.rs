@@ -1,0 +1,143 @@
+//! Why a source cannot be rendered.
+
+use std::{fmt, io};
+
+use crate::host::process::ProcessError;
+use crate::input::repository::{SkipReason, is_pattern};
+
+#[derive(Debug)]
+pub(crate) enum RenderError {
+    Missing(String),
+    /// A pattern among values files that have one already.
+    SecondPattern(String),
+    OutsideRepository(String),
+    Remote(String),
+    /// A generator or transformer that is itself built by Kustomize, and so cannot be inspected.
+    GeneratedPlugin(String),
+    InvalidYaml(String),
+    UnsupportedFileName(String),
+    TooManyDependencies,
+    /// A lock file, and the dependency that it does not satisfy.
+    StaleLock(String, String),
+    MissingDependency(String),
+    /// A directory with more than one kustomization file.
+    SeveralKustomizations(String),
+    /// The name of the deployer.
+    TooManyDeployerObjects(&'static str),
+    /// An input that the deployer does not see, and why.
+    NotDeployed(String, &'static str),
+    /// Why a deployer rejects a unit whose objects were loaded nonetheless.
+    Undeployable(String),
+    Unavailable(String, SkipReason),
+    Renderer(&'static str, ProcessError),
+    Export(io::Error),
+}
+
+impl RenderError {
+    /// Returns whether the source itself is invalid, so that it cannot have been deployed. The other
+    /// errors depend on where and how cpcap runs.
+    pub(crate) fn is_defect(&self) -> bool {
+        matches!(
+            self,
+            Self::Missing(_)
+                | Self::SecondPattern(_)
+                | Self::InvalidYaml(_)
+                | Self::NotDeployed(..)
+                | Self::Undeployable(_)
+                | Self::StaleLock(..)
+                | Self::SeveralKustomizations(_)
+                | Self::Renderer(_, ProcessError::Failed(_))
+        )
+    }
+
+    pub(crate) fn is_not_installed(&self) -> bool {
+        matches!(self, Self::Renderer(_, ProcessError::NotInstalled))
+    }
+}
+
+impl fmt::Display for RenderError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Missing(path) if is_pattern(path) => {
+                write!(f, "`{path}` matches no source, or git ignores what it matches")
+            }
+            Self::SecondPattern(path) => write!(
+                f,
+                "`{path}` is a second pattern in `values`, but each release stands for one match of one pattern"
+            ),
+            Self::Missing(path) => write!(f, "{path} does not exist, or git ignores it"),
+            Self::OutsideRepository(path) => {
+                write!(f, "`{path}` is absolute or outside the repository")
+            }
+            Self::Remote(url) => write!(f, "`{url}` is remote; use --allow-remote if you trust it"),
+            Self::GeneratedPlugin(path) => write!(
+                f,
+                "the plugin configuration built from {path} could load remote files; use --allow-remote if you trust it"
+            ),
+            Self::InvalidYaml(location) => write!(f, "invalid YAML at {location}"),
+            Self::UnsupportedFileName(path) => {
+                write!(f, "Helm does not support commas or quotes in the file name `{path}`")
+            }
+            Self::TooManyDependencies => {
+                f.write_str("the chart's local dependencies are circular or too numerous")
+            }
+            Self::StaleLock(lock, dependency) => write!(
+                f,
+                "{lock} does not match the dependency `{dependency}`; run `helm dependency update`"
+            ),
+            Self::MissingDependency(dependency) => write!(
+                f,
+                "the chart has no archive for the dependency `{dependency}`; run `helm dependency build`"
+            ),
+            Self::SeveralKustomizations(file) => {
+                write!(f, "the directory of {file} has more than one kustomization file")
+            }
+            Self::TooManyDeployerObjects(name) => {
+                write!(f, "the {name} objects are circular or too numerous")
+            }
+            Self::NotDeployed(path, reason) => write!(f, "{path} is needed, but {reason}"),
+            Self::Undeployable(message) => f.write_str(message),
+            Self::Unavailable(path, reason) => {
+                write!(f, "cannot read {path}: {reason}; {}", reason.help())
+            }
+            Self::Renderer(program, error) => {
+                let help = match error {
+                    ProcessError::TimedOut(_) => "; raise the limit with --render-timeout",
+                    ProcessError::TooMuchOutput => "; raise it with --max-file-size",
+                    _ => "",
+                };
+                write!(f, "`{program}` {error}{help}")
+            }
+            Self::Export(error) => write!(f, "cannot write a temporary file: {error}"),
+        }
+    }
+}
+
+impl std::error::Error for RenderError {}
+
+/// A [`RenderError`] with the source and revision in which it occurred.
+#[derive(Debug)]
+pub(crate) struct SourceError {
+    pub source: String,
+    pub error: RenderError,
+}
+
+impl fmt::Display for SourceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot load {}: {}", self.source, self.error)
+    }
+}
+
+impl std::error::Error for SourceError {}
+
+/// A source that could not be rendered in one revision.
+pub(super) struct SourceFailure {
+    /// Equal in both revisions if the source is defined alike.
+    pub fingerprint: String,
+    /// The file that represents the source.
+    pub file: String,
+    pub is_head: bool,
+    /// Whether the change touches one of its inputs.
+    pub is_changed: bool,
+    pub error: RenderError,
+}

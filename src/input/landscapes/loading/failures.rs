@@ -1,0 +1,75 @@
+//! Decides what a source that does not render means for a comparison.
+
+use std::collections::HashSet;
+
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::input::landscapes::error::{RenderError, SourceError, SourceFailure};
+use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+
+/// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
+/// `is_new` is whether the base lacks the definition of `landscape`.
+pub(crate) fn resolve_failures(
+    loader: &mut ManifestLoader<'_>,
+    landscape: Option<&str>,
+    is_new: bool,
+) -> Result<(), SourceError> {
+    let (head, base): (Vec<_>, Vec<_>) =
+        std::mem::take(&mut loader.cache.failures).into_iter().partition(|failure| failure.is_head);
+    let fingerprints = |failures: &[SourceFailure]| -> HashSet<String> {
+        failures.iter().map(|failure| failure.fingerprint.clone()).collect()
+    };
+    let in_head = fingerprints(&head);
+    let in_base = fingerprints(&base);
+    let fatal = |failure: SourceFailure, revision: Option<&String>| {
+        let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
+        source.extend(revision.map(|revision| format!(" at {revision}")));
+        SourceError { source, error: failure.error }
+    };
+    let mut noted = HashSet::new();
+    for failure in head {
+        if matches!(failure.error, RenderError::Undeployable(_))
+            && in_base.contains(&failure.fingerprint)
+        {
+            if failure.is_changed && noted.insert(failure.file.clone()) {
+                let message = format!("this change may not be deployed: {}", failure.error);
+                loader.add_note(&failure.file, UNRENDERED_EDIT, message, "");
+            }
+            continue;
+        }
+        // A new landscape can also name a source that exists in neither revision.
+        let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
+        if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
+            return Err(fatal(failure, loader.head.label.as_ref()));
+        }
+        let problem = format!("is unchanged and was not rendered: {}", failure.error);
+        let help = "make it render from the files in git";
+        loader.add_gap(&failure.file, &problem, help, false);
+    }
+    let label = loader.base.and_then(|base| base.label.as_ref());
+    let revision = label.map_or("the base", String::as_str);
+    loader.cache.is_repair = false;
+    for failure in base {
+        let SourceFailure { file, error, .. } = &failure;
+        if in_head.contains(&failure.fingerprint)
+            || matches!(error, RenderError::Undeployable(_))
+            || is_new && matches!(error, RenderError::Missing(_))
+        {
+            continue;
+        }
+        if error.is_defect() {
+            loader.cache.is_repair = true;
+            let message = format!(
+                "{} does not render at {revision}, so its objects were validated as new: {error}",
+                loader.display_name(file)
+            );
+            loader.add_note(file, UNRENDERED, message, "");
+        } else if matches!(error, RenderError::MissingDependency(_)) {
+            let problem = format!("was not rendered at {revision}: {error}");
+            let help = "put the archives of both versions into `charts/`";
+            loader.add_gap(file, &problem, help, true);
+        } else {
+            return Err(fatal(failure, label));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,134 @@
+//! What a loader has read, rendered and reported so far.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::rc::Rc;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::revisions::Revisions;
+use crate::base::source::{FileId, InputGap};
+use crate::input::landscapes::error::SourceFailure;
+use crate::input::landscapes::files::inline_files::InlineFiles;
+use crate::input::landscapes::files::outline::DocumentOutline;
+use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
+use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::input::landscapes::rendering::helm_queries::HelmAnswers;
+use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
+use crate::input::landscapes::scanning::mirrors::ListedReleases;
+use crate::input::landscapes::scanning::summary::SummaryCache;
+use crate::input::repository::SkipReason;
+
+/// What has been loaded so far.
+#[derive(Default)]
+pub(crate) struct LoaderCache {
+    /// Files by whether they belong to the newer revision, and by path.
+    pub(super) files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
+    /// Inventories by revision and directory.
+    pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    pub referenced: FollowedReferences,
+    pub(super) summaries: SummaryCache,
+    pub helm_answers: Rc<HelmAnswers>,
+    /// Whether the command runs no renderer.
+    pub is_plain: bool,
+    /// The paths that were read as plain manifests, and the targets of links among them.
+    pub loaded_paths: BTreeSet<String>,
+    /// The paths that were passed to a renderer.
+    pub rendered_paths: BTreeSet<String>,
+    /// The inputs of the jobs that lead to Gardener objects, and whether the newer revision uses each.
+    pub object_inputs: HashMap<String, bool>,
+    /// The plain manifests in which variables were substituted.
+    pub substituted_paths: HashSet<String>,
+    /// The files with inline objects, once the repository has been searched for them.
+    pub inline_files: Option<InlineFiles>,
+    /// The paths that Helm read as values, or a generator as parameters.
+    pub values_paths: HashSet<String>,
+    /// The paths that were read in order to follow a deployer.
+    pub deployer_paths: HashSet<String>,
+    /// The paths that a deployer passes over, with the reason.
+    pub undeployed: BTreeMap<String, String>,
+    pub outlines: HashMap<FileId, Rc<[DocumentOutline]>>,
+    /// The ConfigMaps and Secrets that deployer objects refer to, and that were not found.
+    pub missing_value_objects: HashSet<String>,
+    /// For each input of a renderer, a kustomization or chart that it belongs to.
+    pub consumers: HashMap<String, String>,
+    /// The changed paths whose effect is unknown, with the reason.
+    pub unchecked: HashMap<String, String>,
+    /// The clusters that the configured sources deploy to.
+    pub destinations: BTreeMap<String, DestinationUse>,
+    pub listed_releases: ListedReleases,
+    pub failures: Vec<SourceFailure>,
+    /// Whether the base of the current landscape lacks objects because a source did not render.
+    pub is_repair: bool,
+    /// Rendered and substituted texts by path.
+    pub(super) generated: HashMap<String, Vec<InputFile>>,
+    pub outputs: HashMap<OutputKey, Rc<str>>,
+    /// The outputs that the base has, and that the change therefore does not affect.
+    pub base_outputs: HashSet<OutputKey>,
+    /// Set while an edit is being probed.
+    pub probe: Option<ProbeMonitor>,
+    /// Set while an edit is being previewed.
+    pub preview: Option<PreviewMonitor>,
+    /// Whether each destination is a landscape, because none are configured.
+    pub is_discovering: bool,
+    /// The name of the landscape that is being loaded.
+    pub landscape: String,
+    pub(super) gaps: Vec<InputGap>,
+    pub(super) gap_positions: HashMap<String, usize>,
+}
+
+impl LoaderCache {
+    /// Returns a cache with the parts that do not refer to [`Sources`].
+    pub(crate) fn for_probes(&self) -> Self {
+        Self {
+            inventories: self.inventories.clone(),
+            referenced: self.referenced.clone(),
+            summaries: self.summaries.clone(),
+            helm_answers: Rc::clone(&self.helm_answers),
+            outputs: self.outputs.clone(),
+            base_outputs: self.base_outputs.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Saves what was recorded before the first landscape is loaded.
+    pub(crate) fn checkpoint(&self) -> Self {
+        Self { loaded_paths: self.loaded_paths.clone(), gaps: self.gaps.clone(), ..Self::default() }
+    }
+
+    /// Returns to a checkpoint, but keeps what was read and rendered since.
+    pub(crate) fn restart(&mut self, checkpoint: Self, referenced: FollowedReferences) {
+        let previous = std::mem::take(self);
+        *self = Self {
+            referenced,
+            files: previous.files,
+            summaries: previous.summaries,
+            helm_answers: previous.helm_answers,
+            outlines: previous.outlines,
+            generated: previous.generated,
+            outputs: previous.outputs,
+            preview: previous.preview,
+            ..checkpoint
+        };
+    }
+
+    pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {
+        self.files.retain(|(_, path), _| !is_outdated(path));
+    }
+}
+
+/// A destination with Gardener objects, as the configured sources have met it.
+#[derive(Default)]
+pub(crate) struct DestinationUse {
+    /// A file that defines one of its Applications.
+    pub file: String,
+    pub is_selected: bool,
+    /// The texts of its manifests.
+    pub texts: Revisions<BTreeSet<String>>,
+}
+
+/// Identifies the output of a job in any revision.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct OutputKey {
+    pub(super) fingerprint: String,
+    /// The inputs that differ from those of the base, each with a hash of its contents.
+    pub(super) changed_inputs: Vec<(String, u64)>,
+}

@@ -1,0 +1,186 @@
+//! Runs render jobs, and reuses the output of equal ones.
+
+use std::collections::{BTreeMap, HashSet};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::model::object::GROUP;
+use crate::base::source::FileId;
+use crate::host::process::ProcessError;
+use crate::input::landscapes::error::{RenderError, SourceFailure};
+use crate::input::landscapes::files::content::contains_gardener_objects;
+use crate::input::landscapes::loading::loader::cache::OutputKey;
+use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::input::landscapes::rendering::rendered::{
+    object_label, split_documents, with_default_namespace,
+};
+use crate::input::landscapes::rendering::secrets::may_hold_secrets;
+use crate::input::repository::{FileTree, is_manifest_name, join_path};
+
+impl ManifestLoader<'_> {
+    pub(crate) fn render_kustomization(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Vec<InputFile> {
+        let job = RenderJob::kustomize(revision.tree, directory, BTreeMap::new(), &self.options);
+        self.render(revision, job)
+    }
+
+    /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
+    /// both revisions share the objects that did not change.
+    pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
+        let Revision { tree, is_head } = revision;
+        let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
+        let is_pinned = self.is_pinned(revision);
+        for path in paths.iter().filter(|_| !is_pinned) {
+            for path in [path.as_str(), tree.real_path(path)] {
+                self.cache.rendered_paths.insert(path.to_owned());
+                self.cache.consumers.insert(path.to_owned(), job.target.clone());
+            }
+        }
+        if job.renderer == Renderer::Helm {
+            let defaults = join_path(&job.target, "values.yaml");
+            let values = job.values_files.iter().cloned().chain(defaults);
+            self.cache.values_paths.extend(values);
+        }
+        if self.cache.preview.as_mut().is_some_and(|preview| !preview.admit_job(&job)) {
+            return Vec::new();
+        }
+        // Archives that git ignores are in neither revision, and so count as unchanged.
+        let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
+        let key = self.identify_output(tree, &job);
+        let cached = self.cache.outputs.get(&key).filter(|_| job.problem.is_none()).cloned();
+        if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
+            return Vec::new();
+        }
+        let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
+            Ok(output) => output,
+            Err(mut error) => {
+                // Helm names only the chart, which many releases may share.
+                if let RenderError::Renderer(_, ProcessError::Failed(message)) = &mut error
+                    && let Some(values) = job.values_files.last()
+                    && !message.is_empty()
+                    && !message.contains(values)
+                {
+                    *message += &format!(" (with {})", self.display_name(values));
+                }
+                let is_changed =
+                    is_changed || job.definitions.iter().any(|path| self.has_changed_data(path));
+                // Such a source hides no Shoot, so its failure matters only if the change edits it.
+                if (self.base.is_none() || !is_changed)
+                    && !error.is_defect()
+                    && self.is_only_supplier(revision, &job.target)
+                {
+                    return Vec::new();
+                }
+                self.cache.failures.push(SourceFailure {
+                    fingerprint: key.fingerprint,
+                    is_head,
+                    is_changed,
+                    file: job.entry_file,
+                    error,
+                });
+                return Vec::new();
+            }
+        };
+        if !is_head {
+            self.cache.base_outputs.insert(key.clone());
+        }
+        self.cache.outputs.insert(key, Rc::clone(&output));
+        if let Some(probe) = self.cache.probe.as_mut() {
+            if is_head {
+                probe.observe(&job.target, &output);
+            }
+        } else if self.base.is_some()
+            && !is_pinned
+            && (output.contains(GROUP) || self.inventory(revision, "").is_needed(&job.target))
+        {
+            for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
+                *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
+            }
+        }
+        paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
+        let files = self.read_origins(revision, &job, &paths);
+        let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
+        let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
+        let is_helm = job.renderer == Renderer::Helm;
+        let name_suffix = if is_helm { &suffix } else { "" };
+        // Clusters share a build, but each traces its values to its own deployer objects.
+        let path_suffix = if is_helm || !job.definitions.is_empty() { &suffix } else { "" };
+        let target = self.display_name_in(revision, &job.target);
+        let mut manifests = Vec::new();
+        for mut text in split_documents(&output) {
+            if let Some(namespace) = &job.namespace {
+                text = with_default_namespace(&text, namespace);
+            }
+            let object = object_label(&text);
+            let name = format!("{path_suffix}#{}", object.replace('/', "_"));
+            let path = join_path(&job.target, &name).unwrap_or_default();
+            let mut source =
+                self.empty_source(format!("{target}{name_suffix}#{object}"), &path).with_text(text);
+            source.is_confidential = job.has_secret_values;
+            // Several units can substitute their own variables into one build.
+            let has_variables = !is_helm && source.text().contains("${");
+            let definition = job.definitions.first().filter(|_| has_variables);
+            manifests
+                .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
+        }
+        manifests
+    }
+
+    fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
+        let paths = job.inputs.iter().map(|input| &input.path);
+        let unedited = self.cache.preview.as_ref().map(|preview| &*preview.unedited);
+        let reference = self.base.or(unedited).unwrap_or(self.head);
+        let changed = paths
+            .filter(|path| !std::ptr::eq(reference, tree) && !reference.is_unchanged(tree, path));
+        let hash = |path: &String| {
+            let mut hasher = DefaultHasher::new();
+            tree.read(path).ok().hash(&mut hasher);
+            (path.clone(), hasher.finish())
+        };
+        OutputKey { fingerprint: job.fingerprint(), changed_inputs: changed.map(hash).collect() }
+    }
+
+    /// Reads the files that rendered values can be traced to, starting with the job's entry file.
+    fn read_origins(
+        &mut self,
+        revision: Revision<'_>,
+        job: &RenderJob,
+        inputs: &[String],
+    ) -> Arc<[FileId]> {
+        let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
+        let mut seen = HashSet::new();
+        let has_secrets = job.may_hold_secrets(revision.tree);
+        // A later file overrides an earlier one, and a deployer's values override the chart's.
+        let mut groups = [job.definitions.as_slice(), inputs];
+        if job.renderer == Renderer::Helm {
+            groups.reverse();
+        }
+        let paths = entry.into_iter().chain(groups.into_iter().flatten());
+        let mut files = Vec::new();
+        for path in paths.filter(|path| seen.insert(*path)) {
+            let revision =
+                if job.definitions.contains(path) { self.unpin(revision) } else { revision };
+            let Ok(InputFile { file, .. }) = self.read(revision, path, false) else {
+                continue;
+            };
+            let source = self.sources.get(file);
+            if !source.is_confidential
+                && (has_secrets
+                    || job.definitions.contains(path) && may_hold_secrets(source.text()))
+                && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
+            {
+                let mut source = source.clone();
+                source.is_confidential = true;
+                self.sources.reuse(file, source);
+            }
+            files.push(file);
+        }
+        files.into()
+    }
+}

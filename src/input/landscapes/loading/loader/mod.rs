@@ -1,0 +1,350 @@
+//! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
+
+pub(crate) mod cache;
+mod gaps;
+mod jobs;
+mod references;
+
+use std::collections::{BTreeSet, HashSet};
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use ignore::gitignore::Gitignore;
+use serde_json::Value;
+
+use crate::analysis::embedded::extract_manifests;
+use crate::analysis::landscape::InputFile;
+use crate::base::config::baseline::is_baseline;
+use crate::base::config::file::NAME;
+use crate::base::coverage::GapCode;
+pub(crate) use crate::base::coverage::UNRENDERED;
+use crate::base::revisions::Side;
+use crate::base::source::{Source, Sources};
+use crate::host::paths::matches_patterns;
+use crate::host::{CliError, CliResult};
+use crate::input::inputs;
+use crate::input::landscapes::deployers::{DeployerKind, ObjectReference, is_source_object};
+use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::content::{
+    ObjectIdentity, object_identities, parse_documents,
+};
+use crate::input::landscapes::files::outline::DocumentOutline;
+use crate::input::landscapes::loading::loader::cache::LoaderCache;
+use crate::input::landscapes::rendering::helm_queries::HelmQueries;
+use crate::input::landscapes::rendering::render::RenderOptions;
+use crate::input::landscapes::rendering::variables::Variables;
+use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::repository::{
+    FileTree, Origin, SkipReason, is_manifest_name, is_within, split_path,
+};
+use crate::input::settings::relative_path;
+
+pub(crate) const SKIPPED: GapCode = GapCode::remark("input/not-read");
+
+/// The tree of the head or of the base, or one that a deployer reads in its place.
+#[derive(Clone, Copy)]
+pub(crate) struct Revision<'a> {
+    pub tree: &'a FileTree,
+    pub is_head: bool,
+}
+
+impl Revision<'_> {
+    pub(crate) fn side(self) -> Side {
+        if self.is_head { Side::New } else { Side::Old }
+    }
+}
+
+pub(crate) struct ManifestLoader<'a> {
+    pub head: &'a FileTree,
+    pub base: Option<&'a FileTree>,
+    pub sources: &'a mut Sources,
+    /// The directory that displayed file names are relative to.
+    pub display_root: &'a Path,
+    pub exclude: &'a Gitignore,
+    /// Paths to skip in addition to `exclude`.
+    pub ignored: Vec<String>,
+    pub options: RenderOptions,
+    pub cache: LoaderCache,
+}
+
+impl<'a> ManifestLoader<'a> {
+    pub(crate) fn head_revision(&self) -> Revision<'a> {
+        Revision { tree: self.head, is_head: true }
+    }
+
+    pub(crate) fn base_revision(&self) -> Option<Revision<'a>> {
+        self.base.map(|tree| Revision { tree, is_head: false })
+    }
+
+    /// Returns the head, followed by the base if there is one.
+    pub(crate) fn revisions(&self) -> Vec<Revision<'a>> {
+        std::iter::once(self.head_revision()).chain(self.base_revision()).collect()
+    }
+
+    /// The base knows which branch the change is for.
+    pub(crate) fn origin(&self) -> &'a Origin {
+        &self.base.unwrap_or(self.head).origin
+    }
+
+    /// Returns the head or the base itself, even if a deployer reads another tree in its place.
+    fn unpin(&self, revision: Revision<'_>) -> Revision<'a> {
+        let base = self.base_revision().filter(|_| !revision.is_head);
+        base.unwrap_or(self.head_revision())
+    }
+
+    fn is_pinned(&self, revision: Revision<'_>) -> bool {
+        !std::ptr::eq(revision.tree, self.unpin(revision).tree)
+    }
+
+    /// Without a base revision, every file counts as changed.
+    pub(crate) fn is_changed(&self, path: &str) -> bool {
+        self.base.is_none_or(|base| !base.is_unchanged(self.head, path))
+    }
+
+    pub(crate) fn is_excluded(&self, path: &str) -> bool {
+        split_path(path).1 == NAME
+            || self.ignored.iter().any(|ignored| is_within(path, ignored))
+            || !self.exclude.is_empty()
+                && matches_patterns(self.exclude, &self.head.root.join(path))
+    }
+
+    pub(crate) fn helm(&self) -> Option<HelmQueries<'_>> {
+        let queries = HelmQueries { options: &self.options, answers: &self.cache.helm_answers };
+        (!self.cache.is_plain).then_some(queries)
+    }
+
+    pub(crate) fn inventory(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+    ) -> Rc<SourceInventory> {
+        let key = (revision.is_head, directory.to_owned());
+        if let Some(inventory) = self.cache.inventories.get(&key) {
+            return Rc::clone(inventory);
+        }
+        let mut summaries = std::mem::take(&mut self.cache.summaries);
+        let is_excluded = |path: &str| self.is_excluded(path);
+        let mut inventory = SourceInventory::scan(
+            revision.tree,
+            self.origin(),
+            directory,
+            &is_excluded,
+            &mut summaries,
+            self.helm(),
+        );
+        inventory.add_suppliers(revision.tree, &self.cache.referenced);
+        let inventory = Rc::new(inventory);
+        self.cache.summaries = summaries;
+        self.cache.inventories.insert(key, Rc::clone(&inventory));
+        inventory
+    }
+
+    pub(crate) fn display_name(&self, path: &str) -> String {
+        self.display_name_in(self.head_revision(), path)
+    }
+
+    fn display_name_in(&self, Revision { tree, is_head }: Revision<'_>, path: &str) -> String {
+        let name = inputs::format_path(&relative_path(self.display_root, &tree.root.join(path)));
+        match tree.label.as_ref().filter(|_| !is_head) {
+            Some(label) => format!("{label}:{name}"),
+            None => name,
+        }
+    }
+
+    /// Returns an empty source. Both revisions use the same root, so that their files pair up.
+    fn empty_source(&self, name: String, path: &str) -> Source {
+        let root = &self.head.root;
+        Source::new(name, "")
+            .at(inputs::absolute_name(&root.join(path)))
+            .below(Some(inputs::absolute_name(root)))
+            .found(true)
+    }
+
+    pub(crate) fn read(
+        &mut self,
+        revision: Revision<'_>,
+        path: &str,
+        is_named: bool,
+    ) -> Result<InputFile, SkipReason> {
+        if self.is_pinned(revision) {
+            return self.read_pinned(revision.tree, path);
+        }
+        let revision =
+            if revision.is_head || self.is_changed(path) { revision } else { self.head_revision() };
+        let key = (revision.is_head, path.to_owned());
+        if let Some(cached) = self.cache.files.get(&key) {
+            return cached.clone();
+        }
+        let source = self.empty_source(self.display_name_in(revision, path), path).found(!is_named);
+        let input = revision
+            .tree
+            .read(path)
+            .map(|bytes| inputs::add_source(bytes, |text| source.with_text(text), self.sources));
+        if let Ok(InputFile { file, .. }) = input
+            && self.base.is_some()
+            && self.is_changed(path)
+        {
+            let other = self.cache.files.get(&(!revision.is_head, path.to_owned()));
+            let other = other.and_then(|other| Some(other.as_ref().ok()?.file));
+            if revision.is_head {
+                self.sources.record_change(other, Some(file));
+            } else {
+                self.sources.record_change(Some(file), other);
+            }
+        }
+        self.cache.files.insert(key, input.clone());
+        input
+    }
+
+    /// Reads a file of a third revision. It is no part of the change, even if the path is.
+    fn read_pinned(&mut self, tree: &FileTree, path: &str) -> Result<InputFile, SkipReason> {
+        if !self.is_changed(path) && tree.is_unchanged(self.head, path) {
+            return self.read(self.head_revision(), path, false);
+        }
+        tree.read(path)?;
+        let name = self.display_name_in(Revision { tree, is_head: false }, path);
+        let source = self.empty_source(name, path).with_text(tree.read_lossy(path));
+        Ok(self.add_generated(source.rendered(Arc::new([]))))
+    }
+
+    /// Reads a file that the command cannot do without.
+    pub(crate) fn read_required(
+        &mut self,
+        revision: Revision<'_>,
+        path: &str,
+        is_named: bool,
+    ) -> CliResult<InputFile> {
+        self.read(revision, path, is_named).map_err(|reason| {
+            CliError::operation(RenderError::Unavailable(path.to_owned(), reason))
+        })
+    }
+
+    /// Reads a manifest, or records why it was skipped.
+    pub(crate) fn read_or_skip(&mut self, revision: Revision<'_>, path: &str) -> Option<InputFile> {
+        if !self.is_pinned(revision) {
+            let paths = [path, revision.tree.real_path(path)];
+            self.cache.loaded_paths.extend(paths.map(str::to_owned));
+        }
+        match self.read(revision, path, false) {
+            Ok(input) => (!is_baseline(self.sources.get(input.file).text())).then_some(input),
+            Err(reason) => {
+                let problem = format!("was skipped: {reason}");
+                let is_changed = self.is_changed(path);
+                self.add_gap_with_code(path, SKIPPED, &problem, reason.help(), is_changed);
+                None
+            }
+        }
+    }
+
+    pub(crate) fn substitute(&mut self, input: InputFile, variables: &Variables) -> InputFile {
+        let source = self.sources.get(input.file);
+        if input.fault.is_some() || !source.text().contains("${") {
+            return input;
+        }
+        let path = self.head.relative_path(Path::new(source.path()));
+        self.cache.substituted_paths.extend(path);
+        self.replace_text(input, variables.substitute(source.text()))
+    }
+
+    /// Returns a manifest as a deployer modifies it.
+    pub(crate) fn replace_text(&mut self, input: InputFile, text: String) -> InputFile {
+        let source = self.sources.get(input.file).with_text(text);
+        self.add_generated(match source.rendered_from() {
+            Some(_) => source,
+            None => source.rendered(Arc::new([])),
+        })
+    }
+
+    /// Appends the manifests that are embedded in other objects.
+    pub(crate) fn add_embedded(&mut self, manifests: &mut Vec<InputFile>) {
+        let mut seen = HashSet::new();
+        for wrapper in manifests.clone() {
+            for source in extract_manifests(wrapper, self.sources) {
+                let input = self.add_generated(source);
+                if seen.insert(input.file) {
+                    manifests.push(input);
+                }
+            }
+        }
+    }
+
+    pub(crate) fn load_plain(
+        &mut self,
+        revision: Revision<'_>,
+        directory: &str,
+        skipped: &HashSet<String>,
+    ) -> Vec<InputFile> {
+        let mut paths = revision.tree.manifests_in(directory);
+        paths.retain(|path| !skipped.contains(*path) && !self.is_excluded(path));
+        // A comparison reports a template as a gap. A manifest that becomes one is not removed.
+        if self.base.is_some() {
+            for revision in [self.head_revision(), revision] {
+                let inventory = self.inventory(revision, directory);
+                paths.retain(|path| {
+                    !is_manifest_name(path)
+                        || !inventory.foreign_templates.iter().any(|template| template == path)
+                });
+            }
+        }
+        paths.into_iter().filter_map(|path| self.read_or_skip(revision, path)).collect()
+    }
+
+    fn add_generated(&mut self, source: Source) -> InputFile {
+        self.add_generated_from(source, None)
+    }
+
+    /// Reuses an equal text, provided that it was rendered from the file `origin`.
+    fn add_generated_from(&mut self, source: Source, origin: Option<&String>) -> InputFile {
+        let origin = origin.map(|path| inputs::absolute_name(&self.head.root.join(path)));
+        let is_equal = |input: &&InputFile| {
+            let known = self.sources.get(input.file);
+            let mut origins = known.rendered_from().into_iter().flatten();
+            known.text() == source.text()
+                && origin
+                    .as_ref()
+                    .is_none_or(|path| origins.any(|file| self.sources.get(*file).path() == path))
+        };
+        let versions = self.cache.generated.entry(source.path().to_owned()).or_default();
+        if let Some(input) = versions.iter().find(is_equal) {
+            return *input;
+        }
+        let input = InputFile { file: self.sources.add(source), fault: None };
+        versions.push(input);
+        input
+    }
+
+    /// Like `is_changed`, but ignores the comments and formatting of a YAML file.
+    pub(crate) fn has_changed_data(&self, path: &str) -> bool {
+        let parse = |tree: &FileTree| {
+            let text = String::from_utf8(tree.read(path).ok()?).ok()?;
+            let is_valid =
+                crate::base::yaml::read(&text).iter().all(|document| document.problems.is_empty());
+            is_valid.then(|| parse_documents(&text))
+        };
+        self.is_changed(path)
+            && (!is_manifest_name(path)
+                || self.base.and_then(parse).is_none_or(|old| Some(old) != parse(self.head)))
+    }
+
+    pub(crate) fn is_unrendered(&self, path: &str) -> bool {
+        !self.cache.rendered_paths.contains(path) && !self.is_excluded(path)
+    }
+
+    pub(crate) fn identities(&self, manifests: &[InputFile]) -> BTreeSet<ObjectIdentity> {
+        let texts = manifests.iter().map(|input| self.sources.get(input.file).text());
+        texts.flat_map(object_identities).collect()
+    }
+
+    /// Lists the objects of a manifest. Those that a deployer reads are complete.
+    pub(crate) fn outline(&mut self, manifest: InputFile) -> Rc<[DocumentOutline]> {
+        let is_needed = |object: &Value| {
+            DeployerKind::from_object(object).is_some()
+                || ObjectReference::to(object).is_value_object()
+                || is_source_object(object)
+        };
+        let text = self.sources.get(manifest.file).text();
+        let cached = self.cache.outlines.entry(manifest.file);
+        Rc::clone(cached.or_insert_with(|| DocumentOutline::read_all(text, &is_needed).into()))
+    }
+}

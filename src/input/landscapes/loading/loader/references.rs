@@ -1,0 +1,49 @@
+//! Follows the references of Shoots, which are known only once those have been rendered.
+
+use crate::analysis::landscape::InputFile;
+use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
+use crate::input::landscapes::scanning::inventory::{
+    FollowedReferences, has_file_in, list_referenced_names,
+};
+
+impl ManifestLoader<'_> {
+    /// Whether a source is loaded for a referenced object, and has no Gardener object.
+    pub(super) fn is_only_supplier(&mut self, revision: Revision<'_>, path: &str) -> bool {
+        if self.cache.referenced.names.is_empty() {
+            return false;
+        }
+        let inventory = self.inventory(self.unpin(revision), "");
+        has_file_in(&inventory.suppliers.files, path) && !inventory.is_relevant(path)
+    }
+
+    /// Returns all references so far, if one in `manifests` leads to a source that was skipped.
+    pub(crate) fn find_unfollowed_references(
+        &mut self,
+        mut manifests: Vec<InputFile>,
+    ) -> Option<FollowedReferences> {
+        let inventories: Vec<_> = self
+            .revisions()
+            .into_iter()
+            .map(|revision| (revision.tree, self.inventory(revision, "")))
+            .collect();
+        if !inventories.iter().any(|(_, inventory)| inventory.has_skipped_sources()) {
+            return None;
+        }
+        manifests.sort_unstable_by_key(|manifest| manifest.file);
+        manifests.dedup_by_key(|manifest| manifest.file);
+        let mut names = list_referenced_names(&manifests, self.sources);
+        if names.is_subset(&self.cache.referenced.names) {
+            return None;
+        }
+        let mut followed = self.cache.referenced.clone();
+        followed.names.append(&mut names);
+        let mut is_skipped = false;
+        for (tree, inventory) in inventories {
+            let mut found = inventory.find_suppliers(tree, &followed);
+            is_skipped |= inventory.skips_supplier(&found);
+            followed.suppliers.files.append(&mut found.files);
+            followed.suppliers.deployers.append(&mut found.deployers);
+        }
+        is_skipped.then_some(followed)
+    }
+}

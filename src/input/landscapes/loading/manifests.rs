@@ -1,0 +1,89 @@
+//! The loaded manifests of a landscape, in both revisions.
+
+use std::collections::{HashMap, HashSet};
+use std::path::Path;
+use std::sync::Arc;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::deployment::ApplyMode;
+use crate::base::source::units::LandscapeUnits;
+use crate::base::source::{FileId, InputGap, Sources};
+use crate::input::inputs;
+use crate::input::repository::is_within;
+use crate::ops::changed_files::{Definitions, RepeatedManifest};
+
+/// The manifests of one landscape. A file that did not change has the same ID in both revisions.
+#[derive(Clone, Default)]
+pub(crate) struct LandscapeManifests {
+    /// `None` if no landscapes are configured.
+    pub name: Option<String>,
+    pub old: Vec<InputFile>,
+    pub new: Vec<InputFile>,
+    pub gaps: Vec<InputGap>,
+    /// The apply mode that the sources imply.
+    pub apply_mode: Option<ApplyMode>,
+    pub units: Arc<LandscapeUnits>,
+    /// See [`Definitions::deployed_together`].
+    pub deployed_together: HashSet<FileId>,
+    pub repeated: Vec<RepeatedManifest>,
+    /// Whether only the base configures the landscape.
+    pub is_removed: bool,
+}
+
+impl LandscapeManifests {
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+
+    pub(crate) fn definitions(&self) -> Definitions {
+        Definitions {
+            old: self.old.clone(),
+            new: self.new.clone(),
+            deployed_together: self.deployed_together.clone(),
+            repeated: self.repeated.clone(),
+        }
+    }
+
+    /// Returns the files of `context` that are neither part of the landscape nor rendered into it.
+    pub(crate) fn additional_context(
+        &self,
+        context: &[InputFile],
+        sources: &Sources,
+    ) -> Vec<InputFile> {
+        if context.is_empty() {
+            return Vec::new();
+        }
+        // The objects of a job share one list of origins, so its address is a cheap memoisation key.
+        let mut paths = HashSet::new();
+        let mut jobs = HashSet::new();
+        for input in self.old.iter().chain(&self.new) {
+            let source = sources.get(input.file);
+            let origins = source.rendered_from().filter(|origins| jobs.insert(origins.as_ptr()));
+            paths.extend(origins.into_iter().flatten().map(|file| sources.get(*file).path()));
+            paths.insert(source.path());
+        }
+        context
+            .iter()
+            .copied()
+            .filter(|input| paths.insert(sources.get(input.file).path()))
+            .collect()
+    }
+
+    /// Returns the manifests that are located in the absolute `path` or rendered from a file in it.
+    pub(crate) fn files_in(&self, path: &Path, sources: &Sources) -> Vec<FileId> {
+        let path = inputs::absolute_name(path);
+        let is_inside =
+            |file: &FileId| is_within(sources.get(*file).path(), path.trim_end_matches('/'));
+        // Memoised by address, as in `additional_context`.
+        let mut jobs = HashMap::new();
+        let files = self.old.iter().chain(&self.new).map(|input| input.file);
+        let selected = files.filter(|file| {
+            let origins = sources.get(*file).rendered_from();
+            is_inside(file)
+                || origins.is_some_and(|origins| {
+                    *jobs.entry(origins.as_ptr()).or_insert_with(|| origins.iter().any(is_inside))
+                })
+        });
+        selected.collect()
+    }
+}

@@ -1,0 +1,340 @@
+//! Renders landscapes as they would be after an edit, without writing it.
+
+mod unrendered_users;
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::path::Path;
+use std::rc::Rc;
+
+use crate::base::model::object::GROUP;
+use crate::base::source::{GapEffect, Source, Sources};
+use crate::host::{CliResult, Io};
+use crate::input::landscapes::deployers::Definition;
+use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
+use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
+use crate::input::landscapes::rendering::helm_queries::{HelmAnswers, HelmQueries};
+use crate::input::landscapes::rendering::render::RenderOptions;
+use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::landscapes::scanning::object_filter::ObjectFilter;
+use crate::input::landscapes::workspace::{Workspace, open_work_tree};
+use crate::input::reader::InputReader;
+use crate::input::repository::FileTree;
+
+pub(crate) use unrendered_users::UnrenderedUser;
+
+/// The manifests of a landscape.
+#[derive(Default)]
+pub(crate) struct RenderedLandscape {
+    /// The manifests by [`Source::path`]. If several have the same path, the keys of all but the last
+    /// have a suffix.
+    pub manifests: BTreeMap<String, Source>,
+    /// The clusters that belong to it.
+    destinations: Vec<String>,
+    /// The Gardener objects that its deployers send to other clusters, by destination.
+    pub other_destinations: BTreeMap<String, BTreeSet<String>>,
+    /// The real paths of the files that were read or rendered.
+    inputs: BTreeSet<String>,
+    /// The paths that were read as plain manifests.
+    plain_paths: BTreeSet<String>,
+    /// The files whose deployer objects were rendered completely.
+    followed_paths: HashSet<String>,
+    jobs: Vec<RecordedJob>,
+}
+
+impl RenderedLandscape {
+    /// Returns the text of a manifest, which is empty if there is none at `key`.
+    pub(crate) fn text(&self, key: &str) -> &str {
+        self.manifests.get(key).map_or("", Source::text)
+    }
+
+    /// Returns the key of a manifest that was loaded from the same files.
+    pub(crate) fn find_key(&self, manifest: &Source) -> String {
+        let path = manifest.path();
+        self.manifests
+            .range(path.to_owned()..)
+            .take_while(|(_, other)| other.path() == path)
+            .find(|(_, other)| other.text() == manifest.text())
+            .map_or(path, |(key, _)| key)
+            .to_owned()
+    }
+
+    fn add_manifests(&mut self, landscape: &LandscapeManifests, sources: &Sources) {
+        for (position, input) in landscape.new.iter().enumerate() {
+            let source = sources.get(input.file);
+            if let Some(earlier) = self.manifests.insert(source.path().to_owned(), source.clone()) {
+                self.manifests.insert(format!("{}\0{position}", source.path()), earlier);
+            }
+        }
+    }
+}
+
+/// Everything in the repository that may read the files of an edit.
+pub(crate) struct FileUsers {
+    /// The landscapes before the edit, each with its name.
+    pub landscapes: Vec<(Option<String>, RenderedLandscape)>,
+    /// The users whose output is unknown, by the real paths that they read.
+    unrendered: HashMap<String, UnrenderedUser>,
+    /// Removes the variables and values whose whole effect is in `landscapes`.
+    filter: ObjectFilter,
+}
+
+impl FileUsers {
+    /// Whether two revisions of a manifest differ only in what a deployer renders other manifests with.
+    pub(crate) fn differs_only_in_inputs(&self, old: &str, new: &str) -> bool {
+        self.filter.read(old) == self.filter.read(new)
+    }
+
+    /// Whether every file that can use the variables of a deployer has been rendered.
+    fn has_rendered(
+        &self,
+        deployer: &Definition,
+        inventory: &SourceInventory,
+        tree: &FileTree,
+    ) -> bool {
+        let is_followed = |path: &str| {
+            self.landscapes.iter().any(|(_, landscape)| landscape.followed_paths.contains(path))
+        };
+        !deployer.targets.is_empty()
+            && is_followed(&deployer.file)
+            && deployer
+                .targets
+                .iter()
+                .flat_map(|target| inventory.list_inputs(tree, target))
+                .all(|file| is_followed(file) || !tree.read_lossy(file).contains("${"))
+    }
+
+    /// Whether a cluster belongs to one of the landscapes.
+    pub(crate) fn has_destination(&self, name: &str) -> bool {
+        self.landscapes
+            .iter()
+            .flat_map(|(_, landscape)| &landscape.destinations)
+            .any(|own| own == name)
+    }
+}
+
+struct LoadedTree {
+    landscapes: CliResult<Vec<LandscapeManifests>>,
+    sources: Sources,
+    cache: LoaderCache,
+}
+
+pub(crate) struct LandscapePreview<'a> {
+    reader: &'a InputReader<'a>,
+    tree: Rc<FileTree>,
+    /// See [`PreviewMonitor::focus`].
+    focus: Option<Rc<HashSet<String>>>,
+    /// A job runs again only if one of its inputs has other contents.
+    outputs: RefCell<HashMap<OutputKey, Rc<str>>>,
+    helm_answers: Rc<HelmAnswers>,
+}
+
+impl<'a> LandscapePreview<'a> {
+    /// Opens the repository that `manifest` was read or rendered from.
+    pub(crate) fn new(
+        reader: &'a InputReader<'a>,
+        manifest: &Source,
+        cwd: &Path,
+    ) -> CliResult<Self> {
+        let config = reader.config().filter(|_| !reader.landscapes().is_empty());
+        let directory = manifest.search_root().map(Path::new);
+        let elsewhere =
+            directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
+        let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
+        let tree = Rc::new(open_work_tree(start, reader.options().max_file_size)?);
+        Ok(Self {
+            reader,
+            tree,
+            focus: None,
+            outputs: RefCell::default(),
+            helm_answers: Rc::default(),
+        })
+    }
+
+    /// Returns the names of all landscapes, whichever the command line selects.
+    pub(crate) fn names(&self, io: &Io<'_>) -> CliResult<Vec<Option<String>>> {
+        Ok(match self.reader.landscapes() {
+            [] => {
+                let landscapes = self.load(None, &self.tree, io).landscapes?;
+                landscapes.into_iter().map(|landscape| landscape.name).collect()
+            }
+            configs => configs.iter().map(|config| Some(config.name.clone())).collect(),
+        })
+    }
+
+    /// Finds the users of `files`, which must include all that later previews edit. `loaded` has the
+    /// manifests and the exports of the command. Renders only if the command does.
+    pub(crate) fn find_users(
+        &mut self,
+        files: &[&Source],
+        loaded: &[&Source],
+        io: &Io<'_>,
+    ) -> CliResult<FileUsers> {
+        let args = self.reader.options();
+        let options = RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
+        let helm = HelmQueries { options: &options, answers: &self.helm_answers };
+        // An excluded overlay is not checked, but it still changes with its base.
+        let inventory = SourceInventory::scan(
+            &self.tree,
+            &self.tree.origin,
+            "",
+            &|_| false,
+            &mut HashMap::new(),
+            self.reader.renders().then_some(helm),
+        );
+        // With deployers, the output of one job can define another.
+        if inventory.deployers.is_empty() {
+            let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
+            self.focus = Some(Rc::new(paths));
+        }
+        let mut users = FileUsers {
+            landscapes: Vec::new(),
+            unrendered: HashMap::new(),
+            filter: ObjectFilter::new(&inventory),
+        };
+        let names = if self.reader.renders() { self.names(io)? } else { Vec::new() };
+        for name in names {
+            match self.render_tree(name.as_deref(), &self.tree, io) {
+                (landscape, Ok(())) => users.landscapes.push((name, landscape)),
+                (landscape, Err(error)) => {
+                    let user = UnrenderedUser::Failed(error.to_string());
+                    users.add_unrendered(&self.tree, &landscape.inputs, &user);
+                }
+            }
+        }
+        for deployer in &inventory.deployers {
+            if !users.has_rendered(deployer, &inventory, &self.tree) {
+                users.filter.keep_inputs(deployer);
+            }
+        }
+        for deployer in &inventory.other_deployers {
+            users.filter.keep_inputs(deployer);
+        }
+        self.add_unrendered_users(&mut users, &inventory, loaded, io);
+        Ok(users)
+    }
+
+    /// Loads a configured landscape, or else what `--render` finds anywhere in the repository.
+    fn load(&self, name: Option<&str>, tree: &FileTree, io: &Io<'_>) -> LoadedTree {
+        let mut options = self.reader.options().clone();
+        options.landscapes.landscape = None;
+        let reader = self.reader.with_options(&options);
+        let mut sources = Sources::default();
+        let mut workspace = Workspace::new(None, tree, &io.cwd, &reader, &mut sources, io);
+        workspace.loader.cache.outputs = self.outputs.take();
+        workspace.loader.cache.helm_answers = Rc::clone(&self.helm_answers);
+        workspace.loader.cache.preview = Some(PreviewMonitor {
+            unedited: Rc::clone(&self.tree),
+            focus: self.focus.clone(),
+            jobs: Vec::new(),
+        });
+        let landscapes = match name.filter(|_| !reader.landscapes().is_empty()) {
+            Some(name) => workspace.load_named(name).map(|landscape| vec![landscape]),
+            None => workspace.load_rendered(&[String::new()]),
+        };
+        let mut cache = std::mem::take(&mut workspace.loader.cache);
+        self.outputs.replace(std::mem::take(&mut cache.outputs));
+        LoadedTree { landscapes, sources, cache }
+    }
+
+    /// Loads a landscape in which the `edited` files have new contents.
+    pub(crate) fn render<'s>(
+        &self,
+        name: Option<&str>,
+        edited: impl Iterator<Item = (&'s Source, &'s str)>,
+        io: &Io<'_>,
+    ) -> CliResult<RenderedLandscape> {
+        let mut tree = FileTree::clone(&self.tree);
+        for (source, text) in edited {
+            if let Some(path) = self.real_path(source).filter(|path| tree.contains(path)) {
+                tree.set_contents(&path, source.encoding().encode(text).to_vec());
+            }
+        }
+        let (landscape, result) = self.render_tree(name, &tree, io);
+        result.map(|()| landscape)
+    }
+
+    /// Runs the renderers of an unedited landscape once more, which reveals random output.
+    pub(crate) fn render_uncached(
+        &self,
+        name: Option<&str>,
+        io: &Io<'_>,
+    ) -> CliResult<RenderedLandscape> {
+        let outputs = self.outputs.take();
+        let landscape = self.render(name, std::iter::empty(), io);
+        self.outputs.replace(outputs);
+        landscape
+    }
+
+    /// A landscape that fails has no manifests, but lists the files that it has read.
+    fn render_tree(
+        &self,
+        name: Option<&str>,
+        tree: &FileTree,
+        io: &Io<'_>,
+    ) -> (RenderedLandscape, CliResult<()>) {
+        let LoadedTree { landscapes, sources, cache } = self.load(name, tree, io);
+        let mut rendered = RenderedLandscape {
+            plain_paths: cache.loaded_paths,
+            followed_paths: cache.deployer_paths,
+            jobs: cache.preview.map(|monitor| monitor.jobs).unwrap_or_default(),
+            ..RenderedLandscape::default()
+        };
+        for (destination, mut usage) in cache.destinations {
+            if usage.is_selected {
+                rendered.destinations.push(destination);
+            } else {
+                usage.texts.new.retain(|text| text.contains(GROUP));
+                rendered.other_destinations.insert(destination, usage.texts.new);
+            }
+        }
+        rendered.inputs = rendered
+            .jobs
+            .iter()
+            .flat_map(|job| &job.inputs)
+            .chain(&rendered.plain_paths)
+            .chain(&rendered.followed_paths)
+            .map(|path| tree.real_path(path).to_owned())
+            .collect();
+        for landscape in landscapes.iter().flatten() {
+            if landscape.name() == name {
+                rendered.add_manifests(landscape, &sources);
+            }
+            for gap in landscape.gaps.iter().filter(|gap| gap.effect != GapEffect::Note) {
+                if let Some(path) = self.real_path(sources.get(gap.file)) {
+                    rendered.followed_paths.remove(&path);
+                }
+            }
+        }
+        // The source of a gap is blank, and does not mean that its file was read.
+        for (_, source) in sources.iter().filter(|(_, source)| !source.text().trim().is_empty()) {
+            rendered.inputs.extend(self.real_path(source));
+        }
+        (rendered, landscapes.map(drop))
+    }
+
+    fn real_path(&self, file: &Source) -> Option<String> {
+        let path = self.tree.relative_path(Path::new(file.path()))?;
+        Some(self.tree.real_path(&path).to_owned())
+    }
+
+    /// Whether `file` is located in the repository.
+    pub(crate) fn contains(&self, file: &Source) -> bool {
+        self.real_path(file).is_some()
+    }
+
+    /// Whether a landscape reads `file`, directly or through a symbolic link.
+    pub(crate) fn is_input(&self, landscape: &RenderedLandscape, file: &Source) -> bool {
+        self.real_path(file).is_some_and(|path| landscape.inputs.contains(&path))
+    }
+
+    /// Returns a user of `file` on which the effect of an edit is unknown.
+    pub(crate) fn find_unrendered_user<'u>(
+        &self,
+        users: &'u FileUsers,
+        file: &Source,
+    ) -> Option<&'u UnrenderedUser> {
+        users.unrendered.get(&self.real_path(file)?)
+    }
+}

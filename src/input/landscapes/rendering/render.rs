@@ -1,0 +1,518 @@
+//! Runs `kustomize build` and `helm template` on untrusted input.
+//!
+//! A renderer runs in a temporary directory that holds plain copies of its inputs and nothing else.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::rc::Rc;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::base::config::file::HelmRelease;
+use crate::base::model::object::{API_VERSION, ObjectKind};
+use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+use crate::host::{Io, disk};
+use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::content::{
+    has_gardener_name, names_gardener_kind, parse_documents,
+};
+use crate::input::landscapes::rendering::helm::{
+    CHART_FILE, ChartFiles, RenderInput, is_self_contained_schema, supported_kube_version,
+};
+use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
+use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
+use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+
+/// Starts the names of the temporary files with values.
+const INLINE_VALUES: &str = ".cpcap-values-";
+
+/// The time limit of a renderer, in seconds.
+const DEFAULT_TIMEOUT: u32 = 120;
+const SKIP_SCHEMA: &str = "--skip-schema-validation";
+
+#[derive(Clone, Debug)]
+pub(crate) struct RenderOptions {
+    pub allow_remote: bool,
+    pub limits: ProcessLimits,
+    /// The value of `PATH`.
+    pub search_path: Option<String>,
+    /// The charts and kustomizations that have timed out, each with its program. Clones share them.
+    pub timed_out: Rc<RefCell<HashMap<String, &'static str>>>,
+}
+
+impl RenderOptions {
+    /// `timeout` is in seconds. Remote bases are not allowed.
+    pub(crate) fn new(timeout: Option<u32>, max_output: u64, io: &Io<'_>) -> Self {
+        Self {
+            allow_remote: false,
+            limits: ProcessLimits {
+                timeout: Duration::from_secs(timeout.unwrap_or(DEFAULT_TIMEOUT).into()),
+                max_output,
+            },
+            search_path: (io.env)("PATH"),
+            timed_out: Rc::default(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Renderer {
+    #[default]
+    Kustomize,
+    Helm,
+    /// Passes one file through, so that its objects can be modified and traced back to it.
+    Copy,
+}
+
+/// Identifies a Helm release within a landscape, whichever source leads to it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ReleaseId {
+    pub entry_file: String,
+    pub flags: Vec<String>,
+}
+
+/// One invocation of a renderer.
+#[derive(Debug, Default)]
+pub(crate) struct RenderJob {
+    pub renderer: Renderer,
+    /// The kustomization directory or the chart.
+    pub target: String,
+    /// The file that represents the job in reports.
+    pub entry_file: String,
+    pub inputs: Vec<RenderInput>,
+    /// The inputs that are passed to Helm as values.
+    pub values_files: Vec<String>,
+    /// The files that define the job, or supply its generated files.
+    pub definitions: Vec<String>,
+    /// Files that replace or add to the inputs.
+    pub generated: BTreeMap<String, String>,
+    /// The namespace in which Helm installs objects that have none.
+    pub namespace: Option<String>,
+    /// Kustomizations without `resources`, which are applied to the output in turn.
+    pub post_renderers: Vec<Value>,
+    /// Whether the values come from a Secret.
+    pub has_secret_values: bool,
+    /// Why the job cannot run.
+    pub problem: Option<RenderError>,
+    missing_dependency: Option<String>,
+    flags: Vec<String>,
+}
+
+/// Drops unrelated remote resources from the kustomizations of a job.
+fn without_remote_bases(tree: &FileTree, job: &RenderJob) -> BTreeMap<String, String> {
+    let mut generated = job.generated.clone();
+    for input in &job.inputs {
+        if !KUSTOMIZATION_FILE_NAMES.contains(&split_path(&input.path).1) {
+            continue;
+        }
+        let text =
+            generated.entry(input.path.clone()).or_insert_with(|| tree.read_lossy(&input.path));
+        if let Some(mut kustomization) = parse_documents(text).pop()
+            && let Some(Value::Array(resources)) = kustomization.get_mut("resources")
+        {
+            resources.retain(|resource| {
+                let reference = resource.as_str().unwrap_or_default();
+                !is_remote_reference(reference) || has_gardener_name(reference)
+            });
+            *text = kustomization.to_string();
+        }
+    }
+    generated
+}
+
+/// Resolves a configured path against the directory of the configuration file.
+pub(crate) fn resolve_path(directory: &str, path: &str) -> Result<String, RenderError> {
+    join_path(directory, path).ok_or_else(|| RenderError::OutsideRepository(path.to_owned()))
+}
+
+impl RenderJob {
+    fn new(renderer: Renderer, target: &str) -> Self {
+        Self {
+            renderer,
+            target: target.to_owned(),
+            entry_file: target.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    /// Builds the kustomization in `target`, which may be one of the `generated` files.
+    pub(crate) fn kustomize(
+        tree: &FileTree,
+        target: &str,
+        generated: BTreeMap<String, String>,
+        options: &RenderOptions,
+    ) -> Self {
+        let mut job = Self::new(Renderer::Kustomize, target);
+        job.entry_file = Kustomization::entry_file(tree, target);
+        if !tree.contains(&job.entry_file) && !generated.contains_key(&job.entry_file) {
+            job.problem = Some(RenderError::Missing(job.entry_file.clone()));
+            return job;
+        }
+        let kustomization = Kustomization::scan(tree, &job.entry_file, &generated);
+        if kustomization.may_lift_restrictions() {
+            job.flags.push("--load-restrictor=LoadRestrictionsNone".to_owned());
+        }
+        let inputs = kustomization.inputs.iter().filter(|path| tree.contains(path));
+        job.inputs = inputs.map(|path| RenderInput::in_place(path)).collect();
+        job.problem = kustomization.problems.into_iter().find(|problem| {
+            !(options.allow_remote
+                && matches!(problem, RenderError::Remote(_) | RenderError::GeneratedPlugin(_)))
+        });
+        job.generated = generated;
+        job
+    }
+
+    /// Like `kustomize`, but a build that is only needed for its deployer objects skips remote bases.
+    pub(crate) fn kustomize_offline(
+        tree: &FileTree,
+        target: &str,
+        generated: BTreeMap<String, String>,
+        options: &RenderOptions,
+    ) -> Self {
+        let job = Self::kustomize(tree, target, generated, options);
+        // The patches in a deployer's object name Gardener kinds too, but do not apply to this build.
+        let is_gardener = |text: String| {
+            names_gardener_kind(&text)
+                && !text.contains("fluxcd.io/")
+                && !text.contains("argoproj.io/")
+        };
+        let has_objects = || {
+            let inputs = job.inputs.iter().map(|input| tree.read_lossy(&input.path));
+            inputs.chain(job.generated.values().cloned()).any(is_gardener)
+        };
+        if matches!(job.problem, Some(RenderError::Remote(_))) && !has_objects() {
+            Self::kustomize(tree, target, without_remote_bases(tree, &job), options)
+        } else {
+            job
+        }
+    }
+
+    /// Reads a manifest whose objects are put into `namespace` unless they have one.
+    pub(crate) fn copy(file: &str, namespace: &str) -> Self {
+        Self {
+            inputs: vec![RenderInput::in_place(file)],
+            namespace: Some(namespace.to_owned()),
+            ..Self::new(Renderer::Copy, file)
+        }
+    }
+
+    /// Renders `release`, whose paths are relative to `directory`.
+    pub(crate) fn helm(tree: &FileTree, directory: &str, release: &HelmRelease) -> Self {
+        let mut job = Self::new(Renderer::Helm, "");
+        if let Err(problem) = job.add_release(tree, directory, release) {
+            job.problem.get_or_insert(problem);
+        }
+        job
+    }
+
+    /// Renders a chart that consists of `files` and is not in the repository.
+    pub(crate) fn generated_chart(mut files: BTreeMap<String, String>) -> Self {
+        let metadata = json!({"apiVersion": "v2", "name": "cpcap", "version": "1.0.0"});
+        files.insert(CHART_FILE.to_owned(), metadata.to_string());
+        Self { generated: files, ..Self::new(Renderer::Helm, "") }
+    }
+
+    /// Makes a chart that lacks the archive of a dependency render what it has. Returns whether it does.
+    pub(crate) fn omit_missing_dependencies(&mut self, tree: &FileTree) -> bool {
+        if self.missing_dependency.is_some()
+            && let Some(file) = join_path(&self.target, CHART_FILE)
+            && let Some(Value::Object(mut metadata)) =
+                parse_documents(&tree.read_lossy(&file)).pop()
+        {
+            metadata.remove("dependencies");
+            self.generated.insert(file, Value::from(metadata).to_string());
+        }
+        self.missing_dependency.is_some()
+    }
+
+    fn add_release(
+        &mut self,
+        tree: &FileTree,
+        directory: &str,
+        release: &HelmRelease,
+    ) -> Result<(), RenderError> {
+        self.target = resolve_path(directory, &release.chart)?;
+        let files = ChartFiles::collect(tree, &self.target);
+        self.inputs = files.inputs;
+        self.problem = files.problem;
+        self.missing_dependency = files.missing_dependency;
+        self.entry_file = if tree.contains(&self.target) {
+            self.target.clone()
+        } else {
+            resolve_path(&self.target, CHART_FILE)?
+        };
+        self.namespace.clone_from(&release.namespace);
+        // The chart is installed in a garden cluster.
+        let mut api_versions = vec![API_VERSION.to_owned()];
+        api_versions.extend(ObjectKind::ALL.map(|kind| format!("{API_VERSION}/{}", kind.as_str())));
+        api_versions.extend_from_slice(&release.api_versions);
+        self.flags = vec![
+            format!("--name-template={}", release.release.as_deref().unwrap_or("release-name")),
+            format!("--namespace={}", release.namespace.as_deref().unwrap_or("default")),
+            "--skip-tests".to_owned(),
+            // A values schema can refer to URLs and to files outside the chart.
+            SKIP_SCHEMA.to_owned(),
+            format!("--api-versions={}", api_versions.join(",")),
+        ];
+        self.flags
+            .extend(release.kube_version.iter().map(|version| format!("--kube-version={version}")));
+        for values in &release.values {
+            let path = resolve_path(directory, values)?;
+            // Helm parses the flag as CSV, so a comma would start a second path.
+            if path.contains([',', '"', '\n']) {
+                return Err(RenderError::UnsupportedFileName(path));
+            }
+            if !tree.contains(&path) {
+                return Err(RenderError::Missing(path));
+            }
+            self.flags.push(format!("--values=./{path}"));
+            let input = RenderInput::in_place(&path);
+            if !self.inputs.contains(&input) {
+                self.inputs.push(input);
+            }
+            self.values_files.push(path.clone());
+            self.entry_file = path;
+        }
+        Ok(())
+    }
+
+    /// Adds Helm values that take precedence over the earlier ones.
+    pub(crate) fn add_values(&mut self, text: String) {
+        let path = format!("{INLINE_VALUES}{}.yaml", self.generated.len());
+        self.flags.push(format!("--values=./{path}"));
+        self.generated.insert(path, text);
+    }
+
+    pub(crate) fn set_string(&mut self, path: &str, value: &str) {
+        self.flags.push(format!("--set-string={path}={value}"));
+    }
+
+    /// `path` must have no `,` or `=`, which would make Helm read another file.
+    pub(crate) fn set_file(&mut self, path: &str, contents: String) {
+        let file = format!(".cpcap-value-{}", self.generated.len());
+        self.flags.push(format!("--set-file={path}=./{file}"));
+        self.generated.insert(file, contents);
+    }
+
+    pub(crate) fn set_value(&mut self, path: &str, value: &str) {
+        self.flags.push(format!("--set={path}={value}"));
+    }
+
+    /// Lets Helm enforce the values schemas, if none of them can make it open a URL or another file.
+    pub(crate) fn validate_values(&mut self, tree: &FileTree) {
+        let is_safe = |input: &RenderInput| match split_path(&input.destination.to_lowercase()).1 {
+            "values.schema.json" => is_self_contained_schema(&tree.read_lossy(&input.path)),
+            name => !name.ends_with(".tgz") && input.destination != self.target,
+        };
+        let has_schema = |input: &RenderInput| input.destination.ends_with("values.schema.json");
+        if self.inputs.iter().any(has_schema) && self.inputs.iter().all(is_safe) {
+            self.flags.retain(|flag| flag != SKIP_SCHEMA);
+        }
+    }
+
+    pub(crate) fn release_id(&self) -> Option<ReleaseId> {
+        (self.renderer == Renderer::Helm)
+            .then(|| ReleaseId { entry_file: self.entry_file.clone(), flags: self.flags.clone() })
+    }
+
+    /// Identifies the job by everything but the contents of its inputs.
+    pub(crate) fn fingerprint(&self) -> String {
+        let Self { target, inputs, generated, post_renderers, flags, .. } = self;
+        format!("{:?}", (target, inputs, generated, post_renderers, flags))
+    }
+
+    /// Returns the rendered manifests.
+    pub(crate) fn run(
+        &mut self,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
+        self.problem.take().map_or(Ok(()), Err)?;
+        if self.renderer == Renderer::Copy {
+            return Ok(tree.read_lossy(&self.target));
+        }
+        let mut output = self.invoke(tree, options);
+        // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
+        if let Err(RenderError::Renderer(_, ProcessError::Failed(message))) = &output
+            && message.contains("chart requires kubeVersion")
+            && !self.flags.iter().any(|flag| flag.starts_with("--kube-version="))
+            && let Some(version) = supported_kube_version(tree, &self.target)
+        {
+            self.flags.push(format!("--kube-version={version}"));
+            output = self.invoke(tree, options);
+        }
+        for transforms in &self.post_renderers {
+            let text = output?;
+            let mut kustomization = transforms.clone();
+            kustomization["resources"] = json!(["rendered.yaml"]);
+            let files =
+                [("kustomization.yaml", kustomization.to_string()), ("rendered.yaml", text)];
+            let generated =
+                files.map(|(name, text)| (format!(".cpcap-post-renderer/{name}"), text));
+            output = Self::kustomize(tree, ".cpcap-post-renderer", generated.into(), options)
+                .run(tree, options);
+        }
+        output.map_err(|error| match (error, self.missing_dependency.take()) {
+            (RenderError::Renderer(_, ProcessError::Failed(message)), Some(dependency))
+                if message.contains("missing in charts/") =>
+            {
+                RenderError::MissingDependency(dependency)
+            }
+            (RenderError::Renderer(program, ProcessError::Failed(mut message)), _) => {
+                for path in self.generated.keys().filter(|path| path.starts_with(INLINE_VALUES)) {
+                    message = message.replace(&format!("./{path}"), "the deployer's values");
+                }
+                RenderError::Renderer(
+                    program,
+                    ProcessError::Failed(self.secret_words(tree).mask(&message)),
+                )
+            }
+            (error, _) => error,
+        })
+    }
+
+    fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
+        // A job without files from the repository has no target of its own.
+        let key = if self.inputs.is_empty() { self.fingerprint() } else { self.target.clone() };
+        if let Some(program) = options.timed_out.borrow().get(&key) {
+            return Err(RenderError::Renderer(
+                program,
+                ProcessError::TimedOut(options.limits.timeout),
+            ));
+        }
+        // The copies may hold secrets, so a termination signal has to wait until they are removed.
+        let output = disk::with_signals_deferred(|| {
+            let temporary = disk::create_private_directory().map_err(RenderError::Export)?;
+            self.invoke_in(temporary.path(), tree, options)
+        });
+        if let Err(RenderError::Renderer(program, ProcessError::TimedOut(_))) = &output {
+            options.timed_out.borrow_mut().insert(key, program);
+        }
+        output
+    }
+
+    fn invoke_in(
+        &self,
+        temporary: &Path,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
+        let directory = temporary.join("source");
+        self.export(tree, &directory)?;
+        let invoke = |program: &'static str, subcommand: &str| {
+            let mut command = Command::new(program);
+            // The `./` prevents a path from being parsed as a flag, a URL or a chart reference.
+            command
+                .arg(subcommand)
+                .arg(format!("./{}", self.target))
+                .args(&self.flags)
+                .current_dir(&directory);
+            command.envs(options.search_path.iter().map(|path| ("PATH", path)));
+            command
+                .env("HELM_PLUGINS", temporary.join("plugins"))
+                .env("KUBECONFIG", temporary.join("kubeconfig"));
+            command
+                .env("GIT_ALLOW_PROTOCOL", if options.allow_remote { "https:ssh" } else { "none" });
+            capture_output(&mut command, Vec::new(), options.limits)
+                .map_err(|error| (program, error))
+        };
+        let output = match self.renderer {
+            Renderer::Helm => invoke("helm", "template"),
+            Renderer::Kustomize | Renderer::Copy => match invoke("kustomize", "build") {
+                missing @ Err((_, ProcessError::NotInstalled)) => {
+                    match invoke("kubectl", "kustomize") {
+                        Err((_, ProcessError::NotInstalled)) => missing,
+                        output => output,
+                    }
+                }
+                output => output,
+            },
+        };
+        match output {
+            Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+            Err((program, mut error)) => {
+                if let (ProcessError::Failed(message), Ok(real)) =
+                    (&mut error, directory.canonicalize())
+                {
+                    *message = message.replace(&*real.to_string_lossy(), ".");
+                }
+                Err(RenderError::Renderer(program, error))
+            }
+        }
+    }
+
+    /// Returns whether the job may handle secrets. A packaged chart cannot be inspected.
+    pub(crate) fn may_hold_secrets(&self, tree: &FileTree) -> bool {
+        self.has_secret_values
+            || self.generated.values().any(|text| may_hold_secrets(text))
+            || self.inputs.iter().any(|input| {
+                input.path.ends_with(".tgz") || may_hold_secrets(&tree.read_lossy(&input.path))
+            })
+    }
+
+    fn secret_words(&self, tree: &FileTree) -> SecretWords {
+        let mut words = SecretWords::default();
+        if !self.may_hold_secrets(tree) {
+            return words;
+        }
+        let inputs = self.inputs.iter().map(|input| (&input.path, tree.read_lossy(&input.path)));
+        for (path, text) in
+            inputs.chain(self.generated.iter().map(|(path, text)| (path, text.clone())))
+        {
+            let is_public = match self.renderer {
+                Renderer::Helm => {
+                    path.ends_with(".md")
+                        || path.ends_with(CHART_FILE)
+                        || path.split('/').any(|part| part == "templates")
+                }
+                Renderer::Kustomize | Renderer::Copy => {
+                    is_manifest_name(path)
+                        && (text.contains("kind") || *path == self.entry_file)
+                        && !may_hold_secrets(&text)
+                }
+            };
+            if !is_public {
+                words.add_file(&text);
+            } else if text.contains("kind: Secret") {
+                // The template of a Secret can spell out a value.
+                let lines = text.lines().filter(|line| !line.contains("{{"));
+                lines.for_each(|line| words.add_file(line));
+            }
+        }
+        for assignment in self
+            .flags
+            .iter()
+            .filter_map(|flag| flag.strip_prefix("--set=").or(flag.strip_prefix("--set-string=")))
+        {
+            words.add_file(assignment);
+        }
+        for input in &self.inputs {
+            words.allow(split_path(&input.path).1);
+        }
+        words
+    }
+
+    fn export(&self, tree: &FileTree, directory: &Path) -> Result<(), RenderError> {
+        let write = |destination: &str, bytes: &[u8]| {
+            let file = directory.join(resolve_path("", destination)?);
+            fs::create_dir_all(file.parent().unwrap_or(directory))
+                .and_then(|()| fs::write(&file, bytes))
+                .map_err(RenderError::Export)
+        };
+        for RenderInput { path, destination } in &self.inputs {
+            let bytes = if tree.contains(path) {
+                tree.read(path).map_err(|reason| RenderError::Unavailable(path.clone(), reason))?
+            } else {
+                tree.read_ignored(path)
+                    .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?
+            };
+            write(destination, &bytes)?;
+        }
+        self.generated.iter().try_for_each(|(path, text)| write(path, text.as_bytes()))
+    }
+}

@@ -1,0 +1,90 @@
+//! Recognizes the `sources` that repeat what an Argo CD Application deploys.
+
+use std::collections::BTreeSet;
+
+use crate::base::config::file::{HelmRelease, ManifestSource};
+use crate::base::revisions::{Revisions, Side};
+use crate::input::landscapes::deployers::Definition;
+use crate::input::landscapes::rendering::helm::CHART_FILE;
+use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::repository::{FileTree, join_path};
+
+/// The `helm` sources of both revisions, with paths from the root.
+#[derive(Default)]
+pub(crate) struct ListedReleases(Revisions<Vec<HelmRelease>>);
+
+impl ListedReleases {
+    /// `directory` has the configuration file.
+    pub(crate) fn add(&mut self, side: Side, directory: &str, release: &HelmRelease) {
+        let resolve = |path: &String| join_path(directory, path).unwrap_or_default();
+        self.0[side].push(HelmRelease {
+            chart: resolve(&release.chart),
+            values: release.values.iter().map(resolve).collect(),
+            ..release.clone()
+        });
+    }
+
+    /// Returns whether `helm` sources render everything that a definition deploys. For one of the
+    /// base, they must also have been removed if the `head` no longer deploys that.
+    pub(crate) fn mirror(
+        &self,
+        definition: &Definition,
+        side: Side,
+        head: &SourceInventory,
+    ) -> bool {
+        let Revisions { old, new } = &self.0;
+        let is_in = |listed: &[HelmRelease], own: &HelmRelease| {
+            listed.iter().any(|other| is_mirror(other, own))
+        };
+        let is_deployed = |own: &HelmRelease| {
+            let mut releases = head.deployers.iter().flat_map(|other| &other.releases);
+            releases.any(|other| other == own || is_in(new, other) && has_same_files(other, own))
+        };
+        !definition.releases.is_empty()
+            && definition
+                .targets
+                .iter()
+                .all(|path| definition.releases.iter().any(|own| own.chart == *path))
+            && definition.releases.iter().all(|own| match side {
+                Side::New => is_in(new, own),
+                Side::Old => is_in(old, own) && (!is_in(new, own) || is_deployed(own)),
+            })
+    }
+}
+
+fn has_same_files(left: &HelmRelease, right: &HelmRelease) -> bool {
+    let list = |release: &HelmRelease| {
+        // Listing the chart's defaults first changes nothing.
+        let defaults = join_path(&release.chart, "values.yaml");
+        let files = release.values.iter().cloned();
+        let files = files.skip_while(|file| Some(file) == defaults.as_ref());
+        files.collect::<Vec<_>>()
+    };
+    left.chart == right.chart && left.namespace == right.namespace && list(left) == list(right)
+}
+
+fn is_mirror(listed: &HelmRelease, deployed: &HelmRelease) -> bool {
+    has_same_files(listed, deployed)
+        && (listed.release.is_none() || listed.release == deployed.release)
+}
+
+/// Returns whether a `helm` or `kustomize` source reads only files that are already `deployed`.
+pub(crate) fn is_redundant(
+    source: &ManifestSource,
+    directory: &str,
+    tree: &FileTree,
+    deployed: &BTreeSet<String>,
+) -> bool {
+    let is_deployed =
+        |path: &str| join_path(directory, path).is_some_and(|path| deployed.contains(&path));
+    match source {
+        ManifestSource::Helm(release) => {
+            is_deployed(&format!("{}/{CHART_FILE}", release.chart))
+                && release.values.iter().all(|path| is_deployed(path))
+        }
+        ManifestSource::Kustomize(path) => join_path(directory, path)
+            .is_some_and(|path| deployed.contains(&Kustomization::entry_file(tree, &path))),
+        _ => false,
+    }
+}

@@ -1,0 +1,113 @@
+//! Summarizes what one file defines, so that each is parsed once for both revisions.
+
+use std::collections::HashMap;
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
+use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
+use crate::input::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
+use crate::input::landscapes::files::content::{
+    contains_gardener_objects, is_spiff_template, kinds_in, list_at, names_gardener_kind,
+    parse_documents, string_at, strings_in,
+};
+use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+
+/// What one file defines.
+#[derive(Default)]
+pub(crate) struct FileSummary {
+    pub has_objects: bool,
+    pub is_spiff_template: bool,
+    pub has_garden: bool,
+    pub deployers: Vec<Definition>,
+    /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
+    pub value_objects: Vec<(String, String)>,
+    /// The objects that a Shoot can refer to.
+    pub neighbors: Vec<WrittenObject>,
+    /// The objects that tell deployers where their files are.
+    pub sources: Vec<Value>,
+}
+
+/// An object, and a file that defines it or supplies its data.
+#[derive(Clone)]
+pub(crate) struct WrittenObject {
+    pub kind: &'static str,
+    /// The name before Kustomize or a deployer changes it.
+    pub name: String,
+    pub file: String,
+}
+
+/// Summaries by path and git object ID, which the revisions share.
+pub(crate) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
+
+impl FileSummary {
+    pub(crate) fn read(tree: &FileTree, path: &str) -> Self {
+        let text = tree.read_lossy(path);
+        let mut summary = Self {
+            has_objects: if is_manifest_name(path) {
+                contains_gardener_objects(&text)
+            } else {
+                names_gardener_kind(&text)
+            },
+            has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
+            ..Self::default()
+        };
+        summary.is_spiff_template = summary.has_objects && is_spiff_template(&text);
+        let may_be_kustomization = text.contains("Generator") || text.contains("patches");
+        let has_neighbors = ShootReference::ALL
+            .iter()
+            .flat_map(|reference| reference.kinds)
+            .any(|kind| text.contains(kind))
+            && kinds_in(&text)
+                .any(|kind| find_referenced_kind(kind).is_some() || generates_secret(kind));
+        if !has_neighbors && !may_be_kustomization && !has_deployer_marker(&text) {
+            return summary;
+        }
+        let documents = parse_documents(&text);
+        summary.deployers = Definition::find_all(path, &text, &documents);
+        for document in &documents {
+            let name = string_at(document, "/metadata/name").to_owned();
+            if let Some(kind) = find_referenced_kind(string_at(document, "/kind")) {
+                summary.neighbors.push(WrittenObject {
+                    kind,
+                    name: name.clone(),
+                    file: path.to_owned(),
+                });
+            }
+            match string_at(document, "/kind") {
+                "ConfigMap" | "Secret" => summary.value_objects.push((name, path.to_owned())),
+                kind if generates_secret(kind) => {
+                    let name =
+                        document["spec"]["target"]["name"].as_str().map_or(name, str::to_owned);
+                    summary.neighbors.push(WrittenObject {
+                        kind: SECRET,
+                        name,
+                        file: path.to_owned(),
+                    });
+                }
+                _ if is_source_object(document) => summary.sources.push(document.clone()),
+                _ => summary.add_generators(path, document),
+            }
+        }
+        summary
+    }
+
+    fn add_generators(&mut self, path: &str, kustomization: &Value) {
+        for (field, kind) in [("/configMapGenerator", CONFIG_MAP), ("/secretGenerator", SECRET)] {
+            for generator in list_at(kustomization, field) {
+                let files = ["files", "envs", "env"]
+                    .iter()
+                    .flat_map(|key| strings_in(&generator[key]))
+                    .filter_map(|file| join_path(split_path(path).0, file.rsplit('=').next()?));
+                let literals = generator.get("literals").map(|_| path.to_owned());
+                let name = string_at(generator, "/name");
+                for file in files.clone().chain([path.to_owned()]) {
+                    self.neighbors.push(WrittenObject { kind, name: name.to_owned(), file });
+                }
+                self.value_objects
+                    .extend(files.chain(literals).map(|file| (name.to_owned(), file)));
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Maps the paths on the command line to landscapes, for commands that read one revision.
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+use crate::base::source::{FileId, Sources};
+use crate::host::paths::identify_path;
+use crate::host::{CliError, CliResult, Io};
+use crate::input::landscapes::loading::loader::SKIPPED;
+use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::workspace::{Workspace, open_work_tree};
+use crate::input::reader::InputReader;
+
+pub(crate) struct LandscapeSelection {
+    pub sources: Sources,
+    pub landscapes: Vec<LandscapeManifests>,
+    /// The manifests that the paths refer to. The others only resolve references.
+    pub selected: HashSet<FileId>,
+    /// The paths that are not part of a landscape.
+    pub other_paths: Vec<PathBuf>,
+}
+
+/// Loads the landscapes that `paths` belong to. Returns `None` if the paths should be read as plain
+/// files: without `--landscape` or `--render`, only directories select a landscape.
+pub(crate) fn select_landscapes(
+    reader: &InputReader<'_>,
+    paths: &[PathBuf],
+    io: &mut Io<'_>,
+) -> CliResult<Option<LandscapeSelection>> {
+    let is_explicit = reader.options().landscapes.is_requested();
+    let cwd = io.cwd.clone();
+    if !reader.renders() || !is_explicit && !paths.iter().all(|path| cwd.join(path).is_dir()) {
+        return Ok(None);
+    }
+    let config = reader.config().filter(|_| !reader.landscapes().is_empty());
+    let mut absolute: Vec<PathBuf> = paths.iter().map(|path| identify_path(&cwd, path)).collect();
+    let elsewhere = absolute.first().filter(|path| path.is_dir() && !path.starts_with(&cwd));
+    let start = config.map(|config| &config.dir).or(elsewhere).unwrap_or(&cwd);
+    let tree = open_work_tree(start, reader.options().max_file_size)?;
+    if paths.is_empty() {
+        absolute.push(if reader.options().landscapes.landscape.is_some() {
+            tree.root.clone()
+        } else {
+            cwd.clone()
+        });
+    }
+    let mut directories: Vec<String> = absolute
+        .iter()
+        .filter(|path| path.is_dir())
+        .filter_map(|path| tree.relative_path(path))
+        .collect();
+    if directories.is_empty() {
+        if !is_explicit {
+            return Ok(None);
+        }
+        directories.extend(tree.relative_path(&cwd));
+    }
+    let mut sources = Sources::default();
+    let mut landscapes =
+        Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
+    let mut selected = HashSet::new();
+    let mut other_paths = Vec::new();
+    for (index, path) in absolute.iter().enumerate() {
+        let find_files = |path: &Path| -> Vec<FileId> {
+            landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect()
+        };
+        let mut files = find_files(path);
+        // The path may be a link within the repository, whose target the sources name.
+        if files.is_empty()
+            && let Ok(target) = path.canonicalize()
+        {
+            files = find_files(&target);
+        }
+        other_paths.extend(paths.get(index).filter(|_| files.is_empty()).cloned());
+        selected.extend(files);
+    }
+    if selected.is_empty() && !is_explicit {
+        return Ok(None);
+    }
+    let gaps = landscapes.iter().flat_map(|landscape| &landscape.gaps);
+    for gap in gaps.filter(|gap| !gap.is_repeated) {
+        if gap.code == SKIPPED {
+            return Err(CliError::input(format!("{}; {}", gap.message, gap.help)));
+        }
+        io.complain(&format!("warning: {}; {}", gap.message, gap.help));
+    }
+    if !selected.is_empty() {
+        landscapes
+            .retain(|landscape| landscape.new.iter().any(|input| selected.contains(&input.file)));
+    }
+    Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths }))
+}

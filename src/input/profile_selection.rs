@@ -1,0 +1,213 @@
+//! Resolves `--profile`, whose value is either a path or the name of a profile.
+//!
+//! An existing path always wins. A name is looked up in the positional paths or, if there are none,
+//! below the current directory.
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use crate::base::source::Sources;
+use crate::host::paths::resolve_argument;
+use crate::host::{CliError, CliResult, Io};
+use crate::input::reader::InputReader;
+use crate::input::{inputs, values};
+
+/// The profiles that `--profile` selects.
+#[derive(Clone, Default)]
+pub(crate) struct ProfileSelection {
+    values: Vec<PathBuf>,
+    /// Whether the profiles are only used to resolve the references of Shoots.
+    is_context: bool,
+    /// The values that are names, as `NAME` or `NAMESPACE/NAME`.
+    names: Vec<String>,
+    /// The absolute paths of the other values.
+    paths: Vec<PathBuf>,
+    /// A selected file that also contains profiles that are not selected.
+    shared_file: Option<String>,
+}
+
+impl ProfileSelection {
+    pub(crate) fn new(values: &[PathBuf], is_context: bool) -> Self {
+        Self { values: values.to_vec(), is_context, ..Self::default() }
+    }
+
+    /// Selects profiles among files that are already loaded.
+    pub(crate) fn by_name(names: Vec<String>) -> Self {
+        Self { names, ..Self::default() }
+    }
+
+    /// Whether a profile in the primary files is selected. Without names, all of them are.
+    pub(crate) fn includes(&self, item: &DecodedObject<'_>) -> bool {
+        let file = Path::new(item.source.path());
+        let contains_file = |path: &PathBuf| {
+            file.starts_with(path)
+                || glob::Pattern::new(&path.to_string_lossy())
+                    .is_ok_and(|glob| glob.matches_path(file))
+        };
+        self.names.is_empty()
+            || self.names.iter().any(|name| has_name(item, name))
+            || self.paths.iter().any(contains_file)
+    }
+
+    /// For commands that report on whole files: warns if that includes unselected profiles.
+    pub(crate) fn warn_about_shared_file(&self, io: &mut Io<'_>) {
+        if let Some(file) = &self.shared_file {
+            io.complain(&format!("warning: the other profiles in {file} are included too"));
+        }
+    }
+
+    /// For commands that edit whole files: fails if that would include unselected profiles.
+    pub(crate) fn require_whole_files(&self) -> CliResult<()> {
+        match &self.shared_file {
+            Some(file) => Err(CliError::usage(format!(
+                "{file} also contains other profiles; pass its path to edit all of them"
+            ))),
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn has_names(&self) -> bool {
+        !self.names.is_empty()
+    }
+
+    /// Returns the profile name, if exactly one was given.
+    pub(crate) fn single_name(&self) -> Option<&str> {
+        match &self.names[..] {
+            [name] => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Adds the files of the profiles to the primary `paths` or to the context paths `with`.
+    pub(crate) fn add_paths(
+        &mut self,
+        paths: &mut Vec<PathBuf>,
+        with: &mut Vec<PathBuf>,
+        reader: &InputReader<'_>,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let (mut files, names) = split_paths_and_names(&self.values, &io.cwd);
+        self.paths = files
+            .iter()
+            .map(|path| inputs::absolute_name(&resolve_argument(&io.cwd, path)).into())
+            .collect();
+        if !names.is_empty() && (self.is_context || paths.is_empty()) {
+            let mut sources = Sources::default();
+            let scope: Vec<PathBuf> =
+                with.iter().filter(|path| path.as_os_str() != "-").cloned().collect();
+            let (mut inputs, context, _) =
+                reader.read_with_context(&[".".into()], &scope, &mut sources, io);
+            inputs.extend(context);
+            let parsed = parse_files(&sources, &inputs);
+            let landscape = Landscape::new(&parsed);
+            for name in &names {
+                let profile = match find_by_name(&landscape.items, name) {
+                    // It may be a stored profile, which is read later.
+                    Err(CliError::Input(_)) if !reader.exports().is_empty() => continue,
+                    result => result?,
+                };
+                files.push(profile.source.name().into());
+                if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
+                    let parents =
+                        landscape.items.iter().filter(|item| has_name(item, *child.parent.name));
+                    with.extend(parents.map(|parent| PathBuf::from(parent.source.name())));
+                }
+            }
+        }
+        if self.is_context {
+            with.extend(files);
+        } else {
+            paths.extend(files);
+            self.names = names;
+        }
+        Ok(())
+    }
+
+    /// Turns the primary files that contain no selected profile into context.
+    pub(crate) fn narrow(
+        &mut self,
+        primary: &mut Vec<InputFile>,
+        context: &mut Vec<InputFile>,
+        sources: &Sources,
+    ) -> CliResult<()> {
+        if self.names.is_empty() || primary.is_empty() {
+            return Ok(());
+        }
+        let inputs = std::mem::take(primary);
+        let parsed = parse_files(sources, &inputs);
+        let landscape = Landscape::new(&parsed);
+        for name in &self.names {
+            find_by_name(&landscape.items, name)?;
+        }
+        let selected = landscape.items.iter().filter(|item| self.includes(item));
+        let files: HashSet<_> = selected.map(|item| item.file).collect();
+        let unselected = landscape.items.iter().find(|item| {
+            item.body.profile().is_some() && files.contains(&item.file) && !self.includes(item)
+        });
+        self.shared_file = unselected.map(|item| item.source.name().to_owned());
+        for input in &inputs {
+            if files.contains(&input.file) {
+                primary.push(*input);
+            } else {
+                context.push(*input);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Separates the values of `--profile` that are paths from those that are names.
+pub(crate) fn split_paths_and_names(values: &[PathBuf], cwd: &Path) -> (Vec<PathBuf>, Vec<String>) {
+    let (paths, names): (Vec<_>, Vec<_>) =
+        values.iter().cloned().partition(|value| is_path(value, cwd));
+    let names = names.iter().map(|name| name.display().to_string());
+    (paths, names.collect())
+}
+
+/// Whether `value` exists on disk or cannot be a profile name.
+fn is_path(value: &Path, cwd: &Path) -> bool {
+    let is_name = |part: &str| {
+        part.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.'))
+    };
+    cwd.join(value).symlink_metadata().is_ok()
+        || inputs::has_manifest_extension(value)
+        || !value.to_string_lossy().splitn(2, '/').all(is_name)
+}
+
+/// Whether `item` is a profile called `NAME` or `NAMESPACE/NAME`.
+fn has_name(item: &DecodedObject<'_>, name: &str) -> bool {
+    let object = &item.object;
+    item.body.profile().is_some()
+        && match name.split_once('/') {
+            Some((namespace, name)) => {
+                *object.meta.namespace == namespace && *object.meta.name == name
+            }
+            None => *object.meta.name == name,
+        }
+}
+
+/// Finds the profile called `name`. Fails unless exactly one file defines it.
+fn find_by_name<'a>(
+    items: &'a [DecodedObject<'a>],
+    name: &str,
+) -> CliResult<&'a DecodedObject<'a>> {
+    let matches: Vec<&DecodedObject<'_>> =
+        items.iter().filter(|item| has_name(item, name)).collect();
+    let Some(first) = matches.first().copied() else {
+        let profiles = items.iter().filter(|item| item.body.profile().is_some());
+        let hint = values::format_suggestion(name, profiles.map(|item| *item.object.meta.name));
+        return Err(CliError::input(format!("no file or profile named `{name}`{hint}")));
+    };
+    if matches.iter().all(|item| item.file == first.file) {
+        return Ok(first);
+    }
+    Err(CliError::Ambiguous {
+        message: format!("{} profiles are named `{name}`; select one by path:", matches.len()),
+        candidates: matches
+            .iter()
+            .map(|item| format!("--profile {}", item.source.name()))
+            .collect(),
+    })
+}

@@ -1,0 +1,227 @@
+//! Reads input files, applying the `with` and `exclude` settings of the configuration file.
+
+use std::cell::RefCell;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use ignore::gitignore::Gitignore;
+
+use crate::analysis::landscape::InputFile;
+use crate::base::config::Gates;
+use crate::base::config::file::{Configuration, LandscapeConfig};
+use crate::base::model::cursor::Spanned;
+use crate::base::source::Sources;
+use crate::host::paths::identify_path;
+use crate::host::{CliResult, Io};
+use crate::input::exports::ExportPlan;
+use crate::input::flags::InputArgs;
+use crate::input::inputs::{self, UnreadablePath};
+use crate::input::settings::args::GateArgs;
+use crate::input::settings::server::configure_server;
+use crate::input::settings::{self, LoadedConfig};
+
+/// Reads input files according to the flags and the configuration file.
+#[derive(Clone)]
+pub(crate) struct InputReader<'a> {
+    options: &'a InputArgs,
+    config: Option<LoadedConfig>,
+    /// The landscapes that the command line names, which count if none are configured.
+    declared: Vec<LandscapeConfig>,
+    exclude: Gitignore,
+    exports: ExportPlan,
+    /// The warnings printed so far. Shared, so that landscapes do not repeat them.
+    warned: Rc<RefCell<HashSet<String>>>,
+}
+
+impl<'a> InputReader<'a> {
+    /// Loads the configuration file, if there is one. `with` has the values of `--with`.
+    pub(crate) fn new(
+        options: &'a InputArgs,
+        with: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> CliResult<Self> {
+        let mut config = settings::load_config(&options.file, io)?;
+        if let Some(config) = &mut config {
+            config.confine_inputs(options, with, io)?;
+        }
+        let exclude = settings::exclude_patterns(config.as_ref());
+        Ok(Self {
+            options,
+            exports: ExportPlan::new(&options.stored, config.as_ref(), &io.cwd),
+            config,
+            declared: Vec::new(),
+            exclude,
+            warned: Rc::default(),
+        })
+    }
+
+    pub(crate) fn options(&self) -> &'a InputArgs {
+        self.options
+    }
+
+    pub(crate) fn landscapes(&self) -> &[LandscapeConfig] {
+        match self.config().map(|config| &config.file.landscapes) {
+            Some(configured) if !configured.is_empty() => configured,
+            _ => &self.declared,
+        }
+    }
+
+    pub(crate) fn declare_landscapes(&mut self, names: Vec<String>) {
+        let declare = |name| LandscapeConfig { name, ..LandscapeConfig::default() };
+        self.declared = names.into_iter().map(declare).collect();
+    }
+
+    /// Whether a flag or the configuration file asks for rendering.
+    pub(crate) fn renders(&self) -> bool {
+        self.options.landscapes.is_requested() || !self.landscapes().is_empty()
+    }
+
+    /// Returns a reader that uses the Gardener version and feature gates of a landscape.
+    pub(crate) fn for_landscape(&self, name: Option<&str>) -> Self {
+        let mut reader = self.clone();
+        let landscape =
+            self.landscapes().iter().find(|landscape| name == Some(landscape.name.as_str()));
+        if let (Some(config), Some(landscape)) = (&mut reader.config, landscape) {
+            let general = &mut config.file.general;
+            if let Some(release) = landscape.gardener_release {
+                general.gardener_minor = Some(Spanned::new(release.minor(), release.span));
+                config.file.gardener_release = Some(release.value);
+            }
+            general.feature_gates.extend_from_slice(&landscape.feature_gates);
+        }
+        reader
+    }
+
+    /// Returns a reader with other flags.
+    pub(crate) fn with_options(&self, options: &'a InputArgs) -> Self {
+        Self { options, ..self.clone() }
+    }
+
+    /// Returns a reader that uses another revision of the configuration file.
+    pub(crate) fn with_config(&self, file: &Configuration) -> Self {
+        let mut reader = self.clone();
+        if let Some(config) = &mut reader.config {
+            config.file = file.clone();
+        }
+        reader
+    }
+
+    pub(crate) fn config(&self) -> Option<&LoadedConfig> {
+        self.config.as_ref()
+    }
+
+    pub(crate) fn exports(&self) -> &ExportPlan {
+        &self.exports
+    }
+
+    pub(crate) fn exports_mut(&mut self) -> &mut ExportPlan {
+        &mut self.exports
+    }
+
+    /// Returns the patterns that directory searches skip.
+    pub(crate) fn exclude(&self) -> &Gitignore {
+        &self.exclude
+    }
+
+    /// Returns the `with` paths of the configuration file, relative to `cwd`, except for exports.
+    pub(crate) fn configured_context_paths(&self, cwd: &Path) -> Vec<PathBuf> {
+        let Some(config) = self.config() else {
+            return Vec::new();
+        };
+        let exports = self.exports.paths();
+        let paths = config.file.with.iter().map(|path| config.resolve_path(path, cwd));
+        paths.filter(|path| !exports.contains(&identify_path(cwd, path))).collect()
+    }
+
+    /// Reads primary input files.
+    pub(crate) fn read(
+        &self,
+        paths: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        let skipped = (&self.exclude, self.exports.paths());
+        inputs::collect_inputs(paths, self.options, skipped, sources, io)
+    }
+
+    /// Reads the old revision. A manifest in it may also be given as the stored state.
+    pub(crate) fn read_old(
+        &self,
+        paths: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        if paths.is_empty() {
+            return (Vec::new(), Vec::new());
+        }
+        let exports = self.exports.list_paths(&io.cwd);
+        let skipped = (&self.exclude, exports.as_slice());
+        inputs::collect_inputs(paths, self.options, skipped, sources, io)
+    }
+
+    /// Reads context files, to which `exclude` does not apply.
+    pub(crate) fn read_context(
+        &self,
+        paths: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> (Vec<InputFile>, Vec<UnreadablePath>) {
+        let skipped = (&Gitignore::empty(), self.exports.paths());
+        let (inputs, mut failures) =
+            inputs::collect_inputs(paths, self.options, skipped, sources, io);
+        // Point to the configuration file, since the path is not on the command line.
+        if let Some(config) = self.config() {
+            for setting in &config.file.with {
+                let path = config.resolve_path(setting, &io.cwd).display().to_string();
+                for failure in failures.iter_mut().filter(|failure| failure.path == path) {
+                    let location = config.format_location(setting.span);
+                    failure.reason += &format!("; listed under `with` at {location}");
+                }
+            }
+        }
+        (inputs, failures)
+    }
+
+    /// Reads the primary files and the context files. A file that is in both sets is primary.
+    pub(crate) fn read_with_context(
+        &self,
+        primary: &[PathBuf],
+        with: &[PathBuf],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> (Vec<InputFile>, Vec<InputFile>, Vec<UnreadablePath>) {
+        let (primary, mut failures) = self.read(primary, sources, io);
+        let mut context_paths = self.configured_context_paths(&io.cwd);
+        context_paths.extend(with.iter().cloned());
+        let (mut context, context_failures) = self.read_context(&context_paths, sources, io);
+        failures.extend(context_failures);
+        let cwd = &io.cwd;
+        let canonical = |input: &InputFile| {
+            let path = cwd.join(sources.get(input.file).name());
+            path.canonicalize().unwrap_or(path)
+        };
+        if !context.is_empty() {
+            let files: HashSet<PathBuf> = primary.iter().map(canonical).collect();
+            context.retain(|input| !files.contains(&canonical(input)));
+        }
+        (primary, context, failures)
+    }
+
+    /// Calls [`configure_server`], and prints each warning once.
+    pub(crate) fn configure_server(
+        &self,
+        flags: &GateArgs,
+        inputs: &[InputFile],
+        sources: &mut Sources,
+        io: &mut Io<'_>,
+    ) -> CliResult<Gates> {
+        let (gates, warnings) = configure_server(flags, self.config(), inputs, sources)?;
+        for warning in warnings {
+            if self.warned.borrow_mut().insert(warning.clone()) {
+                io.complain(&format!("warning: {warning}"));
+            }
+        }
+        Ok(gates)
+    }
+}

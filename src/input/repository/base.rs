@@ -1,0 +1,51 @@
+//! Finds the revision that a branch is compared with.
+
+use crate::host::Io;
+use crate::input::repository::git::{Commit, GitError, Repository};
+
+/// The commit at which `HEAD` diverged from the branch that it will be merged into.
+pub(crate) struct BaseRevision {
+    pub commit: Commit,
+    /// The name of the target branch and the number of its commits that `HEAD` lacks, if any.
+    pub newer_commits: Option<(String, usize)>,
+}
+
+/// Uses `base`, the target of the pull request, or the default branch.
+pub(crate) fn find_base(
+    repository: &Repository,
+    base: Option<&str>,
+    io: &Io<'_>,
+) -> Result<BaseRevision, GitError> {
+    let variable = |names: &[&str]| {
+        names.iter().find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
+    };
+    // The first is only set in GitLab's merged results pipelines, where `HEAD` includes the target.
+    let commit =
+        variable(&["CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA"]);
+    let branch =
+        variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"]);
+    let target = match (base, &commit, &branch) {
+        (Some(revision), ..) => repository
+            .resolve_in("refs/heads/", revision)
+            .ok()
+            .filter(|_| repository.resolve_in("refs/remotes/", revision).is_err())
+            .map_or_else(|| repository.resolve(revision), Ok)?,
+        (None, Some(revision), _) => repository.resolve(revision)?,
+        (None, None, Some(branch)) => repository.branch(branch)?,
+        (None, None, None) => repository.default_branch()?,
+    };
+    let head = repository.resolve("HEAD")?;
+    let merge_base = repository.merge_base(&target, &head)?;
+    // GitLab's variable names the merge base itself, so only the branch shows newer commits.
+    let tip = branch
+        .filter(|_| base.is_none() && commit.is_some())
+        .and_then(|branch| repository.branch(&branch).ok())
+        .unwrap_or_else(|| target.clone());
+    let count = repository.count_commits(&head, &tip)?;
+    let commit =
+        if merge_base.id == target.id && target.label != target.id { target } else { merge_base };
+    Ok(BaseRevision {
+        commit: Commit { name: tip.name, ..commit },
+        newer_commits: (count > 0).then_some((tip.label, count)),
+    })
+}

@@ -1,0 +1,331 @@
+//! The one loader of all commands. Only the way in which they find their manifests differs.
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
+use super::{InputRequest, LoadedInputs, require_one_landscape};
+use crate::analysis::landscape::InputFile;
+use crate::base::config::Settings;
+use crate::base::model::time::Time;
+use crate::base::source::{FileId, Sources};
+use crate::host::paths::{identify_path, matches_patterns, normalize_path};
+use crate::host::{CliError, CliResult, Io, memory};
+use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
+use crate::input::landscapes::{
+    LandscapeManifests, select_landscapes, warn_about_unread_templates,
+};
+use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
+use crate::input::reader::InputReader;
+use crate::input::repository::FileTree;
+use crate::input::settings;
+
+/// The manifests of two revisions, as `check` and `diff` find them.
+#[derive(Clone, Default)]
+pub(crate) struct RevisionManifests {
+    pub sources: Sources,
+    pub landscapes: Vec<LandscapeManifests>,
+    /// The files of the `with` setting that are part of the revisions.
+    pub context: LandscapeManifests,
+    /// The other paths of the `with` setting.
+    pub context_paths: Vec<PathBuf>,
+    /// Whether a context file is dropped if the revisions have a file with its path.
+    pub are_complete: bool,
+}
+
+/// Loads the manifests, context, stored objects and settings of each landscape.
+pub(crate) struct Loader<'a> {
+    request: InputRequest<'a>,
+    pub reader: InputReader<'a>,
+    /// The positional paths and the paths of `--with`, without the exports among them.
+    paths: Vec<PathBuf>,
+    with: Vec<PathBuf>,
+}
+
+impl<'a> Loader<'a> {
+    /// Reads the configuration file.
+    pub(crate) fn new(request: &InputRequest<'a>, io: &mut Io<'_>) -> CliResult<Self> {
+        let mut reader = InputReader::new(request.options, request.with, io)?;
+        if let Some(config) = reader.config()
+            && request.rules.is_some_and(|rules| rules.baseline.is_none())
+        {
+            config.confine_baseline(&io.cwd)?;
+        }
+        let mut paths = request.paths.to_vec();
+        let mut with = request.with.to_vec();
+        let exports = reader.exports_mut();
+        exports.take_exports(&mut with, 0, &io.cwd);
+        exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
+        let arguments = [request.paths, request.with, request.old, request.profiles];
+        if exports.reads_stdin() && arguments.concat().iter().any(|path| path.as_os_str() == "-") {
+            return Err(CliError::usage("standard input cannot be both an export and a manifest"));
+        }
+        Ok(Self { request: *request, reader, paths, with })
+    }
+
+    /// Loads the files that the request names, or the landscapes that they belong to.
+    pub(super) fn load(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
+        let request = &self.request;
+        let only_exports = self.paths.is_empty() && !request.paths.is_empty();
+        let rendered = if only_exports { None } else { self.read_landscapes(io)? };
+        let landscapes = match rendered {
+            Some(landscapes) => landscapes,
+            None => {
+                let mut paths = self.paths.clone();
+                let mut with = self.with.clone();
+                let mut selection =
+                    ProfileSelection::new(request.profiles, request.profiles_are_context);
+                selection.add_paths(&mut paths, &mut with, &self.reader, io)?;
+                let is_default = paths.is_empty() && !only_exports;
+                paths.extend(is_default.then(|| PathBuf::from(".")));
+                let mut loaded =
+                    self.read_files((&paths, &with), selection, Sources::default(), io);
+                loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
+                // Stored objects are enough, so the current directory needs no manifests.
+                if is_default && !self.reader.exports().is_empty() {
+                    loaded.failures.retain(|failure| failure.path != ".");
+                }
+                // Otherwise the absence of findings would suggest that no stored object has drifted.
+                if request.validates_files && !self.reader.exports().is_empty() {
+                    warn_about_unread_templates(&self.reader, &paths, io);
+                }
+                vec![loaded]
+            }
+        };
+        self.complete(landscapes, io)
+    }
+
+    /// Loads a folder for the language server, which reports each error and carries on.
+    pub(crate) fn load_folder(&self, io: &mut Io<'_>) -> LoadedInputs<'a> {
+        let paths = (&self.paths[..], &self.with[..]);
+        let mut loaded =
+            self.read_files(paths, ProfileSelection::default(), Sources::default(), io);
+        // A folder has one release, so the settings of a landscape apply only if it is unambiguous.
+        loaded.select_landscape(match self.reader.landscapes() {
+            [only] => Some(only.name.as_str()),
+            _ => self.request.options.landscapes.landscape.as_deref(),
+        });
+        let folder = std::slice::from_mut(&mut loaded);
+        let named = NamedPaths::Everything;
+        let stored = load_stored_objects(&self.reader, folder, &self.request, named, io);
+        for result in [stored, loaded.configure(&self.request, io)] {
+            result.unwrap_or_else(|error| error.report(io));
+        }
+        loaded
+    }
+
+    /// Loads two revisions. The newer one is primary.
+    pub(crate) fn load_revisions(
+        &self,
+        revisions: RevisionManifests,
+        io: &mut Io<'_>,
+    ) -> CliResult<Vec<LoadedInputs<'a>>> {
+        let mut sources = revisions.sources;
+        let with = revisions.context;
+        let paths = [revisions.context_paths, self.with.clone()].concat();
+        let (named, failures) = self.reader.read_context(&paths, &mut sources, io);
+        // Context that the change edits is compared like a manifest.
+        let [in_old, in_new] = [&with.old, &with.new].map(|inputs| file_ids(inputs));
+        let (mut context, changed_new): (Vec<_>, Vec<_>) =
+            with.new.iter().partition(|input| in_old.contains(&input.file));
+        let mut changed_old = with.old;
+        changed_old.retain(|input| !in_new.contains(&input.file));
+        context.extend(named);
+        let shared = self.without_files(sources, failures);
+        let landscapes = revisions.landscapes.iter().map(|manifests| {
+            let additional = |inputs: &[InputFile]| {
+                if revisions.are_complete {
+                    manifests.additional_context(inputs, &shared.sources)
+                } else {
+                    inputs.to_vec()
+                }
+            };
+            let mut loaded = LoadedInputs {
+                primary: [manifests.new.clone(), additional(&changed_new)].concat(),
+                old: [manifests.old.clone(), additional(&changed_old)].concat(),
+                context: additional(&context),
+                ..shared.clone()
+            };
+            loaded.select_landscape(manifests.name());
+            loaded.imply_apply_mode(manifests);
+            loaded.sources.gaps.clone_from(&manifests.gaps);
+            let files = loaded.all();
+            settings::mark_create_only(self.reader.config(), &files, &mut loaded.sources);
+            loaded
+        });
+        self.complete(landscapes.collect(), io)
+    }
+
+    /// Returns a client for the cluster that `--live` reads.
+    pub(crate) fn create_dry_run_client(&self, io: &Io<'_>) -> DryRunClient {
+        DryRunClient::new(&self.request.options.stored, io)
+    }
+
+    /// Fails if the largest manifest of a work tree cannot be read into memory.
+    pub(crate) fn ensure_memory_for(&self, tree: &FileTree) -> CliResult<()> {
+        let sizes =
+            tree.manifests_in("").into_iter().map(|path| tree.root.join(path)).filter_map(|path| {
+                let size = path.metadata().ok()?.len();
+                let is_read = size <= self.request.options.max_file_size
+                    && !self.reader.exports().paths().contains(&path)
+                    && !matches_patterns(self.reader.exclude(), &path);
+                is_read.then_some(size)
+            });
+        memory::ensure_available(sizes.max().unwrap_or_default(), memory::LINT_FACTOR)
+            .map_err(CliError::operation)
+    }
+
+    /// Adds the stored objects and the settings.
+    fn complete(
+        &self,
+        mut landscapes: Vec<LoadedInputs<'a>>,
+        io: &mut Io<'_>,
+    ) -> CliResult<Vec<LoadedInputs<'a>>> {
+        let request = &self.request;
+        for loaded in &landscapes {
+            let sizes = file_ids(&loaded.all())
+                .into_iter()
+                .map(|file| loaded.sources.get(file).text().len() as u64);
+            memory::ensure_available(sizes.sum(), request.memory_factor)
+                .map_err(CliError::operation)?;
+        }
+        let named = self.classify_paths(io);
+        load_stored_objects(&self.reader, &mut landscapes, request, named, io)?;
+        // A profile name only has to exist in one of the landscapes.
+        let mut error = None;
+        landscapes.retain_mut(|loaded| {
+            error = loaded
+                .selection
+                .narrow(&mut loaded.primary, &mut loaded.context, &loaded.sources)
+                .err();
+            error.is_none()
+        });
+        if let Some(error) = error.filter(|_| landscapes.is_empty()) {
+            return Err(error);
+        }
+        if !request.old.is_empty() {
+            require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), "--old")?;
+        }
+        for loaded in &mut landscapes {
+            loaded.configure(request, io)?;
+        }
+        Ok(landscapes)
+    }
+
+    fn classify_paths(&self, io: &Io<'_>) -> NamedPaths {
+        let paths = || self.paths.iter();
+        let names_export = self.paths.len() < self.request.paths.len();
+        if self.paths.is_empty() || names_export || paths().any(|path| contains_cwd(path, io)) {
+            NamedPaths::Everything
+        } else if paths().any(|path| io.cwd.join(path).is_dir()) {
+            NamedPaths::Directories
+        } else {
+            NamedPaths::Files
+        }
+    }
+
+    /// Renders the landscapes that the request refers to, if any.
+    pub(crate) fn read_landscapes(
+        &self,
+        io: &mut Io<'_>,
+    ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+        let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
+        let mut paths = self.paths.clone();
+        let mut with = self.with.clone();
+        let selection = if self.request.profiles_are_context {
+            with.extend(files);
+            ProfileSelection::default()
+        } else {
+            paths.extend(files);
+            ProfileSelection::by_name(names)
+        };
+        let Some(rendered) = select_landscapes(&self.reader, &paths, io)? else {
+            return Ok(None);
+        };
+        let shared =
+            self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
+        let landscapes = rendered.landscapes.iter().map(|manifests| {
+            let mut loaded = shared.clone();
+            loaded.add_landscape(manifests, &rendered.selected);
+            if self.request.validates_files {
+                loaded.sources.gaps.clone_from(&manifests.gaps);
+            }
+            loaded
+        });
+        Ok(Some(landscapes.collect()))
+    }
+
+    /// Reads plain files into `sources`.
+    fn read_files(
+        &self,
+        (paths, with): (&[PathBuf], &[PathBuf]),
+        selection: ProfileSelection,
+        mut sources: Sources,
+        io: &mut Io<'_>,
+    ) -> LoadedInputs<'a> {
+        let (primary, context, mut failures) =
+            self.reader.read_with_context(paths, with, &mut sources, io);
+        let stdin = stdin_file(paths, &primary, &failures);
+        let (old, old_failures) = self.reader.read_old(self.request.old, &mut sources, io);
+        failures.extend(old_failures);
+        LoadedInputs {
+            primary,
+            context,
+            old,
+            stdin,
+            selection,
+            ..self.without_files(sources, failures)
+        }
+    }
+
+    fn without_files(
+        &self,
+        mut sources: Sources,
+        failures: Vec<UnreadablePath>,
+    ) -> LoadedInputs<'a> {
+        let configured = self.reader.config().and_then(|config| config.file.apply_mode);
+        let mode = self.request.apply.apply_mode.or(configured.map(|mode| mode.value));
+        let deployment = sources.deployment_mut();
+        deployment.apply_mode = mode.unwrap_or_default();
+        deployment.is_apply_mode_assumed = mode.is_none();
+        deployment.objects_exist = self.request.objects_exist;
+        deployment.target_kubernetes = self.request.target_kubernetes;
+        LoadedInputs {
+            landscape: None,
+            reader: self.reader.clone(),
+            sources,
+            primary: Vec::new(),
+            context: Vec::new(),
+            old: Vec::new(),
+            stdin: None,
+            selection: ProfileSelection::default(),
+            failures,
+            coverage: None,
+            is_partial: false,
+            is_limited: false,
+            settings: Settings::at(Time::MIN),
+        }
+    }
+}
+
+fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
+    normalize_path(&io.cwd).starts_with(identify_path(&io.cwd, path))
+}
+
+fn file_ids(inputs: &[InputFile]) -> HashSet<FileId> {
+    inputs.iter().map(|input| input.file).collect()
+}
+
+/// Returns the file that was read from stdin, which is always the first input.
+fn stdin_file(
+    paths: &[PathBuf],
+    primary: &[InputFile],
+    failures: &[UnreadablePath],
+) -> Option<FileId> {
+    let reads_stdin = paths.iter().any(|path| path.as_os_str() == "-");
+    let failed = failures.iter().any(|failure| failure.path == STANDARD_INPUT);
+    primary
+        .first()
+        .filter(|input| reads_stdin && !failed && input.fault.is_none())
+        .map(|input| input.file)
+}

@@ -1,0 +1,310 @@
+//! Runs a command that reads manifests: loads the configuration and the input files, calls the
+//! command, and reports the files that could not be read.
+
+mod loader;
+mod sections;
+mod stored;
+
+use std::collections::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::base::config::Settings;
+use crate::base::config::baseline::is_baseline;
+use crate::base::source::{FileId, Sources};
+use crate::host::{CliError, CliResult, Exit, Io, memory};
+use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
+use crate::input::inputs::UnreadablePath;
+use crate::input::landscapes::LandscapeManifests;
+use crate::input::profile_selection::ProfileSelection;
+use crate::input::reader::InputReader;
+use crate::input::settings::args::{GateArgs, SettingsArgs};
+use crate::input::values::TimeArg;
+use crate::input::{baseline, input_errors, settings};
+
+pub(crate) use loader::{Loader, RevisionManifests};
+pub(crate) use sections::{for_each_landscape, require_one_landscape};
+
+/// What a command operates on. The stored objects of other kinds are only context.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CommandSubject {
+    /// The files, and no stored object.
+    Manifests,
+    /// Includes the stored profiles if the files have none, or if `--profile` names one.
+    Profiles,
+    /// Includes the stored Shoots, unless the paths name particular Shoots.
+    Shoots,
+}
+
+/// The files and settings that a command needs.
+#[derive(Clone, Copy)]
+pub(crate) struct InputRequest<'a> {
+    pub options: &'a InputArgs,
+    /// The positional paths. Defaults to the current directory.
+    pub paths: &'a [PathBuf],
+    /// The values of `--profile`: paths or profile names.
+    pub profiles: &'a [PathBuf],
+    /// Set by commands about Shoots, which only use `profiles` to resolve references.
+    pub profiles_are_context: bool,
+    pub with: &'a [PathBuf],
+    pub old: &'a [PathBuf],
+    pub apply: ApplyModeArgs,
+    pub subject: CommandSubject,
+    /// Whether stored Shoots affect the result.
+    pub needs_shoots: bool,
+    /// Whether every input file is validated as a manifest, even if kubectl wrote it.
+    pub validates_files: bool,
+    /// Whether to print how many Shoots were read, and from where.
+    pub reports_coverage: bool,
+    /// Whether to print that line even if there is no export.
+    pub notes_missing_export: bool,
+    /// Set by an explicit `--operation update`.
+    pub objects_exist: bool,
+    pub target_kubernetes: Option<u64>,
+    pub gates: Option<&'a GateArgs>,
+    pub provider: Option<&'a ProviderArgs>,
+    pub now: Option<TimeArg>,
+    /// Set by commands that report findings. Enables rule selection, suppressions and the baseline.
+    pub rules: Option<&'a SettingsArgs>,
+    pub skip_baseline: bool,
+    /// Set if the output is text that can be printed once for each landscape.
+    pub per_landscape: bool,
+    /// The estimated bytes of memory that the command needs per byte of input.
+    pub memory_factor: u64,
+}
+
+impl<'a> InputRequest<'a> {
+    pub(crate) fn new(options: &'a InputArgs, paths: &'a [PathBuf]) -> Self {
+        Self {
+            options,
+            paths,
+            profiles: &[],
+            profiles_are_context: false,
+            with: &[],
+            old: &[],
+            apply: ApplyModeArgs::default(),
+            subject: CommandSubject::Manifests,
+            needs_shoots: true,
+            validates_files: false,
+            reports_coverage: false,
+            notes_missing_export: false,
+            objects_exist: false,
+            target_kubernetes: None,
+            gates: None,
+            provider: None,
+            now: None,
+            rules: None,
+            skip_baseline: false,
+            per_landscape: false,
+            memory_factor: memory::REPORT_FACTOR,
+        }
+    }
+
+    /// Adds the settings of a command that reports findings.
+    pub(crate) fn with_rules(self, rules: &'a SettingsArgs) -> Self {
+        Self {
+            with: &rules.context.with,
+            gates: Some(&rules.gates),
+            provider: Some(&rules.provider),
+            rules: Some(rules),
+            ..self
+        }
+    }
+}
+
+/// The files and settings that were loaded for an [`InputRequest`].
+#[derive(Clone)]
+pub(crate) struct LoadedInputs<'a> {
+    landscape: Option<String>,
+    /// Gives access to the configuration file.
+    pub reader: InputReader<'a>,
+    pub sources: Sources,
+    /// The files that the command operates on.
+    pub primary: Vec<InputFile>,
+    /// The files that are only used to resolve references.
+    pub context: Vec<InputFile>,
+    /// The currently deployed objects, from `--old` or the base revision.
+    pub old: Vec<InputFile>,
+    /// The primary file that was read from stdin, if any.
+    pub stdin: Option<FileId>,
+    /// The profiles that `--profile` selects by name.
+    pub selection: ProfileSelection,
+    /// The paths that could not be read. [`run`] reports them.
+    pub failures: Vec<UnreadablePath>,
+    /// The number of Shoots and their origin, if there are exports.
+    coverage: Option<ShootCounts>,
+    /// Whether the arguments name only some of the manifests in the working directory.
+    pub is_partial: bool,
+    /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
+    pub is_limited: bool,
+    pub settings: Settings,
+}
+
+impl LoadedInputs<'_> {
+    /// The name of the landscape that the files belong to, if one is configured.
+    pub(crate) fn landscape(&self) -> Option<&str> {
+        self.landscape.as_deref()
+    }
+
+    fn select_landscape(&mut self, name: Option<&str>) {
+        self.landscape = name.map(str::to_owned);
+        self.reader = self.reader.for_landscape(name);
+        let deployment = self.sources.deployment_mut();
+        deployment.is_one_landscape = name.is_some();
+        deployment.landscapes = self.landscape.iter().cloned().collect();
+    }
+
+    /// Uses the apply mode of the landscape's sources, unless a flag or setting chose one.
+    fn imply_apply_mode(&mut self, manifests: &LandscapeManifests) {
+        self.sources.units = Arc::clone(&manifests.units);
+        let deployment = self.sources.deployment_mut();
+        if let Some(mode) = manifests.apply_mode.filter(|_| deployment.is_apply_mode_assumed) {
+            deployment.apply_mode = mode;
+            deployment.is_apply_mode_assumed = false;
+        }
+    }
+
+    fn add_landscape(&mut self, manifests: &LandscapeManifests, selected: &HashSet<FileId>) {
+        self.select_landscape(manifests.name());
+        self.imply_apply_mode(manifests);
+        self.context = manifests.additional_context(&self.context, &self.sources);
+        for input in &manifests.new {
+            if selected.contains(&input.file) {
+                self.primary.push(*input);
+            } else {
+                self.context.push(*input);
+            }
+        }
+    }
+
+    fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
+        let flags = request.gates.cloned().unwrap_or_default();
+        let inputs = self.current_files();
+        let provider = request.provider.cloned().unwrap_or_default();
+        self.settings = Settings {
+            gates: self.reader.configure_server(&flags, &inputs, &mut self.sources, io)?,
+            provider_rules: settings::provider_rules(&provider, self.reader.config()),
+            ..Settings::at(TimeArg::or_now(request.now, io.now))
+        };
+        if let Some(coverage) = &mut self.coverage {
+            *coverage = ShootCounts::new(&self.sources, coverage.shoots);
+        }
+        settings::fields::configure_fields(
+            self.reader.config(),
+            self.landscape.as_deref(),
+            &self.old,
+            &self.context,
+            &mut self.sources,
+        );
+        self.configure_rules(request, io)
+    }
+
+    fn report_coverage(&self, request: &InputRequest<'_>, io: &mut Io<'_>) {
+        let in_manifests = || {
+            let count = request.notes_missing_export.then(|| self.count_shoots())?;
+            Some(ShootCounts::new(&self.sources, count))
+        };
+        let Some(coverage) = self.coverage.clone().or_else(in_manifests) else {
+            return;
+        };
+        let landscape = self.landscape().map(|name| format!("[{name}] "));
+        let omits_shoots = self.is_limited
+            && coverage.shoots > coverage.shoots_in_manifests
+            && (request.validates_files || request.subject == CommandSubject::Shoots);
+        let scope = if omits_shoots { "; the result is limited to the named paths" } else { "" };
+        let landscape = landscape.unwrap_or_default();
+        io.complain(&format!("{landscape}read {coverage}{scope}"));
+    }
+
+    fn count_shoots(&self) -> usize {
+        let files = parse_files(&self.sources, &self.current_files());
+        let items = Landscape::new(&files).items;
+        items.iter().filter(|item| item.body.profile().is_none()).count()
+    }
+
+    /// Returns the primary and context files, in that order.
+    pub(crate) fn current_files(&self) -> Vec<InputFile> {
+        [&self.primary[..], &self.context[..]].concat()
+    }
+
+    /// Returns the primary, context and old files, in that order.
+    pub(crate) fn all(&self) -> Vec<InputFile> {
+        [&self.primary[..], &self.context[..], &self.old[..]].concat()
+    }
+
+    /// Applies rule selection and the baseline to the settings.
+    fn configure_rules(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {
+        let Some(rules) = request.rules else {
+            return Ok(());
+        };
+        // A directory search also finds baselines, which are not manifests.
+        self.primary.retain(|input| {
+            Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
+        });
+        // The base revision of a file has the same path, but settings refer to the current one.
+        let inputs = if request.old.is_empty() { self.current_files() } else { self.all() };
+        let config = self.reader.config();
+        self.settings.choice =
+            settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);
+        self.settings.level = settings::minimum_severity(rules, config);
+        self.settings.silences = true;
+        if let Some(path) =
+            baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
+        {
+            let limit = request.options.max_file_size;
+            self.settings.baseline =
+                Some(baseline::load_baseline(&path, &inputs, limit, &mut self.sources, io)?);
+        }
+        Ok(())
+    }
+}
+
+/// Loads the inputs and runs `command` on them. An unreadable file does not stop the command, but
+/// sets the exit code to 2.
+pub(crate) fn run(
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+    mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    run_all(request, io, |landscapes, io| {
+        if !request.per_landscape {
+            require_one_landscape(
+                landscapes.iter().map(LoadedInputs::landscape),
+                "this command or output format",
+            )?;
+        }
+        for_each_landscape(landscapes, io, &mut command)
+    })
+}
+
+/// Like [`run`], but passes all landscapes at once. There is at least one, and they share file IDs.
+pub(crate) fn run_all(
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+    command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    let landscapes = Loader::new(request, io)?.load(io)?;
+    let result = command(&landscapes, io);
+    if request.reports_coverage && result.is_ok() {
+        // If the flush fails, the final flush fails too and reports it.
+        drop(io.stdout.flush());
+        landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
+    }
+    let inputs = &landscapes[0];
+    if inputs.failures.is_empty() {
+        return result;
+    }
+    // Report these last, so that long output does not scroll them out of view. If the flush fails,
+    // the final flush fails too and reports it.
+    drop(io.stdout.flush());
+    input_errors::print_failures(&inputs.failures, io);
+    match result {
+        // If nothing could be read, a complaint about the input's contents would only distract.
+        Err(CliError::Input(_) | CliError::Operation(_)) if inputs.primary.is_empty() => {
+            Ok(Exit::Failure)
+        }
+        result => result.map(|_| Exit::Failure),
+    }
+}
