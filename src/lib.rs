@@ -32,6 +32,7 @@ mod apply;
 pub mod base;
 #[doc(hidden)]
 pub mod cli;
+mod compare;
 mod edit;
 pub mod gardener;
 mod host;
@@ -45,7 +46,7 @@ pub mod output;
 
 mod compat;
 
-pub use analysis::{impact, resolution, uses};
+pub use analysis::{resolution, uses};
 pub use base::{config, finding, model, source};
 pub use compat::*;
 pub use gardener::{effective, maintenance, matching};

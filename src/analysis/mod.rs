@@ -3,8 +3,6 @@
 pub(crate) mod embedded;
 pub(crate) mod forecast;
 pub(crate) mod garden;
-#[allow(missing_docs)]
-pub mod impact;
 pub mod landscape;
 pub(crate) mod manifest_gaps;
 #[doc(hidden)]
@@ -20,3 +18,5 @@ pub mod uses;
 
 pub use snapshot::{Manifests, Snapshot};
 pub use uncertainty::Uncertainty;
+
+pub use crate::compat::impact;

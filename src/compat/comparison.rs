@@ -1,19 +1,19 @@
 //! Converts between a [`Comparison`] and the released [`Diff`].
 
 use super::impact_risks::label_changes;
-use crate::analysis::impact::{
-    Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
-};
 use crate::apply::Decisions;
 use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::revisions::Revisions;
-use crate::linter::rules;
-use crate::linter::rules::change::version_drift;
-use crate::ops::diff::{
+use crate::compare::impact::{
+    Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
+};
+use crate::compare::plan::{
     ChangedObject, Comparison, Diagnostic, DiagnosticKind, Diagnostics, Diff, FieldEdit, NO_SHOOTS,
     NodePlan, ObjectDetails, SideEffect,
 };
+use crate::linter::rules;
+use crate::linter::rules::change::version_drift;
 
 impl<'a> Comparison<'a> {
     /// Fills in the released impacts, once the changes are final.

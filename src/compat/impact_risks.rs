@@ -2,16 +2,16 @@
 
 use std::collections::HashSet;
 
-use crate::analysis::impact::{
-    AffectedPool, ArtifactReplacement, Change, ChangeValue, Impact, ImpactCause, ImpactDetail,
-    ImpactEntryKind, ImpactKind, RejectionScope, Risk,
-};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::source::Place;
-use crate::ops::assessment::Assessment;
-use crate::ops::diff::{ChangedObject, ComparedObject};
+use crate::compare::impact::{
+    AffectedPool, ArtifactReplacement, Change, ChangeValue, Impact, ImpactCause, ImpactDetail,
+    ImpactEntryKind, ImpactKind, RejectionScope, Risk,
+};
+use crate::compare::plan::{ChangedObject, ComparedObject};
+use crate::compare::verdict::Assessment;
 
 impl<'a> ChangedObject<'a> {
     /// Pairs each impact with its risk. An impact that harms no Shoot in the input has none.

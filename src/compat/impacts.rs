@@ -1,12 +1,12 @@
 //! Converts between [`Change`] and the released [`Impact`], whose old and new values are only text.
 
-use crate::analysis::impact::VersionStep;
-use crate::analysis::impact::{
+use crate::base::model::time::Time;
+use crate::base::source::Place;
+use crate::compare::impact::VersionStep;
+use crate::compare::impact::{
     AffectedPool, ArtifactReplacement, Change, ChangeValue, Impact, ImpactEntryKind, ImpactKind,
     Lifecycle, MissingUpgradePath, RejectionScope,
 };
-use crate::base::model::time::Time;
-use crate::base::source::Place;
 use crate::gardener::provider::lookup::MissingArtifact;
 
 impl<'a> Impact<'a> {

@@ -2,9 +2,6 @@
 
 use std::borrow::Cow;
 
-use crate::analysis::impact::{
-    AffectedPool, Impact, ImpactMerger, MissingUpgradePath, RejectionScope,
-};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::ambiguity::{ProfileAmbiguities, Tie};
@@ -22,6 +19,9 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
+use crate::compare::impact::{
+    AffectedPool, Impact, ImpactMerger, MissingUpgradePath, RejectionScope,
+};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::maintenance::{DeadEndVersion, Maintenance, MaintenancePlan};
 use crate::gardener::matching::{Matcher, QueriedSide, Query};

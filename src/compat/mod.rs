@@ -7,6 +7,7 @@ mod maintenance;
 mod methods;
 mod verdict;
 
+pub use crate::compare::impact;
 #[doc(hidden)]
 pub use crate::{
     analysis::messages as words,

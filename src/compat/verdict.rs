@@ -1,9 +1,9 @@
 //! The released [`ChangeVerdict`], which covers only the API server's answer. Commands decide by
 //! `Summary::verdict`.
 
-use crate::analysis::impact::{AffectedPool, Impact, ImpactKind, RejectionScope};
-use crate::ops::assessment::{Category, Summary};
-use crate::ops::diff::{ChangeVerdict, ChangedObject, Diff};
+use crate::compare::impact::{AffectedPool, Impact, ImpactKind, RejectionScope};
+use crate::compare::plan::{ChangeVerdict, ChangedObject, Diff};
+use crate::compare::verdict::{Category, Summary};
 
 impl From<&Summary> for ChangeVerdict {
     fn from(summary: &Summary) -> Self {

@@ -2,11 +2,8 @@
 
 #[doc(hidden)]
 pub mod add;
-pub(crate) mod assessment;
-pub(crate) mod changed_files;
 pub(crate) mod check;
 pub mod diff;
-pub(crate) mod duplicates;
 pub(crate) mod editing;
 pub(crate) mod lint;
 pub mod maintain;

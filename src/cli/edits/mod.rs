@@ -16,6 +16,7 @@ use crate::analysis::messages;
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
+use crate::compare::verdict::LandscapePolicy;
 use crate::edit::{FileTexts, find_secret_lines, unified_diff};
 use crate::host::disk::{replace_input, with_signals_deferred};
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -25,7 +26,6 @@ use crate::input::flags::{
 use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::input::settings::args::GateArgs;
 use crate::input::values::TimeArg;
-use crate::ops::assessment::LandscapePolicy;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
 use crate::output::views::migrate::MigrationReport;

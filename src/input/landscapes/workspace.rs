@@ -9,6 +9,7 @@ use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, 
 use crate::base::coverage::GapCode;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
+use crate::compare::changed_files::{ChangeReview, PolicyChange};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::flags::InputArgs;
@@ -42,7 +43,6 @@ use crate::input::repository::{
     FileTree, Repository, is_hidden, is_manifest_name, is_within, join_path, split_path,
 };
 use crate::input::settings;
-use crate::ops::changed_files::{ChangeReview, PolicyChange};
 use crate::ops::check::UnreadContent;
 
 const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");

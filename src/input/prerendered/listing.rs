@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use crate::base::model::object::GROUP;
 use crate::base::yaml;
+use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::host::paths::is_finder_metadata;
 use crate::host::{CliError, CliResult};
 use crate::input::inputs;
 use crate::input::landscapes::has_object_document;
-use crate::ops::changed_files::{ChangedFile, Obstacle, Reach};
 
 #[derive(Default)]
 pub(super) struct OutputListing {

@@ -8,6 +8,7 @@ use std::path::Path;
 
 use crate::base::coverage::UNREAD_EDIT;
 use crate::base::source::{InputGap, Source, Sources, Substitution};
+use crate::compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::flags::InputArgs;
@@ -15,7 +16,6 @@ use crate::input::inputs;
 use crate::input::landscapes::{LandscapeManifests, find_added_suppressions, has_nested_object};
 use crate::input::reader::InputReader;
 use crate::input::runner::RevisionManifests;
-use crate::ops::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
 
 pub(crate) use arguments::{RenderedPaths, parse_rendered_paths};
 

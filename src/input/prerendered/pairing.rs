@@ -9,9 +9,9 @@ use crate::base::deployment::OwnedObjectKey;
 use crate::base::model::object::GROUP;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml::{self, NodeValue, YamlDocument};
+use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 use crate::input::inputs;
 use crate::input::landscapes::find_syntax_error;
-use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 
 /// One side of `--rendered`.
 pub(super) struct RenderedOutput {

@@ -27,9 +27,9 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
+use crate::compare::plan::Diff;
+use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::linter::lint::introduced_errors;
-use crate::ops::assessment::{Assessment, LandscapePolicy};
-use crate::ops::diff::Diff;
 pub use crate::ops::editing::EditInputs;
 use crate::ops::editing::{
     AssessmentStorage, EditError, EditedFiles, find_version, require_editable,

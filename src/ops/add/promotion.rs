@@ -15,8 +15,8 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, classification_rank};
 use crate::base::model::time::Time;
 use crate::base::source::Place;
+use crate::compare::verdict::Assessment;
 use crate::edit::{Fragment, ObjectEditor};
-use crate::ops::assessment::Assessment;
 use crate::ops::editing::{
     AssessmentStorage, EditError, EditedFiles, expiration_date, locate_entry,
 };

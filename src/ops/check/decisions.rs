@@ -7,8 +7,8 @@ use crate::apply::ManifestId;
 use crate::base::coverage::CoverageGap;
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::source::{FileId, Sources};
+use crate::compare::plan::{ChangeState, Comparison};
 use crate::linter::lint::{Decision, ObjectDecision};
-use crate::ops::diff::{ChangeState, Comparison};
 
 pub(super) fn index_decisions(
     comparison: &Comparison<'_>,

@@ -7,8 +7,8 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, Category};
-use crate::ops::diff::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
+use crate::compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
+use crate::compare::verdict::{Assessment, Category};
 
 impl DryRunResult {
     /// Whether the API server has accepted the object that a lint error is about.

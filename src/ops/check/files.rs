@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use super::CheckRequest;
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
 use crate::base::source::FileId;
-use crate::ops::diff::ParsedRevisions;
+use crate::compare::plan::ParsedRevisions;
 
 /// The files of both revisions as they are written, each list in input order.
 pub(super) struct ChangeFiles<'a> {

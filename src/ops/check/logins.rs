@@ -7,8 +7,8 @@ use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::revisions::Revisions;
 use crate::base::sanitize::hide_url_logins;
 use crate::base::yaml;
-use crate::ops::assessment::EditedNeighbor;
-use crate::ops::diff::{Harm, NeighborHazard};
+use crate::compare::plan::{Harm, NeighborHazard};
+use crate::compare::verdict::EditedNeighbor;
 
 struct Issuer {
     url: String,

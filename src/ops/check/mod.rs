@@ -23,10 +23,10 @@ use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
-use crate::ops::assessment::{Assessment, LandscapePolicy};
-use crate::ops::diff::{
+use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, DryRunResult, ServerDryRun, compare_with_base,
 };
+use crate::compare::verdict::{Assessment, LandscapePolicy};
 
 use decisions::index_decisions;
 use linting::lint_change;

@@ -22,9 +22,9 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::revisions::Revisions;
 use crate::base::source::Embedding;
-use crate::ops::assessment::{Assessment, Category, EditedNeighbor};
-use crate::ops::changed_files::DELETED_IN_USE;
-use crate::ops::diff::NeighborHazard;
+use crate::compare::changed_files::DELETED_IN_USE;
+use crate::compare::plan::NeighborHazard;
+use crate::compare::verdict::{Assessment, Category, EditedNeighbor};
 
 /// The code of a changed object that could not be checked.
 const UNREAD_OBJECT: &str = "check/unknown";

@@ -10,10 +10,10 @@ use crate::apply::{DeploymentPath, is_rejection};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
+use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
+use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy};
 use crate::linter::lint::Condition;
 use crate::linter::rules::schema::unknown_field;
-use crate::ops::assessment::{Assessment, Category, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use crate::base::revisions::Revisions;
 use crate::base::yaml;
-use crate::ops::changed_files::PolicyChange;
+use crate::compare::changed_files::PolicyChange;
 
 /// What a change does to the files that configure the check.
 pub(crate) struct PolicyEdits<'a> {

@@ -6,9 +6,9 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Place};
+use crate::compare::plan::{ChangeState, Comparison};
 use crate::linter::rules::yaml::unrendered_template;
 use crate::linter::rules::{self, RuleRole};
-use crate::ops::diff::{ChangeState, Comparison};
 
 pub(super) struct ReportedFindings {
     /// The Shoots whose update was validated, or that have a risk which the policy may accept.

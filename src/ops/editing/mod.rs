@@ -19,10 +19,10 @@ use crate::apply::rejections_caused_by;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{
+use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,
 };
+use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {

@@ -3,17 +3,17 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::EditedFiles;
-use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::qualified_name;
 use crate::base::revisions::Revisions;
+use crate::compare::impact::AffectedPool;
+use crate::compare::plan::{ChangeState, Comparison};
+use crate::compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
 use crate::linter::rules::size::client_side_apply;
-use crate::ops::assessment::{Assessment, Category, ItemContent, LandscapePolicy};
 use crate::ops::check::{CheckRequest, CheckStorage, check_change};
-use crate::ops::diff::{ChangeState, Comparison};
 
 /// The landscape before an edit, and the settings that `check` would use for it.
 #[derive(Clone, Copy)]

@@ -29,7 +29,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Place, Sources};
-use crate::ops::diff::Diff;
+use crate::compare::plan::Diff;
 pub use crate::ops::editing::EditInputs;
 use crate::ops::maintain::MissingUpgradePath;
 

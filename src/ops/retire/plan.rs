@@ -25,9 +25,9 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::source::Place;
+use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
-use crate::ops::assessment::{Assessment, LandscapePolicy};
 use crate::ops::editing::{
     AssessmentStorage, EditError, expiration_date, find_broken_maintenance, find_rejections,
     find_version,

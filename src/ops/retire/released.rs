@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::impact::{Change, Impact, ImpactKind};
 use crate::base::model::object::qualified_name;
+use crate::compare::impact::{Change, Impact, ImpactKind};
 use crate::ops::retire::{Retirement, RetirementDetails};
 
 impl<'a> Retirement<'a> {

@@ -4,11 +4,11 @@ use maud::{Markup, html};
 use serde::Serialize;
 use similar::ChangeTag;
 
-use crate::analysis::impact::ImpactKind;
 use crate::analysis::messages::{pluralize, quoted, quoted_list};
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_name};
-use crate::ops::assessment::Category;
+use crate::compare::impact::ImpactKind;
+use crate::compare::verdict::Category;
 use crate::ops::maintain::VersionCalendar;
 use crate::output::html::render_message;
 use crate::output::pages::{PageSection, calendar, render_page};

@@ -6,9 +6,9 @@ use serde::Serialize;
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::time::Time;
+use crate::compare::plan::ChangeVerdict;
+use crate::compare::verdict::Assessment;
 use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges, VersionAction};
-use crate::ops::assessment::Assessment;
-use crate::ops::diff::ChangeVerdict;
 use crate::ops::editing::find_rejections;
 use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::views::retire::{

@@ -7,7 +7,7 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, Category, Failures, ItemContent};
+use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::check::CheckOutcome;

@@ -30,14 +30,17 @@ fn modules() -> BTreeMap<String, String> {
 
 /// Each layer may import only those before it.
 const LAYERS: &[&str] = &[
-    "base", "gardener", "analysis", "edit", "linter", "apply", "ops", "output", "host", "input",
-    "lsp", "cli",
+    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "output", "host",
+    "input", "lsp", "cli",
 ];
 
-/// The source of a module without comments and unit tests.
+/// The source of a module without comments, unit tests and the released paths of moved modules.
 fn production_code(text: &str) -> String {
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
-    let lines = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let lines = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with("//"))
+        .filter(|line| !line.starts_with("pub use crate::compat::"));
     lines.flat_map(|line| ["\n", line]).collect()
 }
 

@@ -10,6 +10,7 @@ use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
+use crate::compare::changed_files::{ChangeReview, ChangedFile, Reach};
 use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
 use crate::input::exports::ExportRequest;
@@ -19,7 +20,6 @@ use crate::input::reader::InputReader;
 use crate::input::repository::{FileTree, Repository, find_base};
 use crate::input::runner::{Loader, RevisionManifests};
 use crate::input::{baseline, inputs};
-use crate::ops::changed_files::{ChangeReview, ChangedFile, Reach};
 use crate::ops::check::UnreadFile;
 use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
 

@@ -8,13 +8,13 @@ use glob::{MatchOptions, Pattern};
 use crate::analysis::landscape::export::{HEAD_BYTES, MAX_BYTES, decode_head, is_export};
 use crate::base::config::file::Configuration;
 use crate::base::model::cursor::Spanned;
+use crate::compare::changed_files::PolicyChange;
 use crate::input::exports::{
     ExportOrigin, ExportPlan, ExportRequest, Precedence, is_documentation,
 };
 use crate::input::landscapes::Workspace;
 use crate::input::repository::{Confinement, FileTree, is_manifest_name, split_path};
 use crate::input::{inputs, settings};
-use crate::ops::changed_files::PolicyChange;
 
 /// What a change does to the exports that the check reads.
 #[derive(Default)]

@@ -9,18 +9,18 @@ use crate::base::config::Gates;
 use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
+use crate::compare::changed_files::{ChangedFile, Definitions};
+use crate::compare::duplicates::{Duplicates, LandscapeDefinitions};
+use crate::compare::plan::ServerDryRun;
+use crate::compare::verdict::LandscapePolicy;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::reader::InputReader;
 use crate::input::runner::{LoadedInputs, Loader, RevisionManifests};
 use crate::input::settings;
 use crate::input::settings::server::{configure_server, selected_release};
-use crate::ops::assessment::LandscapePolicy;
-use crate::ops::changed_files::{ChangedFile, Definitions};
 use crate::ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
-use crate::ops::diff::ServerDryRun;
-use crate::ops::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::output::views::check::CheckReport;
 
 /// Checks the loaded landscapes against one set of exports.

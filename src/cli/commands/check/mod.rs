@@ -7,9 +7,9 @@ mod landscapes;
 mod output;
 
 use crate::cli::destination::resolve_destinations;
+use crate::compare::changed_files::PolicyChange;
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::input::runner::{InputRequest, Loader};
-use crate::ops::changed_files::PolicyChange;
 
 use args::{CheckArgs, CheckFormat};
 use change::LoadedChange;

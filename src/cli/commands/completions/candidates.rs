@@ -18,11 +18,11 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::release::GardenerRelease;
 use crate::cli::commands::completions::command_line::CommandLine;
 use crate::cli::commands::completions::profile_names;
+use crate::compare::verdict::DeniedKind;
 use crate::gardener::provider;
 use crate::host::Io;
 use crate::input::repository::ref_names;
 use crate::linter::rules;
-use crate::ops::assessment::DeniedKind;
 use crate::output::findings::FindingFormat;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.

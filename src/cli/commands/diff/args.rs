@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 
 use crate::base::model::time::Time;
+use crate::compare::verdict::DeniedKind;
 use crate::input::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
 use crate::input::settings::args::GateArgs;
 use crate::input::values::{self, TimeArg};
-use crate::ops::assessment::DeniedKind;
 use crate::output::pages::{ComparedInputs, ComparisonInfo};
 use crate::output::views::diff::ReportExtent;
 

@@ -12,12 +12,12 @@ use crate::cli::edits::{
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
+use crate::compare::verdict::Assessment;
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::find_unevaluated_mentions;
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::values::{self, TimeArg};
-use crate::ops::assessment::Assessment;
 use crate::ops::editing::{EditTarget, list_edit_targets};
 use crate::ops::retire::{
     DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,

@@ -10,6 +10,7 @@ use crate::base::config::file::NAME;
 use crate::base::coverage::{UNREAD_EDIT, UNTRACED_EDIT};
 use crate::base::revisions::Revisions;
 use crate::base::source::GapEffect;
+use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 use crate::input::landscapes::coverage::edited_inputs::{has_same_data, is_object_input};
 use crate::input::landscapes::coverage::scripts::{DeployScript, find_deploy_scripts};
 use crate::input::landscapes::coverage::templates::{
@@ -26,7 +27,6 @@ use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::rendering::helm::GardenerChart;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
-use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Obstacle, Reach};
 
 const MAX_LISTED: usize = 3;
 

@@ -6,11 +6,11 @@ use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::file::NAME;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
+use crate::compare::changed_files::PolicyChange;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::repository::split_path;
 use crate::linter::suppress::{SuppressionIndex, SuppressionScope};
-use crate::ops::changed_files::PolicyChange;
 
 /// Reports the changed configuration files other than those that were compared, since each one
 /// applies to the commands that run in its directory.

@@ -8,9 +8,9 @@ use crate::analysis::landscape::InputFile;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::units::LandscapeUnits;
 use crate::base::source::{FileId, InputGap, Sources};
+use crate::compare::changed_files::{Definitions, RepeatedManifest};
 use crate::input::inputs;
 use crate::input::repository::is_within;
-use crate::ops::changed_files::{Definitions, RepeatedManifest};
 
 /// The manifests of one landscape. A file that did not change has the same ID in both revisions.
 #[derive(Clone, Default)]

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
+use crate::compare::changed_files::RepeatedManifest;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::render::ReleaseId;
-use crate::ops::changed_files::RepeatedManifest;
 
 /// The manifests that a Helm release renders.
 #[derive(Clone)]

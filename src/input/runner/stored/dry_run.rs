@@ -10,10 +10,10 @@ use serde_json::Value as Json;
 use super::live::{KubectlOptions, Scope, list_get_arguments, reports_absence};
 use super::rejection::{classify_failure, list_warnings, shorten_message};
 use crate::base::threads;
+use crate::compare::plan::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
 use crate::host::process::{ProcessError, stream_output};
 use crate::host::{Io, progress};
 use crate::input::flags::StoredArgs;
-use crate::ops::diff::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
 
 /// A flag on the command line overrides its default in a `kuberc` file.
 const COMMON_FLAGS: [&str; 4] =

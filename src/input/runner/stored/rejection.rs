@@ -2,7 +2,7 @@
 
 use super::reasons::split_reasons;
 use crate::base::sanitize::escape_prose;
-use crate::ops::diff::DryRunAnswer;
+use crate::compare::plan::DryRunAnswer;
 
 const MAX_WARNINGS: usize = 10;
 const MAX_MESSAGE_CHARS: usize = 1000;

@@ -9,13 +9,13 @@ use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::template;
+use crate::compare::verdict::LikelyMistake;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::lookup::references::{
     ReferenceUse, are_different_releases, list_references,
 };
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::landscape_mismatch;
-use crate::ops::assessment::LikelyMistake;
 
 /// What a reference is selected by. The flavors of one architecture share a slot.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -14,9 +14,9 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
+use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 use crate::linter::rules::{FindingBuilder, Rule};
 use crate::linter::suppress::{SuppressionIndex, set_anchors};
-use crate::ops::assessment::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 
 pub(crate) use comparison::compare_landscapes;
 pub(crate) use landscapes::LandscapeFiles;

@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::MistakeFinding;
-use crate::analysis::impact::{ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::{quoted, quoted_short_list};
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
+use crate::compare::impact::{ImpactEntryKind, ImpactKind};
+use crate::compare::plan::Comparison;
+use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
@@ -18,8 +20,6 @@ use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
 use crate::linter::rules::design::implausible_machine_type;
 use crate::linter::rules::provider::no_artifact;
-use crate::ops::assessment::{Assessment, ItemContent, LikelyMistake};
-use crate::ops::diff::Comparison;
 
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;

@@ -13,11 +13,11 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::compare::verdict::{LikelyMistake, SkippedStage};
 use crate::gardener::capability::traits;
 use crate::gardener::maintenance::just_after;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::landscape_mismatch;
-use crate::ops::assessment::{LikelyMistake, SkippedStage};
 
 /// The usual words in landscape names, from the first stage to the last.
 const USUAL_STAGES: [&[&str]; 4] = [

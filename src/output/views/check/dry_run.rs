@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::CheckReport;
 use crate::base::finding::Subject;
 use crate::base::sanitize::escape_prose;
-use crate::ops::diff::{DryRunOutcome, DryRunResult};
+use crate::compare::plan::{DryRunOutcome, DryRunResult};
 
 /// The result of `--server-dry-run` for one changed object.
 #[derive(Serialize, JsonSchema)]

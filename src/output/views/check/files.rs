@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::CheckReport;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
-use crate::ops::changed_files::{ChangedFile, Evidence, FileRole, Reach};
+use crate::compare::changed_files::{ChangedFile, Evidence, FileRole, Reach};
 use crate::output::runner_commands::escape_runner_commands;
 
 /// What the check did with a changed file.

@@ -2,10 +2,10 @@
 
 use super::failure_line::FailureLine;
 use super::passing_line::PassingLine;
-use crate::analysis::impact::name_machine_types;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
-use crate::ops::assessment::{
+use crate::compare::impact::name_machine_types;
+use crate::compare::verdict::{
     Category, FailureKind, FailureScope, Failures, LikelyMistake, Summary, Verdict,
 };
 use crate::output::views::diff::{

@@ -7,7 +7,7 @@ use super::CheckReport;
 use super::dry_run::DryRunJson;
 use super::files::ChangedFileJson;
 use crate::base::source::Sources;
-use crate::ops::assessment::Verdict;
+use crate::compare::verdict::Verdict;
 use crate::output::views::diff::{CoverageJson, DiffReport, EventJson, FindingJson, ReportStatus};
 
 const SCHEMA_VERSION: u32 = 1;

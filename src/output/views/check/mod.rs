@@ -13,10 +13,10 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Source, Sources, Span};
+use crate::compare::changed_files::ChangedFile;
+use crate::compare::plan::DryRunResult;
+use crate::compare::verdict::{Assessment, Category, Failures, Summary};
 use crate::linter::lint::LintOutcome;
-use crate::ops::assessment::{Assessment, Category, Failures, Summary};
-use crate::ops::changed_files::ChangedFile;
-use crate::ops::diff::DryRunResult;
 use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
     self, ChangeMatrix, DiffReport, LandscapeResult, ReportEntry, ReportFinding,

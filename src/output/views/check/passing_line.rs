@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::shoot_edits::{describe_neighbors, describe_shoots};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
-use crate::ops::assessment::{Category, EventKind, RecordedGap, ShootEdit, Summary};
+use crate::compare::verdict::{Category, EventKind, RecordedGap, ShootEdit, Summary};
 use crate::output::views::diff::{
     ReportEntry, describe_effects, describe_gaps, describe_maintenance, describe_restarts,
 };

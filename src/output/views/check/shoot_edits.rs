@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 
 use serde_json::Value;
 
-use crate::analysis::impact::{ImpactEntryKind, VersionStep};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
-use crate::ops::assessment::{EditedNeighbor, EditedShoot, ShootEdit};
-use crate::ops::diff::NodeTotals;
+use crate::compare::impact::{ImpactEntryKind, VersionStep};
+use crate::compare::plan::NodeTotals;
+use crate::compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
 use crate::output::views::diff::{
     collect_distinct, describe_node_counts, list_shoot_names, redact_values,
 };

@@ -8,10 +8,10 @@ use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
+use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
+use crate::compare::verdict::EditKey;
+use crate::compare::verdict::{Category, Verdict};
 use crate::linter::rules::shoot::unknown_profile;
-use crate::ops::assessment::EditKey;
-use crate::ops::assessment::{Category, Verdict};
-use crate::ops::changed_files::{ChangedFile, Evidence, Reach};
 use crate::output::views::diff::{
     ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
 };

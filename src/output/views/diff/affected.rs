@@ -1,9 +1,9 @@
 //! Lists the Shoots that an entry affects.
 
 use super::messages::{MAX_NAMES, list_shoots};
-use crate::analysis::impact::AffectedPool;
 use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
 use crate::base::source::Sources;
+use crate::compare::impact::AffectedPool;
 
 /// The number of Shoots that are named as examples of a long list.
 const EXAMPLES: usize = 2;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::messages::MAX_NAMES;
-use crate::analysis::impact::{Change, ImpactCause, ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::{join_truncated, pluralize};
+use crate::compare::impact::{Change, ImpactCause, ImpactEntryKind, ImpactKind};
 
 /// Whether a change to a profile makes types available or unavailable in a zone.
 pub(super) fn changes_availability(change: &Change<'_>) -> bool {

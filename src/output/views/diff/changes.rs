@@ -5,8 +5,8 @@ use std::fmt;
 use super::DiffReport;
 use super::released::copy_objects;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{Comparison, Diff};
+use crate::compare::plan::{Comparison, Diff};
+use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
 
 /// The effects of an edit on the Shoots in the input.
 pub struct EditEffects<'a> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources};
-use crate::ops::assessment::Assessment;
+use crate::compare::verdict::Assessment;
 
 /// What is needed to describe an item.
 #[derive(Clone, Copy)]

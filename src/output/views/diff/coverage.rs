@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::analysis::messages::pluralize;
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
-use crate::ops::assessment::{RecordedGap, Summary};
+use crate::compare::verdict::{RecordedGap, Summary};
 
 /// A longer name is shortened in the first line. The entries below it have every name.
 const MAX_SUBJECT_CHARS: usize = 60;

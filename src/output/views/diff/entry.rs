@@ -5,14 +5,14 @@ use super::affected::{AffectedShoot, describe_shoots};
 use super::messages::{MAX_NAMES, name_list};
 use super::siblings::MAX_UNGROUPED;
 use super::value_diff::ValueDiffLine;
-use crate::analysis::impact::AffectedPool;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Category, EditKey};
-use crate::ops::diff::ComparedObject;
+use crate::compare::impact::AffectedPool;
+use crate::compare::plan::ComparedObject;
+use crate::compare::verdict::{Category, EditKey};
 
 /// The label of the line that stands for [`ReportEntry::affected`].
 pub(super) const AFFECTS: &str = "affects";

@@ -6,14 +6,14 @@ use super::messages::{describe_question, object_name};
 use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
-use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::join_truncated;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::ops::assessment::{AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect};
-use crate::ops::changed_files::DELETED_IN_USE;
-use crate::ops::diff::{ComparedObject, OpenQuestion, OpenReason};
+use crate::compare::changed_files::DELETED_IN_USE;
+use crate::compare::impact::{Change, ImpactCause, ImpactKind};
+use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
+use crate::compare::verdict::{AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect};
 
 /// Returns an empty text for the items that cannot fail a check.
 pub(crate) fn summarize_cause<'a>(

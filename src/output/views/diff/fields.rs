@@ -11,8 +11,8 @@ use super::secrets::redact_values;
 use super::value_diff::{ValueDiffLine, diff_values};
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
-use crate::ops::assessment::{Category, EditKey, EditedNeighbor, ItemContent};
-use crate::ops::diff::FieldEdit;
+use crate::compare::plan::FieldEdit;
+use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
 /// Longer values are shown as a diff.
 const MAX_VALUE_CHARS: usize = 60;

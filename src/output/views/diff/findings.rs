@@ -3,15 +3,15 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::impact::AffectedPool;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::qualified_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
+use crate::compare::impact::AffectedPool;
+use crate::compare::verdict::{AssessedItem, Category};
 use crate::linter::lint::LintOutcome;
-use crate::ops::assessment::{AssessedItem, Category};
 use crate::output::findings::FindingFormat;
 
 /// An item of an assessment in the form of a finding.

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::analysis::messages::{join_with_and, name_flavor};
 use crate::base::revisions::Revisions;
-use crate::ops::diff::FieldEdit;
+use crate::compare::plan::FieldEdit;
 
 /// Returns `added flavor amd64/gen2`, or `None` if the edit is of another field or is malformed.
 pub(super) fn describe_flavor_edit(field: &FieldEdit) -> Option<String> {

@@ -7,9 +7,9 @@ use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::compare::plan::Harm;
+use crate::compare::verdict::{AssessedHazard, AssessedItem, HazardTotals, Summary};
 use crate::gardener::shoot::validation::HazardKind;
-use crate::ops::assessment::{AssessedHazard, AssessedItem, HazardTotals, Summary};
-use crate::ops::diff::Harm;
 
 /// The number of hazards, Shoots or values that the first line names.
 const MAX_NAMED: usize = 3;

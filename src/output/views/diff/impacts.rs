@@ -5,18 +5,18 @@ use super::messages::{
     value_transition,
 };
 use super::siblings::CombinedChange;
-use crate::analysis::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    Lifecycle, MissingUpgradePath, RejectionScope,
-};
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::ops::assessment::is_general_default;
-use crate::ops::diff::{ChangeState, ComparedObject};
+use crate::compare::impact::{
+    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
+    Lifecycle, MissingUpgradePath, RejectionScope,
+};
+use crate::compare::plan::{ChangeState, ComparedObject};
+use crate::compare::verdict::is_general_default;
 
 /// A change with the context that is needed to describe it.
 pub(super) struct ChangeDescription<'a> {

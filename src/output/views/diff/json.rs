@@ -10,7 +10,6 @@ use super::fields::printable_values;
 use super::nodes::{JsonPoolPlan, pool_plans};
 use super::summary::AffectedCounts;
 use super::{EventJson, FindingJson, list_findings, messages};
-use crate::analysis::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::codes::codes;
@@ -19,12 +18,13 @@ use crate::base::finding::{Finding, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Sources};
-use crate::gardener::maintenance::UpdateFailure;
-use crate::gardener::provider::lookup::NoArtifact;
-use crate::ops::assessment::Assessment;
-use crate::ops::diff::{
+use crate::compare::impact::{Impact, ImpactCause, ImpactEntryKind, ImpactKind, RejectionScope};
+use crate::compare::plan::{
     ChangeState, ChangeVerdict, ChangedObject, Diff, FieldEdit, OpenQuestion, OpenReason,
 };
+use crate::compare::verdict::Assessment;
+use crate::gardener::maintenance::UpdateFailure;
+use crate::gardener::provider::lookup::NoArtifact;
 use crate::ops::risk::{Risk, RiskKind};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportStatus};
 use crate::base::sanitize::escape_line;
-use crate::ops::assessment::Category;
+use crate::compare::verdict::Category;
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape, escape_comment_cell};
 use crate::output::runner_commands::escape_runner_commands;
 

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use super::messages::{artifact_transition, value_transition};
-use crate::analysis::impact::{Change, ImpactKind};
 use crate::analysis::messages::{group_by_key, image_version};
+use crate::compare::impact::{Change, ImpactKind};
 
 /// The combinations of machine type and image version that a change affects.
 #[derive(Clone, Debug)]

@@ -11,7 +11,7 @@ use super::{EntryDetail, ReportEntry};
 use crate::analysis::messages::{group_by_key, join_with_and};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
-use crate::ops::assessment::{Category, EditKey, Timeline};
+use crate::compare::verdict::{Category, EditKey, Timeline};
 
 /// The details that are about the whole entry, and stay at its end.
 const CLOSING_LABELS: [&str; 4] = ["help", "rule", "risk", "accepted"];

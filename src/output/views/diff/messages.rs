@@ -2,13 +2,15 @@
 
 use std::fmt::Display;
 
-use crate::analysis::impact::{AffectedPool, Change};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
 use crate::analysis::messages::{self, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
-use crate::ops::diff::{ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason};
+use crate::compare::impact::{AffectedPool, Change};
+use crate::compare::plan::{
+    ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
+};
 use crate::output::views::short_artifact_name;
 
 /// Longer lists of names are abbreviated.

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::{ChangeReport, DiffReport};
-use crate::analysis::impact::ImpactKind;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::ops::assessment::{Assessment, DeniedKind, ExitPolicy, LandscapePolicy};
-use crate::ops::diff::{ChangeVerdict, ChangedObject, Comparison, Diff, OpenQuestion};
+use crate::compare::impact::ImpactKind;
+use crate::compare::plan::{ChangeVerdict, ChangedObject, Comparison, Diff, OpenQuestion};
+use crate::compare::verdict::{Assessment, DeniedKind, ExitPolicy, LandscapePolicy};
 
 /// The findings of a comparison, grouped by their effect on the verdict.
 #[derive(Clone, Copy, Debug)]

@@ -6,13 +6,11 @@ use super::ReportEntry;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_title;
-use crate::analysis::impact::{
-    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types,
-};
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
-use crate::ops::assessment::{Category, EditKey, ReleaseScope, unite_pools};
-use crate::ops::diff::ComparedObject;
+use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
+use crate::compare::plan::ComparedObject;
+use crate::compare::verdict::{Category, EditKey, ReleaseScope, unite_pools};
 
 const CODE: &str = "check/release";
 

@@ -18,13 +18,13 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::gardener::nodes::NodeAction;
-use crate::linter::rules;
-use crate::ops::assessment::{AssessedItem, Assessment, Category, EditKey, ItemContent};
-use crate::ops::changed_files::DELETED_IN_USE;
-use crate::ops::diff::{
+use crate::compare::changed_files::DELETED_IN_USE;
+use crate::compare::plan::{
     ChangeState, ComparedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
 };
+use crate::compare::verdict::{AssessedItem, Assessment, Category, EditKey, ItemContent};
+use crate::gardener::nodes::NodeAction;
+use crate::linter::rules;
 use crate::output::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.

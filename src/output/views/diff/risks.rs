@@ -9,18 +9,18 @@ use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{EntryDetail, ReportEntry, ReportFinding};
-use crate::analysis::impact::{Change, ImpactCause, ImpactKind};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
-use crate::ops::assessment::{
+use crate::compare::impact::{Change, ImpactCause, ImpactKind};
+use crate::compare::plan::ComparedObject;
+use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
     unite_pools,
 };
-use crate::ops::diff::ComparedObject;
 
 /// Up to this many further effects are all listed.
 const MAX_EFFECTS: usize = 2;

@@ -8,12 +8,12 @@ use super::entry::EntrySubject;
 use super::impacts::ChangeDescription;
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
-use crate::analysis::impact::{Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind};
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::finding::Subject;
-use crate::ops::assessment::{Category, EditKey, ItemContent, unite_pools};
-use crate::ops::diff::{ChangeState, ComparedObject};
+use crate::compare::impact::{Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind};
+use crate::compare::plan::{ChangeState, ComparedObject};
+use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
 
 /// In an object with more edits than this, even two of the same kind share an entry.
 const MAX_SEPARATE_EDITS: usize = 6;

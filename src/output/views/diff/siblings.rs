@@ -4,14 +4,14 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::availability::{changes_availability, describe_availability};
 use super::messages::MAX_NAMES;
-use crate::analysis::impact::{
-    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind,
-    ImpactKind, RejectionScope,
-};
 use crate::analysis::messages::{group_by_key, join_truncated};
 use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
+use crate::compare::impact::{
+    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind,
+    ImpactKind, RejectionScope,
+};
 
 /// Up to this many edits of the same kind are listed individually.
 pub(super) const MAX_UNGROUPED: usize = 3;

@@ -5,7 +5,7 @@ use super::entry::EntrySubject;
 use super::risks::describe_acceptance;
 use super::{ReportEntry, ReportFinding};
 use crate::base::config::risk::RiskKind;
-use crate::ops::assessment::{AssessedItem, EditKey, RiskDecision, SkippedStage};
+use crate::compare::verdict::{AssessedItem, EditKey, RiskDecision, SkippedStage};
 
 const KIND: RiskKind = RiskKind::StageSkipped;
 

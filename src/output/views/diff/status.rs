@@ -1,6 +1,6 @@
 //! The overall result of a report, its sections, and their signs.
 
-use crate::ops::assessment::{Category, Verdict};
+use crate::compare::verdict::{Category, Verdict};
 
 /// The overall result, best first. Only `Passed` is shown in green.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,10 +7,10 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::ops::assessment::{
+use crate::compare::plan::{ChangeState, ChangedObject, NodeTotals};
+use crate::compare::verdict::{
     AssessedItem, Assessment, Category, ItemContent, SideEffect, Summary, Verdict,
 };
-use crate::ops::diff::{ChangeState, ChangedObject, NodeTotals};
 use crate::output::findings::format_counts;
 
 /// Returns the verdict of `diff` as one sentence.

@@ -4,7 +4,7 @@ use similar::ChangeTag;
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
 use crate::base::sort::StableSort as _;
-use crate::ops::assessment::Category;
+use crate::compare::verdict::Category;
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker, StyledText, TableCell,
     TextStyle,

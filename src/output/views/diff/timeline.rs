@@ -6,13 +6,13 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::releases::describe_release;
-use crate::analysis::impact::format_value_changes;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
+use crate::compare::impact::format_value_changes;
+use crate::compare::verdict::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 use crate::gardener::nodes::{NodeRange, NodeTiming};
-use crate::ops::assessment::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 
 /// With more landscapes than this, one column lists them all.
 const MAX_LANDSCAPE_COLUMNS: usize = 4;

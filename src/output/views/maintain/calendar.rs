@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::impact::format_lifecycle;
 use crate::base::sort::StableSort as _;
+use crate::compare::impact::format_lifecycle;
 use crate::ops::maintain::{TimelineChange, VersionCalendar, VersionTimeline};
 use crate::output::views::maintain::document::{describe_scope, version_cells};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};

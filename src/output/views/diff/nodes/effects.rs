@@ -3,10 +3,10 @@
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::cron::Recurrence;
 use crate::base::revisions::Revisions;
-use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
-use crate::ops::diff::{
+use crate::compare::plan::{
     DeletionOutcome, NodeTotals, PlannedPool, RemovedPoolName, ShootEvent, ShootPlan,
 };
+use crate::gardener::nodes::{DeletionObstacle, NodeAction, NodeRange, NodeTiming, PoolChange};
 use crate::output::views::diff::EntryMarker;
 use crate::output::views::diff::siblings::collect_distinct;
 

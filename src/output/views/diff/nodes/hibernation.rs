@@ -3,9 +3,9 @@
 use super::NodeEntry;
 use super::effects::describe_recurrence;
 use crate::analysis::messages::pluralize;
+use crate::compare::plan::PlannedHibernation;
+use crate::compare::verdict::Category;
 use crate::gardener::nodes::{Hibernation, HibernationKind, NodeRange, WakeUp};
-use crate::ops::assessment::Category;
-use crate::ops::diff::PlannedHibernation;
 use crate::output::views::diff::context::ReportContext;
 use crate::output::views::diff::messages::object_name;
 use crate::output::views::diff::{EntryMarker, ReportEntry};

@@ -6,8 +6,8 @@ use serde::Serialize;
 use super::causes::describe_cause;
 use crate::analysis::messages::codes::codes;
 use crate::base::source::Sources;
+use crate::compare::plan::{NodePlan, PlannedPool};
 use crate::gardener::nodes::{NodeAction, NodeRange, NodeTiming, SurgeShortfall};
-use crate::ops::diff::{NodePlan, PlannedPool};
 
 codes!(NodeAction {
     Self::Create => "create",

@@ -17,9 +17,9 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::base::source::Place;
+use crate::compare::plan::{NodeStep, PlannedPool, ShootPlan, count_shoots};
+use crate::compare::verdict::{AssessedItem, AssessedNodeRisk, Category, EditKey};
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause};
-use crate::ops::assessment::{AssessedItem, AssessedNodeRisk, Category, EditKey};
-use crate::ops::diff::{NodeStep, PlannedPool, ShootPlan, count_shoots};
 
 use causes::describe_cause;
 pub(super) use effects::describe_totals;

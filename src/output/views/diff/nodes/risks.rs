@@ -8,11 +8,11 @@ use super::{NodeEntry, describe_fleet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::join_with_and;
 use crate::base::source::Place;
-use crate::gardener::nodes::{DeletionObstacle, HibernationKind, NodeRange};
-use crate::ops::assessment::{AssessedNodeRisk, Category};
-use crate::ops::diff::{
+use crate::compare::plan::{
     EndangeredShoot, NodeRisk, NodeTotals, PlannedPool, RemovedPoolName, ShootPlan,
 };
+use crate::compare::verdict::{AssessedNodeRisk, Category};
+use crate::gardener::nodes::{DeletionObstacle, HibernationKind, NodeRange};
 use crate::output::views::diff::context::ReportContext;
 use crate::output::views::diff::messages::object_name;
 use crate::output::views::diff::risks::describe_acceptance;

@@ -1,0 +1,265 @@
+//! Compares provider images by region, for the machine types and image versions that both revisions
+//! have.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
+use crate::analysis::messages::artifacts::format_fields;
+use crate::base::source::{Place, Span};
+use crate::compare::impact::causes::{ProfileComparison, selection_causes};
+use crate::compare::impact::compatibility::{MachineTypeGroup, is_defined_locally};
+use crate::compare::impact::revision::{select_flavor, version_key};
+use crate::compare::impact::{
+    ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
+};
+use crate::gardener::matching::IndexedMachineType;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::{Catalog, MissingArtifact, NoArtifact, RegionalArtifacts};
+
+/// The fields and location of a provider image, or the reason why there is none.
+type RegionalLookup<'a> = Result<(ArtifactFields<'a>, Span), NoArtifact>;
+
+/// The provider image changes of one image version, with their old and new locations.
+struct ArtifactChange<'a> {
+    moves: Vec<ArtifactReplacement<'a>>,
+    places: (Option<Place>, Option<Place>),
+    /// Why the provider image is now missing. The reason is the same in all these regions.
+    missing: Option<MissingArtifact>,
+}
+
+impl ArtifactChange<'_> {
+    fn code(&self) -> Option<&'static str> {
+        self.missing.as_ref().map(|missing| missing.why.code())
+    }
+}
+
+/// The machine type group, whether the profile itself defines the version, the reason for a missing
+/// provider image, and the causes.
+type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>);
+
+#[derive(Default)]
+struct ArtifactImpacts<'a> {
+    /// Changes caused by selecting a different flavor. One impact covers several image versions.
+    by_flavor: BTreeMap<FlavorChangeKey, Change<'a>>,
+    /// Changes of `providerConfig`. One impact covers all machine types that are affected equally.
+    by_provider_config: Vec<Change<'a>>,
+}
+
+/// Without flavors, the machine type's architecture selects the provider image.
+fn find_lookup_cause(old: Option<&str>, new: Option<&str>) -> ImpactCause {
+    if old.unwrap_or(DEFAULT_ARCHITECTURE) == new.unwrap_or(DEFAULT_ARCHITECTURE) {
+        ImpactCause::ChangedProviderPart
+    } else {
+        ImpactCause::ChangedMachineType
+    }
+}
+
+pub(super) fn compare_artifacts<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    machines: &[MachineTypeGroup<'a>],
+    changes: &mut Vec<Change<'a>>,
+) {
+    let old = comparison.old;
+    let new = comparison.new;
+    let vocabulary = comparison.vocabulary;
+    let (Some(before), Some(after)) = (&old.catalog, &new.catalog) else {
+        return;
+    };
+    let regional = before.is_regional() || after.is_regional();
+    let regions: Vec<&'a str> = if regional {
+        let names = new.spec().regions.iter().map(|region| *region.name);
+        names.filter(|name| old.offer.region(name).is_some()).collect()
+    } else {
+        vec![""]
+    };
+    let mut collected = ArtifactImpacts::default();
+    for (&(image, version), index) in &new.versions {
+        let may_change = |_: &&usize| comparison.edits.may_change_provider_image((image, version));
+        let Some(previous) = old.versions.get(&(image, version)).filter(may_change) else {
+            continue;
+        };
+        let [available, artifacts] =
+            [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
+        let entry = new.image_version(*index);
+        let is_edited = version_key(entry) != version_key(old.image_version(*previous));
+        let own = is_defined_locally(entry);
+        let version_at = new.place(entry.version().span);
+        // Groups machine types with the same `providerConfig` change.
+        let mut by_replacement: HashMap<
+            (Vec<ArtifactReplacement<'a>>, Option<&'static str>, bool),
+            usize,
+        > = HashMap::new();
+        for (position, machine) in machines.iter().enumerate() {
+            let a = &old.matcher.machines()[machine.old];
+            let b = &new.matcher.machines()[machine.new];
+            let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
+                revision.matcher.answer(machine, &revision.matcher.versions()[index]).compatible
+            };
+            // Compatibility changes are reported separately.
+            if !compatible(old, a, *previous) || !compatible(new, b, *index) {
+                continue;
+            }
+            let was = look_up_regions((old, before), &available, a, &regions);
+            let is = look_up_regions((new, after), &artifacts, b, &regions);
+            // Selecting a different flavor also selects its provider image.
+            let mut causes = None;
+            for change in group_regional_changes((old, &was), (new, &is), &regions, version_at) {
+                let causes = causes.get_or_insert_with(|| {
+                    let is_other_flavor = select_flavor(old, machine.old, *previous)
+                        != select_flavor(new, machine.new, *index);
+                    if is_other_flavor {
+                        selection_causes(machine.changed, is_edited, vocabulary)
+                    } else {
+                        Vec::new()
+                    }
+                });
+                let key = (change.moves.clone(), change.code(), machine.own);
+                if !causes.is_empty() {
+                    collected.add_flavor_change(
+                        (position, own, change.code(), causes.clone()),
+                        machine,
+                        (image, version),
+                        change,
+                    );
+                } else if let Some(index) = by_replacement.get(&key) {
+                    collected.by_provider_config[*index]
+                        .machine_types
+                        .extend(machine.names.iter().copied());
+                } else {
+                    by_replacement.insert(key, collected.by_provider_config.len());
+                    collected.by_provider_config.push(build_artifact_change(
+                        vec![find_lookup_cause(a.architecture, b.architecture)],
+                        machine,
+                        (image, version),
+                        change,
+                    ));
+                }
+            }
+        }
+    }
+    for mut impact in collected.by_flavor.into_values().chain(collected.by_provider_config) {
+        let affected: BTreeSet<&str> = impact.moves().iter().map(|moved| moved.region).collect();
+        impact.regions = regions
+            .iter()
+            .copied()
+            .filter(|region| regional && affected.contains(region))
+            .collect();
+        changes.push(impact);
+    }
+}
+
+impl<'a> ArtifactImpacts<'a> {
+    fn add_flavor_change(
+        &mut self,
+        key: FlavorChangeKey,
+        machine: &MachineTypeGroup<'a>,
+        version: (&'a str, &'a str),
+        change: ArtifactChange<'a>,
+    ) {
+        match self.by_flavor.entry(key) {
+            Entry::Vacant(entry) => {
+                let causes = entry.key().3.clone();
+                entry.insert(build_artifact_change(causes, machine, version, change));
+            }
+            Entry::Occupied(mut entry) => {
+                let edit = entry.get_mut();
+                let image = edit.images.len();
+                edit.images.push(version);
+                let moves = change.moves.into_iter();
+                if let Some(known) = edit.artifact_replacements_mut() {
+                    known.extend(moves.map(|moved| ArtifactReplacement { image, ..moved }));
+                }
+            }
+        }
+    }
+}
+
+fn build_artifact_change<'a>(
+    causes: Vec<ImpactCause>,
+    machine: &MachineTypeGroup<'a>,
+    version: (&'a str, &'a str),
+    change: ArtifactChange<'a>,
+) -> Change<'a> {
+    let detail = match change.missing {
+        Some(missing) => ImpactDetail::NoArtifact(missing, change.moves),
+        None => ImpactDetail::Artifact(change.moves),
+    };
+    let mut result = Change::new(detail, causes);
+    result.machine_types.clone_from(&machine.names);
+    result.images.push(version);
+    (result.old, result.new) = change.places;
+    result
+}
+
+/// Groups the regional differences into replaced provider images, and missing ones by reason.
+/// `version` is the location of the image version in the new revision.
+fn group_regional_changes<'a>(
+    (old, was): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
+    (new, is): (&ProfileRevision<'a>, &[RegionalLookup<'a>]),
+    regions: &[&'a str],
+    version: Option<Place>,
+) -> Vec<ArtifactChange<'a>> {
+    let mut changes: BTreeMap<Option<&'static str>, ArtifactChange<'a>> = BTreeMap::new();
+    for ((was, is), region) in was.iter().zip(is).zip(regions) {
+        if is_same_artifact(was, is) {
+            continue;
+        }
+        let missing =
+            is.as_ref().err().filter(|reason| was.is_ok() && **reason != NoArtifact::Elsewhere);
+        let change =
+            changes.entry(missing.map(NoArtifact::code)).or_insert_with(|| ArtifactChange {
+                moves: Vec::new(),
+                places: (None, None),
+                missing: missing
+                    .cloned()
+                    .zip(new.catalog.as_ref())
+                    .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),
+            });
+        let text = |lookup: &RegionalLookup<'a>| Some(format_fields(&lookup.as_ref().ok()?.0));
+        change.moves.push(ArtifactReplacement {
+            image: 0,
+            region,
+            before: text(was),
+            after: text(is),
+        });
+        // Keep the first known location.
+        let place = |revision: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
+            revision.place(lookup.as_ref().map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?)
+        };
+        let place_in_new = place(new, is).or(version.filter(|_| missing.is_some()));
+        change.places =
+            (change.places.0.or_else(|| place(old, was)), change.places.1.or(place_in_new));
+    }
+    changes.into_values().collect()
+}
+
+/// Looks up the provider image in each region.
+fn look_up_regions<'a>(
+    (revision, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
+    artifacts: &RegionalArtifacts<'_, 'a, 'a, 'a>,
+    machine: &IndexedMachineType<'a, 'a>,
+    regions: &[&str],
+) -> Vec<RegionalLookup<'a>> {
+    let mut lookups = vec![Err(NoArtifact::Elsewhere); regions.len()];
+    let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+    artifacts.of(machine.machine_type, architecture, |index, candidate| {
+        if let Some(lookup) = lookups.get_mut(index) {
+            *lookup = candidate.map(|flavor| {
+                let artifact = catalog.artifact(flavor);
+                let fields =
+                    list_artifact_fields(revision.usable, Some(machine.machine_type), &artifact);
+                (fields, flavor.at)
+            });
+        }
+    });
+    lookups
+}
+
+fn is_same_artifact(a: &RegionalLookup<'_>, b: &RegionalLookup<'_>) -> bool {
+    match (a, b) {
+        (Ok((a, _)), Ok((b, _))) => a == b,
+        (Err(_), Err(_)) => true,
+        _ => false,
+    }
+}

@@ -1,0 +1,212 @@
+//! One revision of a profile, prepared for comparison.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::forecast::{FlavorValues, sort_capabilities};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::model::cloudprofile::{
+    CloudProfile, ExpirableVersion, MachineImageVersion, MachineType,
+};
+use crate::base::model::time::Time;
+use crate::base::source::{Place, Span};
+use crate::compare::impact::{ChangeValue, ImpactCause};
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::maintenance::Maintenance;
+use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::shoot::ProfileCatalog;
+
+/// One revision of a profile, with indexes for lookups by name.
+#[derive(Debug)]
+pub struct ProfileRevision<'a> {
+    pub usable: &'a EffectiveProfile<'a>,
+    pub matcher: &'a Matcher<'a, 'a>,
+    /// The provider images, if the provider is known and `providerConfig` is readable.
+    pub catalog: Option<Catalog<'a, 'a>>,
+    pub maintenance: Maintenance<'a, 'a, 'a>,
+    /// Used to default and admit Shoots.
+    pub offer: ProfileCatalog<'a>,
+    /// Kubernetes versions by name. These indexes keep the first of any duplicates.
+    pub(super) kubernetes: BTreeMap<&'a str, &'a ExpirableVersion<'a>>,
+    /// Indexes into the matcher's machine types, by name.
+    pub(super) machines: BTreeMap<&'a str, usize>,
+    /// Indexes into the matcher's image versions, by image and version.
+    pub(super) versions: BTreeMap<(&'a str, &'a str), usize>,
+}
+
+impl<'a> ProfileRevision<'a> {
+    /// Prepares a profile for comparison as of `now`.
+    #[must_use]
+    pub fn new(profile: &'a EffectiveProfile<'a>, matcher: &'a Matcher<'a, 'a>, now: Time) -> Self {
+        let mut machines = BTreeMap::new();
+        let mut versions = BTreeMap::new();
+        for (index, machine) in matcher.machines().iter().enumerate() {
+            machines.entry(*machine.machine_type.name).or_insert(index);
+        }
+        for (index, version) in matcher.versions().iter().enumerate() {
+            versions.entry((*version.image.name, *version.version.version())).or_insert(index);
+        }
+        let mut kubernetes = BTreeMap::new();
+        for version in profile.profile.kubernetes_versions.iter() {
+            kubernetes.entry(*version.version).or_insert(version);
+        }
+        Self {
+            usable: profile,
+            matcher,
+            catalog: profile.decoded_catalog(),
+            maintenance: Maintenance::new(matcher),
+            offer: profile.admission_catalog(matcher, now),
+            kubernetes,
+            machines,
+            versions,
+        }
+    }
+
+    /// The effective spec.
+    pub(super) fn spec(&self) -> &'a CloudProfile<'a> {
+        &self.usable.profile
+    }
+
+    pub(super) fn machine_type(&self, index: usize) -> &'a MachineType<'a> {
+        self.matcher.machines()[index].machine_type
+    }
+
+    pub(super) fn image_version(&self, index: usize) -> &'a MachineImageVersion<'a> {
+        self.matcher.versions()[index].version
+    }
+
+    pub(super) fn is_compatible(&self, machine: usize, version: usize) -> bool {
+        let matcher = self.matcher;
+        matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]).compatible
+    }
+
+    /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`
+    /// lacks.
+    pub(super) fn locate_derived_flavor(
+        &self,
+        version: &MachineImageVersion<'_>,
+        other: &MachineImageVersion<'_>,
+    ) -> Option<Span> {
+        self.usable.artifacts.as_ref()?.provider.derive?;
+        let (_, others) = version_key(other);
+        let differs = version
+            .capability_flavors
+            .iter()
+            .find(|flavor| !others.contains(&sort_capabilities(&flavor.capabilities)));
+        let flavor = differs.or_else(|| version.capability_flavors.first())?;
+        Some(flavor.capabilities.first()?.name.span)
+    }
+
+    /// Attributes changed flavors to `providerConfig` if a webhook derives them from it.
+    pub(super) fn attribute_flavor_change(
+        &self,
+        version: &MachineImageVersion<'_>,
+        cause: ImpactCause,
+    ) -> ImpactCause {
+        match cause {
+            ImpactCause::ChangedFlavors
+                if self.locate_derived_flavor(version, version).is_some() =>
+            {
+                ImpactCause::ChangedProviderPart
+            }
+            other => other,
+        }
+    }
+
+    /// Resolves a span to the file of the profile or of its parent.
+    pub(super) fn place(&self, span: Span) -> Option<Place> {
+        let file =
+            if span.is_elsewhere() { self.usable.parent?.file } else { self.usable.item.file };
+        Some(Place { file, span: span.unmarked() })
+    }
+}
+
+/// Attributes an added or removed version to the profile or to its parent.
+pub(super) fn attribute_listing(version: &ExpirableVersion<'_>) -> ImpactCause {
+    if version.version.span.is_elsewhere() {
+        ImpactCause::ChangedParent
+    } else {
+        ImpactCause::ChangedLists
+    }
+}
+
+/// The properties of a machine type that determine compatibility.
+pub(super) fn machine_key<'a>(machine: &MachineType<'a>) -> (Option<&'a str>, FlavorValues<'a>) {
+    (*machine.architecture, sort_capabilities(&machine.capabilities))
+}
+
+/// The properties of an image version that determine compatibility: architectures and flavors.
+pub(super) fn version_key<'a>(
+    version: &MachineImageVersion<'a>,
+) -> (BTreeSet<&'a str>, Vec<FlavorValues<'a>>) {
+    let flavors =
+        version.capability_flavors.iter().map(|flavor| sort_capabilities(&flavor.capabilities));
+    (list_architectures(version), flavors.collect())
+}
+
+pub(super) fn list_architectures<'a>(version: &MachineImageVersion<'a>) -> BTreeSet<&'a str> {
+    version.architectures.iter().map(|name| name.value).collect()
+}
+
+/// Classifies the changes to `machineCapabilities`.
+pub(super) fn classify_capability_changes(
+    old: &ProfileRevision<'_>,
+    new: &ProfileRevision<'_>,
+) -> Vec<ImpactCause> {
+    let [before, after] = [old, new].map(|revision| &revision.usable.profile.machine_capabilities);
+    match (before.is_empty(), after.is_empty()) {
+        (true, true) => return Vec::new(),
+        (true, false) => return vec![ImpactCause::FirstMigration],
+        (false, true) => return vec![ImpactCause::BackToLegacy],
+        (false, false) => {}
+    }
+    let [before, after] = [before, after].map(|definitions| -> Vec<(&str, &str)> {
+        let pairs = definitions.iter().flat_map(|definition| {
+            definition.values.iter().map(|value| (*definition.name, value.value))
+        });
+        pairs.collect()
+    });
+    let [in_before, in_after] = [&before, &after].map(|list| list.iter().collect::<BTreeSet<_>>());
+    let mut causes = Vec::new();
+    if !before
+        .iter()
+        .filter(|pair| in_after.contains(pair))
+        .eq(after.iter().filter(|pair| in_before.contains(pair)))
+    {
+        causes.push(ImpactCause::ReorderedVocabulary);
+    }
+    if !in_before.is_subset(&in_after) {
+        causes.push(ImpactCause::RemovedValue);
+    }
+    if !in_after.is_subset(&in_before) {
+        causes.push(ImpactCause::AddedValue);
+    }
+    causes
+}
+
+/// Whether a machine type and an image version are compatible, and which flavor is preferred.
+pub(super) fn select_flavor(
+    revision: &ProfileRevision<'_>,
+    machine: usize,
+    version: usize,
+) -> (bool, Option<ChangeValue>) {
+    let matcher = revision.matcher;
+    let version = &revision.matcher.versions()[version];
+    let compatibility = matcher.answer(&matcher.machines()[machine], version);
+    (compatibility.compatible, describe_selection(version, &compatibility.selected))
+}
+
+/// Describes the selected flavor, or those that tie.
+pub(super) fn describe_selection(
+    version: &IndexedImageVersion<'_, '_>,
+    outcome: &SelectionOutcome,
+) -> Option<ChangeValue> {
+    let (selected, tied) = outcome.parts();
+    let flavors: Vec<_> = selected
+        .iter()
+        .chain(tied)
+        .filter_map(|index| version.version.capability_flavors.get(*index))
+        .map(|flavor| sort_capabilities(&flavor.capabilities))
+        .collect();
+    (!flavors.is_empty()).then(|| ChangeValue::from_flavors(&flavors))
+}

@@ -1,0 +1,279 @@
+//! Applies the paired objects to the simulated API server, and computes the impacts of the change.
+
+use super::dry_run::IsolatedSimulation;
+use super::gaps::missing_profiles::sort_missing_profiles;
+use super::gaps::placeholders::PlaceholderReview;
+use super::gaps::stored_coverage;
+use super::gaps::unreadable_values::find_unreadable_values;
+use super::gaps::{missing_shoots, open_questions, unseen_shoots};
+use super::pairing::PairedRevisions;
+use super::pairs::objects::{self, ComparedRevisions, MatcherPair, ObjectComparison, ObjectPair};
+use super::pairs::recreated::RecreatedShoots;
+use super::pairs::shoots::ReferencedProfiles;
+use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
+use super::pairs::{added_profiles, deletions, shadows};
+use super::rejections::findings::{self, ComparisonExtent};
+use super::rejections::repeated_errors;
+use super::results::diagnostics::{Diagnostic, Diagnostics};
+use super::{
+    ChangedObject, Comparison, Diff, NodePlan, ObjectDetails, OpenQuestion, ServerDryRun,
+    fold_shared_mistakes, neighbors,
+};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
+use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
+use crate::base::config::Settings;
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::Finding;
+use crate::base::revisions::Revisions;
+use crate::compare::plan::hazards::add_hazards;
+
+/// Owns what the result of [`analyze_pairs`] borrows.
+#[derive(Default)]
+pub(super) struct AnalysisStorage<'a> {
+    simulation: SimulationStorage<'a>,
+    compared: Option<ComparedRevisions<'a>>,
+    impacts: ImpactStorage<'a>,
+}
+
+#[derive(Default)]
+struct SimulationStorage<'a> {
+    outdated: Option<OutdatedExports<'a>>,
+    exports: Option<Vec<DecodedObject<'a>>>,
+    shoots: Option<SimulatedShoots<MaterializedObjects<'a>>>,
+    decoded_shoots: Option<SimulatedShoots<Landscape<'a>>>,
+}
+
+#[derive(Default)]
+struct ImpactStorage<'a> {
+    jobs: Option<Vec<ObjectComparison<'a>>>,
+    matchers: Option<Vec<MatcherPair<'a>>>,
+    shoot_matchers: Option<Revisions<ProfileMatchers<'a, 'a>>>,
+}
+
+/// What the simulated API server makes of a change.
+struct SimulatedChange<'a> {
+    rejections: Vec<Finding>,
+    diagnostics: Diagnostics,
+    decisions: Decisions,
+    /// The findings that the change has no part in.
+    existing: Vec<Finding>,
+    outdated: &'a OutdatedExports<'a>,
+    /// The exports as they are once the base is deployed.
+    exports: &'a [DecodedObject<'a>],
+    shoots: StoredShoots<'a>,
+}
+
+/// Returns the comparison, and the findings that the change has no part in.
+pub(super) fn analyze_pairs<'a>(
+    paired: PairedRevisions<'a>,
+    settings: &'a Settings,
+    extent: ComparisonExtent,
+    dry_run: Option<&ServerDryRun<'_>>,
+    storage: &'a mut AnalysisStorage<'a>,
+) -> (Comparison<'a>, Vec<Finding>) {
+    let sources = paired.sources;
+    let pairs = &paired.pairs[..];
+    let selection = paired.selection;
+    let old = paired.old.objects;
+    let new = paired.new.objects;
+    let shared = paired.new.context;
+    let simulated = simulate_change(&paired, settings, extent, dry_run, &mut storage.simulation);
+    let exports = simulated.exports;
+    let mut rejected = simulated.rejections;
+    let mut gaps = simulated.diagnostics;
+    let mut open = open_questions::find_unpaired_objects(&paired.ambiguous, selection);
+    let has_objects = pairs.iter().any(|pair| pair.is_selected)
+        || !open.is_empty()
+        || !paired.pairing_gaps.is_empty();
+
+    let snapshots = Revisions::new(old, new)
+        .map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
+    let removed = pairs.iter().filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
+    let undeleted_shoots =
+        deletions::find_remaining_users(removed, exports, &snapshots, settings.now);
+    let compared = &*storage.compared.insert(ComparedRevisions {
+        old,
+        new,
+        context: shared,
+        stored_shoots: simulated.shoots,
+        undeleted_shoots,
+        snapshots,
+        sources,
+        settings,
+        shares_merges: extent == ComparisonExtent::Change,
+    });
+    let after = &compared.snapshots.new;
+    sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
+    open.extend(open_questions::find_open_questions(pairs, compared));
+    let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
+    let explained: &[Finding] = match extent {
+        ComparisonExtent::Deployment => {
+            open.extend(find_unreadable_values(pairs, compared, &[], None));
+            &[]
+        }
+        ComparisonExtent::Change => {
+            let review = PlaceholderReview::new(&recreated, exports);
+            let unknown = review_values(review, pairs, compared, &mut rejected, &mut gaps);
+            open.extend(unknown);
+            &rejected
+        }
+    };
+    let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
+    let planned = recreated.exclude_from(pairs);
+    let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
+    nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
+    add_hazards(&planned, compared, &nodes, &rejected, &objects, &mut details);
+    nodes.mark_explained(&mut objects, &mut details, after);
+    recreated.add_edits(&mut objects, &mut details);
+    added_profiles::list_extensions(&objects, &mut details, compared);
+    repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
+    if let Some(dry_run) = dry_run {
+        dry_run.drop_refuted_risks(&objects, &mut details);
+        for failure in dry_run.list_failures() {
+            gaps.unknown.push(Diagnostic::gap(CoverageGap::NoDryRun, failure));
+        }
+    }
+
+    gaps.append(paired.pairing_gaps);
+    let missing = stored_coverage::find_missing_shoots(pairs, exports, shared, sources);
+    gaps.append(missing);
+    let unseen = unseen_shoots::find_unseen_users(pairs, &objects, &details, compared, &rejected);
+    gaps.append(unseen);
+    let assumptions = stored_coverage::report_outdated_exports(simulated.outdated, exports, pairs);
+    gaps.notes.extend(assumptions);
+    for (object, details) in objects.iter().zip(&mut details) {
+        unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
+        let notes = missing_shoots::add_potential_risks(object, details, after);
+        gaps.notes.extend(notes);
+    }
+    let needs_users = depends_on_users(pairs, &objects, &details);
+    let mut unreadable = paired.unreadable.into_findings(needs_users);
+    // Unreadable context does not stop the comparison.
+    let in_context = unreadable.extract_if(.., |finding| !selection.contains(finding.place.file));
+    gaps.unknown
+        .extend(in_context.map(|finding| Diagnostic::gap(CoverageGap::UnreadDocument, finding)));
+    let mut diff = Diff {
+        objects,
+        has_objects,
+        unreadable,
+        refused: rejected,
+        unchecked: Vec::new(),
+        open,
+        notes: Vec::new(),
+    }
+    .with_rendering(&mut gaps, &details, sources, needs_users);
+    diff.unchecked.extend(gaps.unknown.iter().map(|unknown| unknown.finding.clone()));
+    diff.notes.extend(gaps.notes.iter().map(|note| note.finding.clone()));
+    if extent == ComparisonExtent::Change {
+        fold_shared_mistakes(&mut diff.refused, &[]);
+    }
+    let mut comparison = Comparison {
+        diff,
+        diagnostics: gaps,
+        decisions: simulated.decisions,
+        coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
+        details,
+        nodes,
+        neighbor_hazards: Vec::new(),
+    };
+    comparison.locate_in_sources(sources);
+    (comparison, simulated.existing)
+}
+
+fn simulate_change<'a>(
+    paired: &PairedRevisions<'a>,
+    settings: &'a Settings,
+    extent: ComparisonExtent,
+    dry_run: Option<&ServerDryRun<'_>>,
+    storage: &'a mut SimulationStorage<'a>,
+) -> SimulatedChange<'a> {
+    let sources = paired.sources;
+    let pairs = &paired.pairs[..];
+    let shared = paired.new.context;
+    let changes = findings::list_changes(pairs, &paired.ambiguous, shared);
+    let outdated = &*storage.outdated.insert(match extent {
+        ComparisonExtent::Deployment => OutdatedExports::default(),
+        ComparisonExtent::Change => {
+            OutdatedExports::new(Store::new(sources, settings), &changes, paired.exports)
+        }
+    });
+    let exports = &*storage.exports.insert(outdated.update(paired.exports));
+    let objects = Revisions::new(paired.old.objects, paired.new.objects);
+    let prediction =
+        findings::predict_apply(&changes, exports, objects, shared, sources, settings, extent);
+    let shoots = &*storage.shoots.insert(prediction.shoots);
+    let shoots = storage.decoded_shoots.insert(SimulatedShoots {
+        stored: shoots.stored.landscape(),
+        merged: shoots.merged.landscape(),
+    });
+    let mut findings = prediction.findings;
+    let shadowed =
+        shadows::find_newly_shadowed_entries(sources, paired.old, paired.new, pairs, settings);
+    findings.extend(shadowed);
+    let by_neighbors = neighbors::find_rejections(paired, settings, dry_run.is_some());
+    findings.extend_from_slice(&by_neighbors);
+    let mut dry_run_notes = Vec::new();
+    if let Some(dry_run) = dry_run {
+        let isolated = IsolatedSimulation::new(paired, &changes, exports, settings);
+        dry_run.review(paired, &isolated, &by_neighbors, &mut findings, &mut dry_run_notes);
+    }
+    let (rejections, mut diagnostics) =
+        findings::partition_findings(findings, &prediction.drifted_versions);
+    diagnostics.notes.append(&mut dry_run_notes);
+    SimulatedChange {
+        rejections,
+        diagnostics,
+        decisions: prediction.decisions,
+        existing: prediction.existing,
+        outdated,
+        exports,
+        shoots: index_shoots(shoots),
+    }
+}
+
+fn compute_impacts<'a>(
+    compared: &'a ComparedRevisions<'a>,
+    pairs: &[ObjectPair<'a>],
+    storage: &'a mut ImpactStorage<'a>,
+) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
+    let Settings { preview, now, .. } = *compared.settings;
+    let jobs = &*storage.jobs.insert(compared.prepare_comparisons(pairs));
+    let matchers = &*storage.matchers.insert(objects::build_matchers(jobs));
+    let Some(profiles) = compared.shoot_profiles(pairs) else {
+        return compared.compare(jobs, matchers, None);
+    };
+    let shoot_matchers = profiles.map(|profiles| profiles.matchers(preview));
+    let shoot_matchers = &*storage.shoot_matchers.insert(shoot_matchers);
+    let referenced = profiles
+        .zip(shoot_matchers.as_ref())
+        .map(|(profiles, matchers)| ReferencedProfiles::new(profiles, matchers, now));
+    compared.compare(jobs, matchers, Some(&referenced))
+}
+
+/// Accounts for the placeholders in a change, and returns the questions that they leave open.
+fn review_values<'a>(
+    mut review: PlaceholderReview<'_, 'a>,
+    pairs: &[ObjectPair<'a>],
+    compared: &ComparedRevisions<'a>,
+    rejected: &mut Vec<Finding>,
+    gaps: &mut Diagnostics,
+) -> Vec<OpenQuestion> {
+    review.report_literal_placeholders(pairs, rejected, &mut gaps.notes);
+    let open = find_unreadable_values(pairs, compared, rejected, Some(&mut review));
+    review.report_unknown_values(pairs, rejected, gaps);
+    open
+}
+
+/// Whether the verdict depends on knowing every user of the changed profiles.
+fn depends_on_users(
+    pairs: &[ObjectPair<'_>],
+    objects: &[ChangedObject<'_>],
+    details: &[ObjectDetails<'_>],
+) -> bool {
+    let mut objects = objects.iter().zip(details);
+    open_questions::any_removes_entries(pairs)
+        || objects.any(|(object, details)| object.may_affect_users(&details.changes))
+}

@@ -1,0 +1,262 @@
+//! Reports the profile changes whose effect depends on Shoots that were not read.
+
+use std::collections::HashSet;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
+use crate::analysis::messages::{join_truncated, quoted};
+use crate::base::config::risk::RiskKind;
+use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
+use crate::base::finding::Finding;
+use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
+use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind, find_potential_risk};
+use crate::compare::plan::gaps::stored_coverage::report_gap;
+use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
+use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::gardener::maintenance::Strategy;
+
+const MAX_LISTED: usize = 3;
+const READ_ALL_HELP: &str = "check with the right to list Shoots in all namespaces, or pass an \
+                             export of them with `--stored`";
+/// The fields below `spec` whose change replaces nodes outside maintenance.
+const NODE_FIELDS: [&[&str]; 3] = [
+    &["caBundle"],
+    &["providerConfig", "countFaultDomains"],
+    &["providerConfig", "countUpdateDomains"],
+];
+
+/// Returns at most one finding for each changed profile. A rejected one needs none.
+pub(crate) fn find_unseen_users<'a>(
+    pairs: &[ObjectPair<'a>],
+    objects: &[ChangedObject<'_>],
+    details: &[ObjectDetails<'_>],
+    revisions: &ComparedRevisions<'a>,
+    rejections: &[Finding],
+) -> Diagnostics {
+    let sources = revisions.sources;
+    let after = &revisions.snapshots.new;
+    let mut gaps = Diagnostics::default();
+    if has_whole_fleet(sources) {
+        return gaps;
+    }
+    let rejected: HashSet<_> = rejections.iter().map(Finding::subject_id).collect();
+    for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
+        let Some(item) = pair.item().filter(|item| {
+            item.object.kind != ObjectKind::Shoot && !rejected.contains(&item.subject_id())
+        }) else {
+            continue;
+        };
+        let mut compared = objects.iter().zip(details);
+        let Some((object, details)) = compared.find(|(object, _)| {
+            object.item.is_same_object(item) && object.state != ChangeState::Added
+        }) else {
+            continue;
+        };
+        // An open question or an error says the same about these.
+        if removes_entries(pair) && !after.has_shoots(item) || object.is_removed_in_use() {
+            continue;
+        }
+        let rollout = object.profiles.and_then(|[old, new]| {
+            describe_rollout(&old.profile, &new.profile, revisions.settings.now)
+                .or_else(|| describe_replaced_images(&details.changes, new.artifacts.is_some()))
+        });
+        let Some(namespaces) = describe_partial_fleet(item, sources) else {
+            // With `--live`, the namespace of this NamespacedCloudProfile was read.
+            let is_read =
+                sources.deployment().exports.iter().any(|export| export.namespaces.is_some());
+            if let Some(rollout) = rollout.filter(|_| !is_read && !has_users(item, revisions)) {
+                let message = format!("{rollout}; the input has no Shoots of this profile");
+                let help = "to see which Shoots, use `--stored FILE` or `--live`";
+                gaps.notes.push(report_partial_fleet(item, message, help));
+            }
+            continue;
+        };
+        let report = |effect: &str| {
+            let message = format!("{effect}; only the Shoots in {namespaces} were read");
+            report_partial_fleet(item, message, READ_ALL_HELP)
+        };
+        let changes = &details.changes;
+        if removes_entries(pair) {
+            let effect = "Shoots of other projects may use what the change removes";
+            gaps.unknown.push(report(effect));
+        } else if changes.iter().any(may_harm_users)
+            || details.releases.iter().any(|release| release.effect.risk().is_some())
+            || changes_node_settings(pair)
+        {
+            let effect = "the change may put Shoots of other projects at risk";
+            gaps.unknown.push(report(effect));
+        } else if changes.iter().find_map(find_potential_risk).is_some() {
+            let effect = "Shoots of other projects may run a version that will now expire";
+            gaps.notes.push(report(effect));
+        } else {
+            gaps.notes.extend(rollout.as_deref().map(report));
+        }
+    }
+    gaps
+}
+
+/// Keeps the effects of a release by machine type only if the Shoots in the input cannot stand for
+/// all users. A rejected profile releases nothing.
+pub(crate) fn select_release_impacts<'a>(
+    pairs: &[ObjectPair<'a>],
+    object: &ChangedObject<'_>,
+    details: &mut ObjectDetails<'_>,
+    revisions: &ComparedRevisions<'a>,
+    rejections: &[Finding],
+) {
+    if details.releases.is_empty() {
+        return;
+    }
+    if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
+        details.releases.clear();
+    }
+    let profile =
+        pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));
+    if profile.is_some_and(|profile| {
+        has_users(profile, revisions)
+            && describe_partial_fleet(profile, revisions.sources).is_none()
+    }) {
+        details.releases.retain(|release| !release.pools.is_empty());
+    }
+}
+
+fn report_partial_fleet(profile: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
+    Diagnostic::gap(
+        CoverageGap::PartialFleet,
+        report_gap(PARTIAL_FLEET.name, profile, message, help),
+    )
+}
+
+/// Whether a change is a risk to any Shoot that uses its entry. The policy decides whether a forced
+/// upgrade has enough notice.
+fn may_harm_users(change: &Change<'_>) -> bool {
+    match change.kind() {
+        ImpactKind::Impossible
+        | ImpactKind::NoArtifact
+        | ImpactKind::Incompatible
+        | ImpactKind::Removed
+        | ImpactKind::Flavor
+        | ImpactKind::Artifact => true,
+        ImpactKind::Changed => change.list() != Some(ImpactEntryKind::Limit),
+        _ => find_potential_risk(change)
+            .is_some_and(|risk| risk.kind != RiskKind::ForcedUpgrade || risk.date.is_none()),
+    }
+}
+
+fn changes_node_settings(pair: &ObjectPair<'_>) -> bool {
+    pair.selected_update().is_some_and(|items| {
+        NODE_FIELDS.iter().any(|path| {
+            let Revisions { old, new } = items.map(|item| {
+                let spec = item.cursor().field("spec");
+                path.iter().fold(spec, |value, name| value.field(name))
+            });
+            !old.same_as(new)
+        })
+    })
+}
+
+/// Whether a Shoot uses the profile, directly or through a NamespacedCloudProfile.
+fn has_users<'a>(profile: &DecodedObject<'a>, revisions: &ComparedRevisions<'a>) -> bool {
+    let after = &revisions.snapshots.new;
+    after.objects().iter().any(|shoot| {
+        let first = revisions.referenced_profile(shoot);
+        let parent = first.and_then(|child| revisions.referenced_profile(child));
+        let mut profiles = first.into_iter().chain(parent);
+        shoot.object.kind == ObjectKind::Shoot
+            && profiles.any(|other| other.is_same_object(profile))
+    })
+}
+
+/// Says that pools would not keep the image of their version. Where the provider images are known,
+/// another flavor matters only through them.
+fn describe_replaced_images(changes: &[Change<'_>], has_provider_images: bool) -> Option<String> {
+    let is_replaced = changes.iter().any(|change| match change.kind() {
+        ImpactKind::NoArtifact | ImpactKind::Incompatible => true,
+        ImpactKind::Artifact => change.moves().iter().any(|moved| moved.before.is_some()),
+        ImpactKind::Flavor => !has_provider_images,
+        _ => false,
+    });
+    is_replaced.then(|| {
+        "worker pools on an edited version may lose their image or get another one".to_owned()
+    })
+}
+
+/// Says why maintenance would update the image of some pools, and thereby replace their nodes.
+fn describe_rollout(old: &CloudProfile<'_>, new: &CloudProfile<'_>, now: Time) -> Option<String> {
+    let mut targets = Vec::new();
+    let mut strategies = Vec::new();
+    for image in new.machine_images.iter() {
+        let mut previous = old.machine_images.iter();
+        let Some(previous) = previous.find(|previous| *previous.name == *image.name) else {
+            continue;
+        };
+        let versions = find_new_targets(previous, image, now);
+        targets.extend(versions.map(|version| quoted(&format!("{} {version}", *image.name))));
+        if Strategy::of(*previous.update_strategy) != Strategy::of(*image.update_strategy)
+            && image.versions.len() > 1
+        {
+            strategies.push(quoted(*image.name));
+        }
+    }
+    let list = |names: &[String]| join_truncated(names, MAX_LISTED, MAX_LISTED);
+    if !targets.is_empty() {
+        Some(format!(
+            "maintenance updates worker pools with automatic image updates to {}, which replaces \
+             their nodes",
+            list(&targets)
+        ))
+    } else if !strategies.is_empty() {
+        Some(format!(
+            "with the new `updateStrategy` of {}, maintenance may update worker pools and replace \
+             their nodes",
+            list(&strategies)
+        ))
+    } else {
+        None
+    }
+}
+
+/// The versions that become the target of an automatic update from a version of the `old` image.
+fn find_new_targets<'a>(
+    old: &MachineImage<'a>,
+    new: &MachineImage<'a>,
+    now: Time,
+) -> impl Iterator<Item = Version<'a>> {
+    let list_preferred = |image: &MachineImage<'a>| -> Vec<Version<'a>> {
+        let preferred = image.versions.iter().filter(|entry| {
+            let current = entry.expirable.classification_at(now);
+            current.is_active()
+                && current != Classification::Preview
+                && current != Classification::Deprecated
+        });
+        preferred.filter_map(|entry| Version::parse(*entry.version())).collect()
+    };
+    let before = list_preferred(old);
+    let after = list_preferred(new);
+    let running: Vec<_> =
+        old.versions.iter().filter_map(|entry| Version::parse(*entry.version())).collect();
+    let strategy = Strategy::of(*new.update_strategy);
+    let is_same_minor = |a: &Version<'_>, b: &Version<'_>| (a.major, a.minor) == (b.major, b.minor);
+    let reaches = |from: &Version<'_>, to: &Version<'_>| match strategy {
+        Strategy::Patch => is_same_minor(from, to),
+        Strategy::Minor => from.major == to.major,
+        Strategy::Major => true,
+    };
+    // A pool stays in its minor while that has a higher version, and otherwise takes the highest.
+    let is_target = |from: &Version<'a>, to: &Version<'a>| {
+        let is_preferred = |other: &Version<'a>| {
+            other > to
+                && (is_same_minor(other, to) || !is_same_minor(from, to) && reaches(from, other))
+        };
+        from < to && reaches(from, to) && !after.iter().any(is_preferred)
+    };
+    let mut targets = after.clone();
+    targets.retain(|to| !before.contains(to) && running.iter().any(|from| is_target(from, to)));
+    targets.into_iter()
+}

@@ -1,0 +1,139 @@
+//! Finds the edits to a Shoot that the API server accepts, but that lock users out or stop workloads.
+
+mod acl;
+mod logins;
+mod pools;
+
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::Finding;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::shoot::SHOOT_PURPOSES;
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
+use crate::compare::plan::results::edited_value::is_within_any;
+use crate::compare::plan::{
+    ChangedObject, FieldEdit, Harm, NodePlan, ObjectDetails, ShootHazards, ShootPlan,
+};
+use crate::gardener::apply::field_at;
+
+const PURPOSE: &str = "spec.purpose";
+
+/// A harm, and the path of the field or section whose edit causes it.
+type HarmfulEdit = (Harm, &'static str);
+
+/// Sets the hazards of each updated Shoot that the API server accepts.
+pub(super) fn add_hazards<'a>(
+    pairs: &[ObjectPair<'a>],
+    revisions: &ComparedRevisions<'a>,
+    nodes: &NodePlan<'a>,
+    rejections: &[Finding],
+    objects: &[ChangedObject<'a>],
+    details: &mut [ObjectDetails<'a>],
+) {
+    let rejected: HashSet<_> = rejections.iter().map(Finding::subject_id).collect();
+    let plans: HashMap<_, _> =
+        nodes.shoots.iter().map(|plan| (plan.item.object_id(), plan)).collect();
+    let updates: HashMap<_, _> = pairs
+        .iter()
+        .filter_map(ObjectPair::selected_update)
+        .filter(|update| update.new.is_shoot() && !rejected.contains(&update.new.subject_id()))
+        .map(|update| (update.new.object_id(), update))
+        .collect();
+    for (object, details) in objects.iter().zip(details) {
+        let id = object.item.object_id();
+        let Some(&manifests) = updates.get(&id) else { continue };
+        // A placeholder can be compared with the old manifest, but not with a stored value.
+        let stored = revisions.stored_shoots.get(&id).filter(|_| manifests.new.unread.is_empty());
+        let shoots = stored.copied().unwrap_or(manifests);
+        details.hazards = Some(examine_update(manifests, shoots, plans.get(&id).copied(), details));
+    }
+}
+
+/// Also moves the edits whose effect it finds out of the unanalyzed ones.
+fn examine_update<'a>(
+    manifests: Revisions<&'a DecodedObject<'a>>,
+    shoots: Revisions<&'a DecodedObject<'a>>,
+    plan: Option<&ShootPlan<'_>>,
+    details: &mut ObjectDetails<'_>,
+) -> ShootHazards<'a> {
+    let manifest = manifests.new;
+    let mut hazards = ShootHazards {
+        harms: pools::find_outages(shoots, manifest, plan),
+        undetermined: Vec::new(),
+        purposes: shoots.map(read_purpose),
+        purpose_place: Place {
+            file: manifest.file,
+            span: field_at(manifest.cursor(), PURPOSE).at(),
+        },
+    };
+    let roots = shoots.map(DecodedObject::cursor);
+    if pools::taints_last_pool(roots) {
+        let edit = details.other_edits.iter().find(|edit| edit.path.contains("].taints"));
+        hazards
+            .harms
+            .push((Harm::AllPoolsTainted, edit.map_or(manifest.name_at(), |edit| edit.place)));
+    }
+    let mut harmful = Vec::from_iter(acl::find_lockout(roots));
+    harmful.extend(acl::find_exposure(roots));
+    harmful.extend(logins::find_removed_login(roots));
+    harmful.extend(logins::find_changed_audience(roots));
+    harmful.extend(logins::find_dropped_issuers(roots));
+    if hazards.purposes.is_changed() && hazards.purposes.new == "testing" {
+        harmful.push((Harm::MonitoringRemoved, PURPOSE));
+    }
+    let mut examined = Vec::from_iter(acl::find_grant(roots));
+    examined.extend(logins::find_grant(roots));
+    let list_edits = |field: &'static str| {
+        details
+            .unanalyzed
+            .iter()
+            .chain(&details.other_edits)
+            .filter(move |edit| is_within_any(&edit.path, &[field]))
+    };
+    let find_hidden = |field| list_edits(field).find(|edit| changes_placeholder(edit, manifests));
+    for (harm, field) in harmful {
+        if let Some(edit) = find_hidden(field) {
+            hazards.undetermined.extend(harm.risk().map(|risk| (risk, edit.place)));
+        } else {
+            let place = list_edits(field).next().map_or(manifest.name_at(), |edit| edit.place);
+            hazards.harms.push((harm, place));
+            examined.push(field);
+        }
+    }
+    if let Some(edit) = find_hidden("spec.hibernation.enabled")
+        && edit.values.new.as_ref().is_some_and(serde_json::Value::is_string)
+    {
+        hazards.undetermined.push((RiskKind::ShootHibernated, edit.place));
+    }
+    let is_examined =
+        |edit: &mut FieldEdit| !edit.is_unknown_field && is_within_any(&edit.path, &examined);
+    details.other_edits.extend(details.unanalyzed.extract_if(.., is_examined));
+    hazards
+}
+
+/// Returns `spec.purpose`, or its default.
+pub(crate) fn read_purpose<'a>(shoot: &DecodedObject<'a>) -> &'a str {
+    field_at(shoot.cursor(), PURPOSE).optional_string().unwrap_or(SHOOT_PURPOSES[0])
+}
+
+/// Whether an edit adds a placeholder to a value, or takes one out of a value that stays.
+fn changes_placeholder(edit: &FieldEdit, manifests: Revisions<&DecodedObject<'_>>) -> bool {
+    let texts = edit.values.as_ref().map(|value| value.as_ref().map(ToString::to_string));
+    let Some(new) = texts.new else { return false };
+    let old = texts.old.unwrap_or_default();
+    manifests.into_iter().flat_map(DecodedObject::list_placeholders).any(|placeholder| {
+        let quoted = serde_json::Value::from(placeholder.text).to_string();
+        old.contains(&quoted) != new.contains(&quoted)
+    })
+}
+
+/// Returns the entry of an extension, unless it is disabled.
+fn find_extension<'t>(shoot: Cursor<'t>, name: &str) -> Option<Cursor<'t>> {
+    field_at(shoot, "spec.extensions").list(|entry| entry).value.into_iter().find(|entry| {
+        *entry.field("type").string() == name && *entry.field("disabled").boolean() != Some(true)
+    })
+}

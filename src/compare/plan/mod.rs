@@ -1,0 +1,98 @@
+//! Compares two revisions of profiles and Shoots. `pairing` matches their objects, and `analysis`
+//! applies the change to the simulated API server (`apply`), computes its impacts and lists
+//! what cannot be determined. `compare::verdict` decides what the result means.
+
+mod analysis;
+mod dry_run;
+mod fields;
+mod gaps;
+mod hazards;
+mod neighbors;
+mod node_planner;
+mod pairing;
+mod pairs;
+mod rejections;
+mod results;
+mod units;
+
+use crate::analysis::landscape::ParsedFile;
+use crate::base::config::Settings;
+use crate::base::finding::Finding;
+
+pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
+pub(crate) use dry_run::{
+    DRY_RUN_ACCEPTED, DryRunAnswer, DryRunOutcome, DryRunRequest, DryRunResult, DryRunServer,
+    DryRunVerb, ServerDryRun, is_refutable,
+};
+pub(crate) use gaps::missing_shoots::NO_SHOOTS;
+pub(crate) use hazards::read_purpose;
+pub(crate) use rejections::repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
+pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
+pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
+pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
+pub(crate) use results::edited_value::FieldEdit;
+pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
+pub(crate) use results::nodes::{
+    DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,
+    PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,
+    count_shoots,
+};
+pub use results::outcome::{ChangeVerdict, Diff};
+pub use results::question::{OpenQuestion, OpenReason};
+pub(crate) use results::released::ParsedRevisions;
+pub use results::released::{Revisions, diff};
+
+use analysis::{AnalysisStorage, analyze_pairs};
+use pairing::{PairingStorage, pair_revisions};
+use rejections::findings::ComparisonExtent;
+
+/// Owns the intermediate values that one [`Comparison`] borrows.
+#[derive(Default)]
+pub(crate) struct ComparisonStorage<'a> {
+    pairing: PairingStorage<'a>,
+    analysis: AnalysisStorage<'a>,
+}
+
+/// Compares two revisions like [`diff`], and returns the complete result.
+pub(crate) fn compare_revisions<'a>(
+    revisions: ParsedRevisions<'a>,
+    settings: &'a Settings,
+    storage: &'a mut ComparisonStorage<'a>,
+) -> Comparison<'a> {
+    let extent = ComparisonExtent::Deployment;
+    let paired = pair_revisions(revisions, extent, &mut storage.pairing);
+    let (comparison, _) = analyze_pairs(paired, settings, extent, None, &mut storage.analysis);
+    comparison
+}
+
+/// The result of [`compare_with_base`].
+pub(crate) struct BaseComparison<'a> {
+    pub comparison: Comparison<'a>,
+    /// The problems that the base already has in untouched objects.
+    pub existing: Vec<Finding>,
+    /// The files of both revisions and the context, without their unreadable documents.
+    pub files: Vec<&'a ParsedFile<'a>>,
+}
+
+/// Like [`compare_revisions`], but takes the old revision as deployed. A `dry_run` corrects the
+/// simulation.
+pub(crate) fn compare_with_base<'a>(
+    revisions: ParsedRevisions<'a>,
+    settings: &'a Settings,
+    dry_run: Option<&ServerDryRun<'_>>,
+    storage: &'a mut ComparisonStorage<'a>,
+) -> BaseComparison<'a> {
+    let extent = ComparisonExtent::Change;
+    let paired = pair_revisions(revisions, extent, &mut storage.pairing);
+    let files = paired.old.files.iter().chain(paired.new.all_files()).collect();
+    let (comparison, existing) =
+        analyze_pairs(paired, settings, extent, dry_run, &mut storage.analysis);
+    BaseComparison { comparison, existing, files }
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ChangeState as State, ChangeVerdict as Verdict, DanglingReferences as Lost,
+    OpenQuestion as Open, OpenReason as Why,
+};

@@ -1,0 +1,74 @@
+//! Lists what an added NamespacedCloudProfile adds to its parent, or overrides in it.
+
+use std::collections::HashMap;
+
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
+use crate::base::source::{FileId, Place};
+use crate::base::yaml::NodeValue;
+use crate::compare::plan::pairs::objects::ComparedRevisions;
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
+use crate::gardener::apply::merge_key;
+
+pub(crate) fn list_extensions<'a>(
+    objects: &[ChangedObject<'a>],
+    details: &mut [ObjectDetails<'_>],
+    revisions: &ComparedRevisions<'a>,
+) {
+    for (object, details) in objects.iter().zip(details) {
+        let child = object.item;
+        if object.state == ChangeState::Added
+            && child.object.kind == ObjectKind::NamespacedCloudProfile
+            && let Some(parent) = revisions.referenced_profile(child)
+        {
+            let mut finder = ExtensionFinder { file: child.file, edits: &mut details.other_edits };
+            let inherited = parent.cursor().field("spec");
+            for (name, own) in child.cursor().field("spec").map(|name, own| (*name, own)).value {
+                if name != "parent" {
+                    finder.compare(inherited.field(name), own, name, format!("spec.{name}"));
+                }
+            }
+        }
+    }
+}
+
+struct ExtensionFinder<'e> {
+    file: FileId,
+    edits: &'e mut Vec<FieldEdit>,
+}
+
+impl ExtensionFinder<'_> {
+    fn compare(&mut self, inherited: Cursor<'_>, own: Cursor<'_>, name: &str, path: String) {
+        if !own.is_set() || own.same_as(inherited) {
+            return;
+        }
+        match (own.value(), merge_key(name)) {
+            (NodeValue::Mapping, _) if inherited.is_set() => {
+                for (name, own) in own.map(|name, own| (*name, own)).value {
+                    self.compare(inherited.field(name), own, name, format!("{path}.{name}"));
+                }
+            }
+            (NodeValue::Sequence, Some(key)) => {
+                let entries = inherited.list(|entry| (*entry.field(key).string(), entry));
+                let entries: HashMap<_, _> = entries.value.into_iter().collect();
+                for entry in own.list(|entry| entry).value {
+                    let name = *entry.field(key).string();
+                    let absent = inherited.field("");
+                    let inherited = entries.get(name).copied().unwrap_or(absent);
+                    self.compare(inherited, entry, "", format!("{path}[{name}]"));
+                }
+            }
+            _ => self.edits.push(FieldEdit {
+                is_unknown_field: false,
+                section: path.clone(),
+                path,
+                place: Place { file: self.file, span: own.at() },
+                values: Revisions::new(inherited, own).map(|value| {
+                    let node = value.node().filter(|_| value.is_set())?;
+                    Some(value.tree().to_json(node))
+                }),
+            }),
+        }
+    }
+}

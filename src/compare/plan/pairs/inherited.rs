@@ -1,0 +1,128 @@
+//! Reports the impacts on unchanged NamespacedCloudProfiles together with their changed parent.
+
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::base::model::natural::natural_all;
+use crate::base::sort::StableSort as _;
+use crate::compare::impact::{
+    Change, ChangeMerger, ImpactKind, merge_release_impacts, merge_risks,
+};
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+
+/// Moves inherited impacts to the parent. A NamespacedCloudProfile is listed only if impacts remain
+/// on its own entries.
+pub(crate) fn merge_into_parents<'m, 'p>(
+    mut objects: Vec<(ChangedObject<'m>, ObjectDetails<'m>)>,
+    parent_of: impl Fn(&'m DecodedObject<'m>) -> Option<ObjectId<'p>>,
+) -> Vec<(ChangedObject<'m>, ObjectDetails<'m>)> {
+    let mut families: BTreeMap<ObjectId<'p>, Vec<usize>> = BTreeMap::new();
+    for (index, (object, _)) in objects.iter().enumerate() {
+        if object.state == ChangeState::Same
+            && let Some(parent) = parent_of(object.item)
+        {
+            families.entry(parent).or_default().push(index);
+        }
+    }
+    for (id, mut children) in families {
+        children.stable_sort_by(|a, b| compare_names(objects[*a].0.item, objects[*b].0.item));
+        let is_parent = |(object, _): &(ChangedObject<'_>, _)| {
+            object.state == ChangeState::Changed && object.item.object_id() == id
+        };
+        let Some(parent) = objects.iter().position(is_parent) else {
+            continue;
+        };
+        let mut merger = ChangeMerger::from_parent(std::mem::take(&mut objects[parent].1.changes));
+        for child in children {
+            let (object, details) = &mut objects[child];
+            let entries = child_entries(object.item);
+            merger.take_inherited(&mut details.changes, |change| entries.is_involved_in(change));
+            let risks = std::mem::take(&mut details.risks);
+            let updates = std::mem::take(&mut details.updates);
+            let releases = std::mem::take(&mut details.releases);
+            objects[parent].1.releases.extend(releases);
+            objects[parent].1.risks.extend(risks);
+            objects[parent].1.updates.extend(updates);
+        }
+        let details = &mut objects[parent].1;
+        details.changes = merger.finish();
+        details.releases = merge_release_impacts(std::mem::take(&mut details.releases));
+        details.risks = merge_risks(std::mem::take(&mut details.risks));
+    }
+    objects.retain(|(object, details)| object.state != ChangeState::Same || details.has_impact());
+    let key =
+        |object: &ChangedObject<'_>| (object.state == ChangeState::Same, object.item.object.kind);
+    objects.stable_sort_by(|(a, _), (b, _)| {
+        key(a)
+            .cmp(&key(b))
+            .then_with(|| compare_names(a.item, b.item))
+            .then_with(|| a.item.source.place().cmp(b.item.source.place()))
+    });
+    objects
+}
+
+/// Orders objects naturally by namespace and name.
+pub(crate) fn compare_names(a: &DecodedObject<'_>, b: &DecodedObject<'_>) -> Ordering {
+    let [a, b] = [&a.object.meta, &b.object.meta];
+    natural_all([*a.namespace, *a.name], [*b.namespace, *b.name])
+}
+
+/// The entries that a NamespacedCloudProfile defines itself.
+#[derive(Default)]
+pub(crate) struct ChildEntries<'a> {
+    types: BTreeSet<&'a str>,
+    images: BTreeSet<&'a str>,
+    versions: BTreeSet<(&'a str, &'a str)>,
+}
+
+impl ChildEntries<'_> {
+    /// Whether it defines no machine types or images.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.types.is_empty() && self.images.is_empty()
+    }
+
+    /// Whether an impact involves one of these entries.
+    fn is_involved_in(&self, change: &Change<'_>) -> bool {
+        // No wildcard, so that a new kind has to be classified here.
+        let is_about_combinations = match change.kind() {
+            ImpactKind::Incompatible
+            | ImpactKind::Compatible
+            | ImpactKind::NoArtifact
+            | ImpactKind::Flavor
+            | ImpactKind::Artifact
+            | ImpactKind::Default
+            | ImpactKind::Stuck => true,
+            ImpactKind::Impossible
+            | ImpactKind::Removed
+            | ImpactKind::Changed
+            | ImpactKind::Maintenance
+            | ImpactKind::Classification
+            | ImpactKind::Format
+            | ImpactKind::Vocabulary
+            | ImpactKind::Added => false,
+        };
+        let has_type = |name: &&str| self.types.contains(name);
+        let has_image = |&(image, version): &(&str, &str)| match version {
+            "" => self.images.contains(image),
+            _ => self.versions.contains(&(image, version)),
+        };
+        is_about_combinations
+            && (change.machine_types.iter().any(has_type) || change.images.iter().any(has_image))
+    }
+}
+
+pub(crate) fn child_entries<'a>(item: &'a DecodedObject<'a>) -> ChildEntries<'a> {
+    let mut entries = ChildEntries::default();
+    if let ObjectSpec::NamespacedCloudProfile(child) = &item.body {
+        entries.types.extend(child.spec.machine_types.iter().map(|machine| *machine.name));
+        for image in child.spec.machine_images.iter() {
+            entries.images.insert(*image.name);
+            entries
+                .versions
+                .extend(image.versions.iter().map(|version| (*image.name, *version.version())));
+        }
+    }
+    entries
+}

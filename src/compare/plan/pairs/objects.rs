@@ -1,0 +1,626 @@
+//! Pairs the objects of two revisions, and computes the impacts of each pair.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
+
+use crate::analysis::Snapshot;
+use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
+use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::parents::as_namespaced;
+use crate::analysis::resolution::shoot_profiles::ShootProfiles;
+use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
+use crate::base::config::Settings;
+use crate::base::model::object::ObjectKind;
+use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
+use crate::base::threads;
+use crate::compare::impact::{
+    self, AffectedPool, Change, ProfileRevision, ReferencingShoot, SharedResults, ShootRisk,
+};
+use crate::compare::plan::fields::field_edits::add_field_edits;
+use crate::compare::plan::pairs::deletions::UndeletedShoot;
+use crate::compare::plan::pairs::inherited::{self, compare_names};
+use crate::compare::plan::pairs::merges::{
+    MergeCache, MergeResults, MergedProfiles, merge_profiles, translate_places,
+};
+use crate::compare::plan::pairs::selection::FileSelection;
+use crate::compare::plan::pairs::shoots::{ReferencedProfiles, ShootComparer};
+use crate::compare::plan::pairs::siblings::{Inheritance, SiblingResults};
+use crate::compare::plan::pairs::stored_shoots::StoredShoots;
+use crate::compare::plan::pairs::unreadable::HiddenObjects;
+use crate::compare::plan::results::question::OpenQuestion;
+use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
+use crate::gardener::capability::Vocabulary;
+use crate::gardener::matching::Matcher;
+
+/// The old and the new revision of an object. Either may be absent.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ObjectPair<'a> {
+    pub state: ChangeState,
+    pub old: Option<&'a DecodedObject<'a>>,
+    pub new: Option<&'a DecodedObject<'a>>,
+    /// Whether the object is selected for the report, rather than context.
+    pub is_selected: bool,
+}
+
+impl<'a> ObjectPair<'a> {
+    /// The new object, or the old one if it is removed.
+    pub(crate) fn item(&self) -> Option<&'a DecodedObject<'a>> {
+        self.new.or(self.old)
+    }
+
+    /// Whether the object is selected, and is added, removed or modified.
+    pub(crate) fn is_selected_change(&self) -> bool {
+        self.is_selected && self.state != ChangeState::Same
+    }
+
+    /// The old and the new revision, if the object is selected and is modified under the same name.
+    pub(crate) fn selected_update(&self) -> Option<Revisions<&'a DecodedObject<'a>>> {
+        (self.is_selected && self.state == ChangeState::Changed)
+            .then_some(Revisions::new(self.old?, self.new?))
+    }
+
+    /// Whether the absent revision may be in an unreadable document.
+    pub(crate) fn may_be_hidden(&self, before: &HiddenObjects, after: &HiddenObjects) -> bool {
+        let may_contain = |hidden: &HiddenObjects, item: Option<&DecodedObject<'_>>| {
+            item.is_some_and(|item| {
+                let (kind, namespace, name) = item.key();
+                hidden.may_contain(kind, namespace, name)
+            })
+        };
+        match self.state {
+            ChangeState::Removed => may_contain(after, self.old),
+            ChangeState::Added => may_contain(before, self.new),
+            ChangeState::Changed | ChangeState::Renamed | ChangeState::Same => false,
+        }
+    }
+}
+
+/// Returns the pairs sorted by name, and the objects that cannot be paired. If each revision is a
+/// single file, the only objects of a kind are paired regardless of their names.
+pub(crate) fn pair_objects<'a>(
+    old: &'a Landscape<'a>,
+    new: &'a Landscape<'a>,
+    are_files: bool,
+    selection: FileSelection<'_>,
+) -> (Vec<ObjectPair<'a>>, Vec<AmbiguousGroup<'a>>) {
+    let RevisionPairing { pairs, ambiguous } = RevisionPairing::new(old, new);
+    let to_pair = |(old, new): (Option<&'a DecodedObject<'a>>, Option<&'a DecodedObject<'a>>)| {
+        let state = match (old, new) {
+            (Some(old), Some(new)) if old.is_equivalent(new) => ChangeState::Same,
+            (Some(_), Some(_)) => ChangeState::Changed,
+            (_, None) => ChangeState::Removed,
+            (None, _) => ChangeState::Added,
+        };
+        ObjectPair {
+            state,
+            old,
+            new,
+            is_selected: [old, new].into_iter().flatten().any(|item| selection.contains(item.file)),
+        }
+    };
+    let mut objects: Vec<ObjectPair<'a>> = pairs.into_iter().map(to_pair).collect();
+    if are_files {
+        pair_renamed(old, new, &mut objects);
+    }
+    (objects, ambiguous)
+}
+
+/// The objects that the change removes, including those that are not selected.
+pub(crate) fn removed_objects<'a>(pairs: &[ObjectPair<'a>]) -> BTreeSet<ObjectId<'a>> {
+    let removed = pairs.iter().filter(|pair| pair.state == ChangeState::Removed);
+    let ids = removed.filter_map(|pair| Some(pair.old?.object_id()));
+    ids.collect()
+}
+
+/// Pairs the only old and new object of a kind if their names differ.
+fn pair_renamed<'a>(
+    old: &'a Landscape<'a>,
+    new: &'a Landscape<'a>,
+    pairs: &mut Vec<ObjectPair<'a>>,
+) {
+    for kind in ObjectKind::ALL {
+        if let (Some(before), Some(after)) = (old.only(kind), new.only(kind))
+            && before.key() != after.key()
+        {
+            pairs.retain(|pair| pair.item().is_none_or(|item| item.object.kind != kind));
+            pairs.push(ObjectPair {
+                state: ChangeState::Renamed,
+                old: Some(before),
+                new: Some(after),
+                is_selected: true,
+            });
+            pairs.stable_sort_by_key(|pair| pair.item().map(DecodedObject::key));
+        }
+    }
+}
+
+pub(crate) struct ComparedRevisions<'a> {
+    pub old: &'a Landscape<'a>,
+    pub new: &'a Landscape<'a>,
+    pub context: &'a Landscape<'a>,
+    pub snapshots: Revisions<Snapshot<'a>>,
+    pub stored_shoots: StoredShoots<'a>,
+    pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
+    pub sources: &'a Sources,
+    pub settings: &'a Settings,
+    /// Whether [`ChangedObject::profiles`] may be those of an equal child. Callers of the library
+    /// expect the object's own.
+    pub shares_merges: bool,
+}
+
+/// The inputs for comparing one object.
+pub(crate) struct ObjectComparison<'a> {
+    pair: ObjectPair<'a>,
+    item: &'a DecodedObject<'a>,
+    /// The Shoots that reference it in both revisions.
+    users: Vec<ReferencingShoot<'a>>,
+    /// The Shoots whose missing NamespacedCloudProfile may inherit from it.
+    orphans: Vec<ReferencingShoot<'a>>,
+    /// The stored and the merged object, for a Shoot whose manifests do not determine them.
+    stored_shoot: Option<Revisions<&'a DecodedObject<'a>>>,
+    /// The objects that still reference the removed or renamed profile.
+    referrers: DanglingReferences<'a>,
+    /// Whether another object of the same revision has this kind and name.
+    has_namesake: bool,
+    profiles: Option<MergedProfiles<'a>>,
+    inheritance: Option<Inheritance<'a>>,
+    /// What differs between `profiles`.
+    edits: ProfileEdits<'a>,
+    /// Whether the new profile omits flavors that its capability definitions require.
+    lacks_flavors: bool,
+}
+
+impl<'a> ObjectComparison<'a> {
+    /// The equal child whose merged profiles this one uses.
+    fn find_merged_child(&self) -> Option<&'a DecodedObject<'a>> {
+        let merged = self.profiles.as_ref()?.new.item;
+        (merged.object_id() != self.item.object_id()).then_some(merged)
+    }
+}
+
+/// The matchers of both revisions.
+pub(crate) type MatcherPair<'a> = Option<Arc<Revisions<Matcher<'a, 'a>>>>;
+
+impl<'a> ComparedRevisions<'a> {
+    /// The profile or parent that an object refers to in the new revision.
+    pub(crate) fn referenced_profile(
+        &self,
+        item: &DecodedObject<'a>,
+    ) -> Option<&'a DecodedObject<'a>> {
+        let after = &self.snapshots.new;
+        let position = after.index().referred_by(item)?;
+        after.objects().get(position).copied()
+    }
+
+    /// The Shoots that keep using a profile although their manifests are removed.
+    fn undeleted_users(
+        &self,
+        profile: ObjectPair<'a>,
+    ) -> impl Iterator<Item = ReferencingShoot<'a>> {
+        let id = profile.old.map(DecodedObject::object_id);
+        let users = self.undeleted_shoots.iter().filter(move |shoot| {
+            let used = self.snapshots.old.profile_for(shoot.manifest);
+            used.is_ok_and(|used| Some(used.item.object_id()) == id)
+        });
+        users.map(|shoot| ReferencingShoot {
+            old: shoot.content,
+            new: shoot.content,
+            changed: false,
+        })
+    }
+
+    /// Prepares the comparison of each changed object, and of each child of a changed profile.
+    pub(crate) fn prepare_comparisons(
+        &self,
+        pairs: &[ObjectPair<'a>],
+    ) -> Vec<ObjectComparison<'a>> {
+        let parents = self.snapshots.new.parents();
+        let uses = self.snapshots.new.index_references();
+        let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
+            uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
+        let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> =
+            pairs.iter().filter_map(|pair| Some((pair.item()?.object_id(), pair))).collect();
+        let is_removed = |pair: &ObjectPair<'_>| {
+            matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
+        };
+        let before = pairs
+            .iter()
+            .any(is_removed)
+            .then(|| OldReferences::new(self.snapshots.old.index_references(), pairs));
+        let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
+            .into_iter()
+            .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
+            .collect();
+        let mut jobs = Vec::new();
+        let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
+        let as_user = |shoot: &'a DecodedObject<'a>| {
+            // A first manifest does not make a stored Shoot new. Behind a create-only one, the stored
+            // Shoot is a user of its own.
+            let is_stored = self.stored_shoots.contains_key(&shoot.object_id())
+                && !shoot.is_create_only(self.sources);
+            let pair = pairs_by_id.get(&shoot.object_id());
+            let user =
+                referencing_shoot(shoot, pair.filter(|pair| pair.old.is_some() || !is_stored))?;
+            Some(match self.stored_shoots.get(&shoot.object_id()) {
+                Some(&Revisions { old, new }) => ReferencingShoot { old, new, ..user },
+                None => user,
+            })
+        };
+        let mut merges = MergeCache::default();
+        let mut edits = ProfileEditsCache::default();
+        let mut lacks_inherited_flavors = HashMap::new();
+        let mut prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
+            let item = pair.item()?;
+            let shoots = uses_by_id
+                .get(&item.object_id())
+                .into_iter()
+                .flat_map(|uses| &uses.shoots)
+                .filter(|shoot| shoot.through.is_none());
+            let users = shoots
+                .filter(|_| pair.state != ChangeState::Renamed)
+                .filter_map(|shoot| as_user(shoot.item));
+            // A removal raises the question about them without a forecast.
+            let may_harm_orphans = pair.state == ChangeState::Changed
+                && !uses.dangling.is_empty()
+                && !removes_entries(&pair);
+            let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
+            let profiles = Revisions::new(pair.old, pair.new).transpose().and_then(|items| {
+                if self.shares_merges && items.old.object_id() == items.new.object_id() {
+                    merges.merge(items, &self.snapshots)
+                } else {
+                    merge_profiles(items, &self.snapshots)
+                }
+            });
+            let lacks_flavors = profiles.as_ref().is_some_and(|profiles| {
+                let check = || {
+                    let written = profiles.new.written(parents, self.sources);
+                    Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images)
+                        > 0
+                };
+                // Merging is expensive, and the children without images of their own all agree.
+                let has_images =
+                    item.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
+                match profiles.new.parent.filter(|_| !has_images) {
+                    Some(parent) => {
+                        *lacks_inherited_flavors.entry(parent.object_id()).or_insert_with(check)
+                    }
+                    None => check(),
+                }
+            });
+            let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
+            let referrers =
+                removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
+            Some(ObjectComparison {
+                pair,
+                item,
+                users: users.chain(self.undeleted_users(pair)).collect(),
+                orphans: orphans.into_iter().flatten().filter_map(as_user).collect(),
+                stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
+                referrers,
+                has_namesake: same_name.contains(&item.key()),
+                edits: profiles
+                    .as_ref()
+                    .map(|profiles| edits.compare(&profiles.old, &profiles.new))
+                    .unwrap_or_default(),
+                inheritance: profiles
+                    .as_deref()
+                    .filter(|_| pair.state == ChangeState::Same)
+                    .and_then(|profiles| Inheritance::new(profiles.as_ref())),
+                profiles,
+                lacks_flavors,
+            })
+        };
+        for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
+            jobs.extend(prepare(*pair));
+            if let Some(Revisions { new: profile, .. }) = pair.selected_update()
+                && let Some(uses) = uses_by_id.get(&profile.object_id())
+            {
+                children.extend(uses.children.iter().map(|child| child.object_id()));
+            }
+        }
+        for child in &children {
+            let Some(uses) = uses_by_id.get(child) else {
+                continue;
+            };
+            let unchanged = ObjectPair {
+                state: ChangeState::Same,
+                old: Some(uses.item),
+                new: Some(uses.item),
+                is_selected: false,
+            };
+            let pair = pairs_by_id.get(child).map_or(unchanged, |pair| **pair);
+            // A changed child is already listed. One without entries or Shoots is unaffected.
+            let is_relevant = !inherited::child_entries(uses.item).is_empty()
+                || !uses.shoots.is_empty()
+                || self.undeleted_users(pair).next().is_some();
+            if pair.state == ChangeState::Same && is_relevant {
+                jobs.extend(prepare(pair));
+            }
+        }
+        jobs
+    }
+
+    /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
+    pub(crate) fn shoot_profiles(
+        &self,
+        pairs: &[ObjectPair<'a>],
+    ) -> Option<Revisions<&ShootProfiles<'a>>> {
+        let updates_shoot = |pair: &ObjectPair<'_>| {
+            pair.is_selected
+                && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
+                && pair.new.is_some_and(|item| item.object.kind == ObjectKind::Shoot)
+        };
+        pairs.iter().any(updates_shoot).then(|| self.snapshots.as_ref().map(Snapshot::referred))
+    }
+
+    pub(crate) fn compare<'m>(
+        &self,
+        jobs: &'m [ObjectComparison<'m>],
+        matchers: &'m [MatcherPair<'m>],
+        shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
+    ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
+        let siblings = SiblingResults::new(jobs.iter().filter_map(|job| job.inheritance));
+        let merges: HashMap<_, _> = jobs
+            .iter()
+            .filter_map(ObjectComparison::find_merged_child)
+            .map(|child| (child.object_id(), MergeResults::default()))
+            .collect();
+        let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
+        let now = self.settings.now;
+        let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
+        let compare_batch = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
+            jobs.iter()
+                .filter_map(|(job, matchers)| {
+                    compare_object(job, matchers, shoots.as_ref(), &siblings, &merges, now)
+                })
+                .collect::<Vec<_>>()
+        };
+        let batches = threads::parallel_map(&jobs, threads::MOST, 1, compare_batch, &mut |_, _| {});
+        let objects = batches.into_iter().flatten().collect();
+        let mut objects = inherited::merge_into_parents(objects, |child| {
+            let parents = self.snapshots.new.parents();
+            let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
+            Some(resolved.parent.item.object_id())
+        });
+        for (object, details) in &mut objects {
+            let sections = details.unanalyzed.iter().map(|field| &field.section);
+            let sections: BTreeSet<_> = sections.collect();
+            object.not_judged = sections.into_iter().cloned().collect();
+        }
+        objects.into_iter().unzip()
+    }
+}
+
+/// The keys shared by several objects.
+fn find_duplicate_keys<'a>(
+    items: impl Iterator<Item = &'a DecodedObject<'a>>,
+) -> BTreeSet<ObjectKey<'a>> {
+    let mut seen = HashSet::new();
+    let mut duplicates = BTreeSet::new();
+    for item in items {
+        if !seen.insert(item.key()) {
+            duplicates.insert(item.key());
+        }
+    }
+    duplicates
+}
+
+/// Computes the details of one object. Returns `None` if it is unchanged and unaffected.
+fn compare_object<'m>(
+    job: &'m ObjectComparison<'m>,
+    matchers: &'m MatcherPair<'m>,
+    shoots: Option<&ShootComparer<'_, 'm>>,
+    siblings: &SiblingResults<'m>,
+    merges: &HashMap<ObjectId<'m>, MergeResults<'m>>,
+    now: Time,
+) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
+    let mut details = ObjectDetails::default();
+    if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
+        let own = MergeResults::default();
+        let merge = merges.get(&profiles.new.item.object_id()).unwrap_or(&own);
+        let revisions = merge.revisions.get_or_init(|| {
+            Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now))
+        });
+        let Revisions { old, new } = revisions;
+        let shared = SharedResults {
+            spec: Some(&merge.spec),
+            ..job.inheritance.map(|child| siblings.get(child)).unwrap_or_default()
+        };
+        details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
+        if let Some(merged) = job.find_merged_child() {
+            translate_places(&mut details, merged, job.item);
+        }
+        details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
+        let items = profiles.as_ref().map(|profile| profile.item);
+        add_field_edits(&mut details, items, Some(&profiles.new));
+    }
+    if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
+        && after.object.kind == ObjectKind::Shoot
+    {
+        if let Some(shoots) = shoots {
+            details =
+                shoots.compare(job.stored_shoot.unwrap_or(Revisions::new(before, after))).into();
+        }
+        add_field_edits(&mut details, Revisions::new(before, after), None);
+    }
+    if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
+        let pools = job.referrers.shoots.iter().map(|shoot| AffectedPool::whole(shoot));
+        let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
+        details.changes.push(removal);
+    }
+    let is_renamed = job.pair.state == ChangeState::Renamed;
+    let object = ChangedObject {
+        item: job.item,
+        state: job.pair.state,
+        profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),
+        has_namesake: job.has_namesake,
+        other: job.pair.old.filter(|_| is_renamed),
+        not_judged: Vec::new(),
+        lost: job.referrers.clone(),
+        lacks_flavors: job.lacks_flavors,
+        impacts: Vec::new(),
+    };
+    let is_affected = details.has_impact();
+    (job.pair.state != ChangeState::Same || is_affected).then_some((object, details))
+}
+
+/// Forecasts the orphaned Shoots as if their NamespacedCloudProfiles only inherited from this profile.
+fn find_orphan_risks<'m>(
+    job: &ObjectComparison<'m>,
+    Revisions { old, new }: Revisions<&ProfileRevision<'m>>,
+    now: Time,
+) -> Option<(Vec<ShootRisk<'m>>, OpenQuestion)> {
+    if job.orphans.is_empty() {
+        return None;
+    }
+    let risks =
+        impact::profile_changes(old, new, &job.edits, &job.orphans, SharedResults::default(), now)
+            .risks;
+    let pools = risks.iter().flat_map(|risk| &risk.pools);
+    let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
+    let shoots: Vec<_> = job
+        .orphans
+        .iter()
+        .map(|shoot| shoot.new)
+        .filter(|shoot| at_risk.contains(&shoot.name_at()))
+        .collect();
+    (!shoots.is_empty()).then(|| (risks, OpenQuestion::missing_profiles(job.item, &shoots)))
+}
+
+/// Whether a profile loses something that Shoots may use.
+pub(crate) fn removes_entries(pair: &ObjectPair<'_>) -> bool {
+    let is_child =
+        |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
+    match (
+        pair.state,
+        pair.old.and_then(|item| item.body.profile()),
+        pair.new.and_then(|item| item.body.profile()),
+    ) {
+        (ChangeState::Removed, Some(_), _) => true,
+        (ChangeState::Changed, Some(old), Some(new)) => {
+            // A NamespacedCloudProfile may inherit capability definitions.
+            let has_capabilities =
+                !new.machine_capabilities.is_empty() || pair.new.is_some_and(is_child);
+            // Admission checks the provider type on every Shoot update.
+            in_use::depends_on_shoots(old, new, has_capabilities)
+                || *old.provider_type != *new.provider_type
+        }
+        _ => false,
+    }
+}
+
+/// Returns a Shoot as a user of its profile, unless it is new or switches profiles.
+fn referencing_shoot<'a>(
+    new: &'a DecodedObject<'a>,
+    pair: Option<&&ObjectPair<'a>>,
+) -> Option<ReferencingShoot<'a>> {
+    let Some(pair) = pair else {
+        return Some(ReferencingShoot { old: new, new, changed: false });
+    };
+    let old = pair.old?;
+    let stays =
+        pair.state != ChangeState::Renamed && profile_reference(old) == profile_reference(new);
+    stays.then_some(ReferencingShoot { old, new, changed: pair.state == ChangeState::Changed })
+}
+
+/// Builds the matchers for each comparison.
+pub(crate) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
+    let mut matchers: Vec<MatcherPair<'m>> = Vec::new();
+    let mut owners = HashMap::new();
+    let mut first_siblings = HashMap::new();
+    for (index, job) in jobs.iter().enumerate() {
+        let merged = job.find_merged_child().unwrap_or(job.item);
+        let owner = *owners.entry(merged.object_id()).or_insert(index);
+        if let Some(shared) = matchers.get(owner) {
+            matchers.push(shared.clone());
+            continue;
+        }
+        let key = job.inheritance.and_then(Inheritance::image_key);
+        let first = key.map_or(index, |key| *first_siblings.entry(key).or_insert(index));
+        let pair = job.profiles.as_ref().map(|profiles| {
+            Revisions::from_fn(|side| match matchers.get(first) {
+                Some(Some(sibling)) => sibling[side].share_with(&profiles[side].profile),
+                _ => Matcher::new(&profiles[side].profile),
+            })
+        });
+        matchers.push(pair.map(Arc::new));
+    }
+    matchers
+}
+
+/// The references in the old revision, and what becomes of the referencing objects.
+struct OldReferences<'a> {
+    uses: UsageIndex<'a>,
+    /// Maps each old object to its new revision, or to `None` if it is removed.
+    successors: BTreeMap<ObjectId<'a>, Option<&'a DecodedObject<'a>>>,
+    /// The objects of the new revision that already existed.
+    existing: BTreeSet<ObjectId<'a>>,
+}
+
+impl<'a> OldReferences<'a> {
+    fn new(uses: UsageIndex<'a>, pairs: &[ObjectPair<'a>]) -> Self {
+        let now = pairs.iter().filter_map(|pair| Some((pair.old?.object_id(), pair.new))).collect();
+        let known = pairs
+            .iter()
+            .filter(|pair| pair.old.is_some())
+            .filter_map(|pair| Some(pair.new?.object_id()))
+            .collect();
+        Self { uses, successors: now, existing: known }
+    }
+
+    /// The objects that still reference a removed profile, even if another profile has its name.
+    fn find_dangling(
+        &self,
+        old: &DecodedObject<'a>,
+        after: &UsageIndex<'a>,
+    ) -> DanglingReferences<'a> {
+        let kind = old.object.kind;
+        let meta = &old.object.meta;
+        let old_uses =
+            self.uses.profiles.iter().find(|uses| uses.item.object_id() == old.object_id());
+        let users = old_uses.into_iter().flat_map(|uses| {
+            let shoots =
+                uses.shoots.iter().filter(|shoot| shoot.through.is_none()).map(|shoot| shoot.item);
+            uses.children.iter().copied().chain(shoots)
+        });
+        let find_remaining =
+            |user: &'a DecodedObject<'a>| match self.successors.get(&user.object_id()) {
+                Some(new) => new.filter(|new| profile_reference(new) == profile_reference(user)),
+                None => Some(user),
+            };
+        let mut referrers: Vec<&'a DecodedObject<'a>> = users.filter_map(find_remaining).collect();
+        // New objects had no reference in the old revision, so match them by name.
+        let refers_to_removed = |dangling: &&DanglingReference<'a>| {
+            let same = dangling.kind == kind.as_str()
+                && dangling.name == *meta.name
+                && !self.existing.contains(&dangling.item.object_id());
+            same && (!kind.namespaced() || *dangling.item.object.meta.namespace == *meta.namespace)
+        };
+        let new_users = after.dangling.iter().filter(refers_to_removed);
+        referrers.extend(new_users.map(|dangling| dangling.item));
+        referrers.stable_sort_by(|a, b| {
+            compare_names(a, b).then_with(|| a.object_id().cmp(&b.object_id()))
+        });
+        referrers.dedup_by_key(|item| item.object_id());
+        let (shoots, children) =
+            referrers.into_iter().partition(|item| item.object.kind == ObjectKind::Shoot);
+        DanglingReferences { shoots, children }
+    }
+}
+
+/// The kind and name of an object's profile or parent.
+fn profile_reference<'a>(item: &DecodedObject<'a>) -> Option<(Option<ObjectKind>, &'a str)> {
+    match &item.body {
+        ObjectSpec::Shoot(profile) => {
+            profile.map(|reference| (reference.object_kind(), *reference.name))
+        }
+        ObjectSpec::NamespacedCloudProfile(child) => {
+            Some((Some(ObjectKind::CloudProfile), *child.parent.name))
+        }
+        ObjectSpec::CloudProfile(_) => None,
+    }
+}

@@ -1,0 +1,61 @@
+//! Presents the edit of a create-only Shoot as an edit, although it is validated as a creation.
+
+use std::collections::HashMap;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::base::source::Sources;
+use crate::compare::plan::fields::field_edits::list_value_edits;
+use crate::compare::plan::pairs::objects::ObjectPair;
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+
+/// The old manifests of the edited create-only Shoots, by their new ones.
+pub(crate) struct RecreatedShoots<'a>(HashMap<ObjectId<'a>, &'a DecodedObject<'a>>);
+
+impl<'a> RecreatedShoots<'a> {
+    /// `previous` are the create-only Shoots of the old revision.
+    pub(crate) fn new(
+        pairs: &[ObjectPair<'a>],
+        previous: &'a [DecodedObject<'a>],
+        sources: &Sources,
+    ) -> Self {
+        let mut by_key: HashMap<_, Vec<_>> = HashMap::new();
+        for item in previous {
+            by_key.entry(item.key()).or_default().push(item);
+        }
+        let added = pairs.iter().filter(|pair| pair.state == ChangeState::Added);
+        let edited = added.filter_map(|pair| {
+            let new = pair.new.filter(|new| new.is_create_only(sources))?;
+            let candidates = by_key.get(&new.key())?;
+            let old = candidates.iter().find(|old| old.source.place() == new.source.place());
+            Some((new.object_id(), *old.or(candidates.first())?))
+        });
+        Self(edited.collect())
+    }
+
+    /// The old manifest of an edited create-only Shoot.
+    pub(crate) fn previous(&self, new: &'a DecodedObject<'a>) -> Option<&'a DecodedObject<'a>> {
+        self.0.get(&new.object_id()).copied()
+    }
+
+    /// The pairs whose change reaches a cluster by being applied.
+    pub(crate) fn exclude_from(&self, pairs: &[ObjectPair<'a>]) -> Vec<ObjectPair<'a>> {
+        let is_recreated = |new: &DecodedObject<'a>| self.0.contains_key(&new.object_id());
+        let mut pairs = pairs.to_vec();
+        pairs.retain(|pair| !pair.new.is_some_and(is_recreated));
+        pairs
+    }
+
+    pub(crate) fn add_edits(
+        &self,
+        objects: &mut [ChangedObject<'a>],
+        details: &mut [ObjectDetails<'_>],
+    ) {
+        for (object, details) in objects.iter_mut().zip(details) {
+            if let Some(old) = self.0.get(&object.item.object_id()) {
+                object.state = ChangeState::Changed;
+                details.other_edits = list_value_edits(old, object.item);
+            }
+        }
+    }
+}

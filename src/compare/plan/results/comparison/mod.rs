@@ -1,0 +1,111 @@
+//! Everything that a comparison finds. [`Diff`] is the part that the library exposes.
+
+mod locations;
+
+use std::ops::Deref;
+
+use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::apply::Decisions;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
+use crate::compare::impact::{Change, ObjectImpact, ReleaseImpact, ShootRisk, ShootUpdate};
+use crate::compare::plan::NeighborHazard;
+use crate::compare::plan::results::diagnostics::Diagnostics;
+use crate::compare::plan::results::edited_value::FieldEdit;
+use crate::compare::plan::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHazards};
+
+/// The result of comparing two revisions.
+#[derive(Debug)]
+pub(crate) struct Comparison<'a> {
+    pub diff: Diff<'a>,
+    /// The typed form of `diff.unchecked` and `diff.notes`.
+    pub diagnostics: Diagnostics,
+    pub decisions: Decisions,
+    /// One entry for each of `diff.objects`.
+    pub details: Vec<ObjectDetails<'a>>,
+    /// The Shoots of the new revision. Unknown if a caller of the library has only the `diff`.
+    pub coverage: Option<ShootCounts>,
+    pub nodes: NodePlan<'a>,
+    /// Only `check` compares the objects of other kinds.
+    pub neighbor_hazards: Vec<NeighborHazard>,
+}
+
+/// What a [`ChangedObject`] holds only as text, or not at all.
+#[derive(Debug, Default)]
+pub(crate) struct ObjectDetails<'a> {
+    /// The object's released impacts are derived from these.
+    pub changes: Vec<Change<'a>>,
+    /// The harm that the change of this object does to Shoots.
+    pub risks: Vec<ShootRisk<'a>>,
+    /// The maintenance updates that the change of this object schedules.
+    pub updates: Vec<ShootUpdate<'a>>,
+    /// What the released versions do besides, unless a risk or the timeline states it.
+    pub releases: Vec<ReleaseImpact<'a>>,
+    /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
+    /// the question that it raises unless the policy accepts it.
+    pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
+    /// The edited fields whose effect is not analyzed.
+    pub unanalyzed: Vec<FieldEdit>,
+    /// The other edited fields that neither a change nor the node plan describes.
+    pub other_edits: Vec<FieldEdit>,
+    /// Set for an accepted update of a Shoot.
+    pub hazards: Option<ShootHazards<'a>>,
+    /// Whether the node plan has an entry for the modification of this object.
+    pub affects_nodes: bool,
+    /// The source line of the object's name, if that is in rendered text.
+    pub origin: Option<Place>,
+}
+
+impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
+    fn from(impact: ObjectImpact<'a>) -> Self {
+        Self {
+            changes: impact.changes,
+            risks: impact.risks,
+            updates: impact.updates,
+            releases: impact.releases,
+            ..Self::default()
+        }
+    }
+}
+
+impl ObjectDetails<'_> {
+    pub(crate) fn has_impact(&self) -> bool {
+        !(self.changes.is_empty()
+            && self.risks.is_empty()
+            && self.updates.is_empty()
+            && self.releases.is_empty())
+    }
+}
+
+/// A changed object with its details.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ComparedObject<'a> {
+    object: &'a ChangedObject<'a>,
+    pub details: &'a ObjectDetails<'a>,
+}
+
+impl<'a> Comparison<'a> {
+    pub(crate) fn objects(&'a self) -> impl Iterator<Item = ComparedObject<'a>> {
+        let objects = self.diff.objects.iter().zip(&self.details);
+        objects.map(|(object, details)| ComparedObject { object, details })
+    }
+}
+
+impl ComparedObject<'_> {
+    /// The location of the object's name in a source file.
+    pub(crate) fn place(self) -> Place {
+        self.details.origin.unwrap_or_else(|| self.item.name_at())
+    }
+
+    pub(crate) fn is_shoot(self) -> bool {
+        self.item.object.kind == ObjectKind::Shoot
+    }
+}
+
+impl<'a> Deref for ComparedObject<'a> {
+    type Target = &'a ChangedObject<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.object
+    }
+}

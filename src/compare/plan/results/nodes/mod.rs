@@ -1,0 +1,113 @@
+//! The node plan of a change: what happens to each worker pool, and which effects are surprises.
+
+mod risks;
+mod steps;
+mod totals;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::revisions::Revisions;
+use crate::base::source::Place;
+use crate::base::source::units::UnitId;
+use crate::compare::impact::AffectedPool;
+use crate::gardener::nodes::{DeletionObstacle, Hibernation, PoolChange, PoolRemoval};
+
+pub(crate) use risks::{NodeRisk, PlannedRemoval};
+pub(crate) use steps::{NodeStep, count_shoots};
+pub(crate) use totals::{NodeTotals, RemovedPoolName};
+
+/// The effects of a change on the nodes. Shoots that the API server rejects have none.
+#[derive(Debug, Default)]
+pub(crate) struct NodePlan<'a> {
+    pub shoots: Vec<ShootPlan<'a>>,
+    /// The positions of each deleted Shoot and of the new one that takes its place.
+    pub renamed_shoots: Vec<Revisions<usize>>,
+    pub endangered_shoots: Vec<EndangeredShoot<'a>>,
+}
+
+/// A Shoot that still has a manifest, but that its former unit can delete.
+#[derive(Debug)]
+pub(crate) struct EndangeredShoot<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// The deployer's object.
+    pub place: Place,
+    pub former_unit: &'a UnitId,
+    pub new_unit: Option<&'a UnitId>,
+}
+
+#[derive(Debug)]
+pub(crate) struct ShootPlan<'a> {
+    /// The new manifest, or the old one if the Shoot is deleted.
+    pub item: &'a DecodedObject<'a>,
+    /// The stored Shoot, if it is deleted.
+    pub deleted_export: Option<&'a DecodedObject<'a>>,
+    /// The `spec.purpose` of both revisions and of the stored Shoot.
+    pub purposes: Vec<&'a str>,
+    /// The location of its name.
+    pub place: Place,
+    /// The changed profile that reaches the Shoot, if there is one.
+    pub changed_profile: Option<&'a DecodedObject<'a>>,
+    pub event: ShootEvent,
+    /// The affected pools.
+    pub pools: Vec<PoolChange>,
+    /// Empty if the whole Shoot is deleted.
+    pub removed_pools: Vec<PoolRemoval>,
+    /// An immediate hibernation, a change of the schedules, or both.
+    pub hibernations: Vec<Hibernation>,
+    pub rollbacks: Vec<ImageRollback>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlannedPool<'a> {
+    pub shoot: &'a ShootPlan<'a>,
+    pub change: &'a PoolChange,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PlannedHibernation<'a> {
+    pub shoot: &'a ShootPlan<'a>,
+    pub change: &'a Hibernation,
+}
+
+/// An image version that maintenance has replaced, and that the manifest restores.
+#[derive(Debug)]
+pub(crate) struct ImageRollback {
+    pub pool: String,
+    pub image: String,
+    pub running: String,
+    pub written: String,
+}
+
+/// What becomes of a Shoot whose manifest is removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum DeletionOutcome {
+    Confirmed,
+    /// It stays until someone confirms the deletion, which may have happened already.
+    Unconfirmed,
+    /// The stored Shoot shows that the API server rejects the deletion.
+    Rejected(DeletionObstacle),
+}
+
+/// What happens to a Shoot as a whole.
+#[derive(Debug)]
+pub(crate) enum ShootEvent {
+    Created,
+    Deleted(DeletionOutcome),
+    Updated {
+        /// The old and the new name of each renamed pool.
+        renamed_pools: Vec<Revisions<String>>,
+    },
+    /// The Shoot is updated, but has no nodes before or after.
+    StaysHibernated,
+}
+
+impl<'a> ShootPlan<'a> {
+    /// Refers to the whole Shoot, in the way that the risks of a profile change do.
+    pub(crate) fn affected(&self) -> AffectedPool<'a> {
+        AffectedPool::whole(self.deleted_export.unwrap_or(self.item))
+    }
+
+    pub(crate) fn provider(&self) -> &str {
+        let provider = self.item.cursor().field("spec").field("provider");
+        *provider.field("type").string()
+    }
+}

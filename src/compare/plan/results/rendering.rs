@@ -1,0 +1,125 @@
+//! Accounts for Helm and Kustomize in the result of a comparison.
+
+use std::collections::HashSet;
+
+use crate::analysis::messages::join_truncated;
+use crate::analysis::source_map::SourceMap;
+use crate::base::coverage::{CoverageGap, UNRENDERED};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::source::{GapEffect, Place, Sources};
+use crate::compare::impact::ImpactKind;
+use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
+use crate::compare::plan::{Diff, ObjectDetails};
+
+/// More unchanged files than this share one note, because every pull request repeats them.
+const MAX_LISTED_GAPS: usize = 3;
+
+fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnostic> {
+    if notes.len() > MAX_LISTED_GAPS {
+        let names = notes.iter().map(|note| sources.get(note.finding.place.file).name());
+        let names: Vec<&str> = names.collect();
+        notes.truncate(1);
+        notes[0].finding.message = format!(
+            "{} files were not rendered or read: {}. The verdict does not take them into account",
+            names.len(),
+            join_truncated(&names, MAX_LISTED_GAPS, MAX_LISTED_GAPS)
+        );
+    }
+    notes
+}
+
+impl Diff<'_> {
+    /// Reports the files that were not rendered or read, and traces rendered locations to their
+    /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
+    pub(crate) fn with_rendering(
+        mut self,
+        diagnostics: &mut Diagnostics,
+        details: &[ObjectDetails<'_>],
+        sources: &Sources,
+        affects_users: bool,
+    ) -> Self {
+        let mut changes = self
+            .objects
+            .iter()
+            .zip(details)
+            .filter(|(object, _)| object.profiles.is_some())
+            .flat_map(|(_, details)| &details.changes);
+        let may_harm_users = changes.any(|change| {
+            matches!(
+                change.kind(),
+                ImpactKind::Flavor
+                    | ImpactKind::Artifact
+                    | ImpactKind::Classification
+                    | ImpactKind::Stuck
+            )
+        });
+        let mut ignored = Vec::new();
+        for gap in &sources.gaps {
+            let place =
+                Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
+            let finding = Finding {
+                help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
+                ..Finding::without_rule(
+                    gap.code.name,
+                    Severity::Warning,
+                    Origin::Input,
+                    place,
+                    gap.message.clone(),
+                )
+            };
+            let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
+            match gap.effect {
+                GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
+                GapEffect::MayHideUsers if affects_users || may_harm_users => {
+                    diagnostics.unknown.push(Diagnostic::gap(kind, finding));
+                }
+                _ if gap.is_repeated => {}
+                GapEffect::MayHideUsers => ignored.push(Diagnostic::with_code(
+                    gap.code,
+                    Finding {
+                        message: format!(
+                            "{}. The verdict does not take this file into account",
+                            gap.message
+                        ),
+                        ..finding
+                    },
+                )),
+                GapEffect::Note => diagnostics.notes.push(Diagnostic::with_code(gap.code, finding)),
+            }
+        }
+        diagnostics.notes.extend(summarize_gaps(ignored, sources));
+        // An unrendered patch may add the very entry that a Shoot was rejected for.
+        let unreliable: HashSet<&str> =
+            sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
+        let doubtful = self.refused.extract_if(.., |finding| {
+            finding.origin == Origin::Admission
+                && finding.subject.kind() == "Shoot"
+                && unreliable.contains(sources.get(finding.place.file).path())
+        });
+        let doubtful = doubtful.map(|finding| Finding {
+            rule: UNRENDERED.name,
+            message: format!(
+                "{}: {}. This error may disappear once the Kustomize patches are applied",
+                sources.place_of(finding.place),
+                finding.message
+            ),
+            help: None,
+            error_type: None,
+            ..finding
+        });
+        diagnostics
+            .unknown
+            .extend(doubtful.map(|finding| Diagnostic::gap(CoverageGap::UnreadFile, finding)));
+
+        let map = SourceMap::new(sources);
+        let others = diagnostics
+            .unknown
+            .iter_mut()
+            .chain(&mut diagnostics.notes)
+            .map(|diagnostic| &mut diagnostic.finding);
+        for finding in self.refused.iter_mut().chain(&mut self.unreadable).chain(others) {
+            map.relocate(finding);
+        }
+        self
+    }
+}

@@ -1,0 +1,195 @@
+//! What an assessment saw of a change. Only complete coverage permits a green verdict.
+
+use std::collections::HashSet;
+
+use super::{AssessedItem, Assessment, Category, ItemContent};
+use crate::base::coverage::{CoverageGap, CoverageQuestion};
+use crate::base::deployment::ExportSummary;
+use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::model::object::ObjectKind;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
+use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
+use crate::compare::duplicates::Duplicates;
+use crate::compare::plan::{ChangeState, OpenReason};
+use crate::linter::rules::schema::unknown_field;
+
+/// The answers to the coverage questions. There is no default: it is derived from an assessment.
+#[derive(Clone, Debug)]
+pub(crate) struct Coverage {
+    /// Ordered by kind, without duplicates.
+    gaps: Vec<RecordedGap>,
+}
+
+/// Something that was not checked.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct RecordedGap {
+    pub kind: CoverageGap,
+    /// The name of the file, object or field.
+    pub subject: String,
+    /// Whether it fails the command.
+    pub fails: bool,
+    /// Whether `check.allow-missing` accepts it.
+    pub is_allowed: bool,
+}
+
+/// Proof that every coverage question has a positive answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct CompleteCoverage(());
+
+impl Coverage {
+    pub(super) fn new(assessment: &Assessment<'_>, sources: &Sources) -> Self {
+        let mut coverage = Self { gaps: Vec::new() };
+        coverage.extend(assessment.items.iter().filter_map(|item| {
+            let (kind, subject) = find_gap(item, sources)?;
+            let is_allowed = !item.fails && assessment.allows_missing(item.gap, &item.content);
+            Some(RecordedGap { kind, subject, fails: item.fails, is_allowed })
+        }));
+        coverage
+    }
+
+    /// Rules out a green verdict for every path that was not reached.
+    pub(super) fn add_changed_files(&mut self, files: &[ChangedFile]) {
+        // The gap of a chart or kustomization stands for all its files.
+        let has_source_gap =
+            self.gaps.iter().any(|gap| gap.kind.question() == CoverageQuestion::EditsRendered);
+        self.extend(files.iter().filter_map(|file| {
+            let kind = match &file.reach {
+                Reach::Reached(_) | Reach::Unrelated(_) => return None,
+                Reach::Unreached(Obstacle::Reported(_)) if has_source_gap => return None,
+                Reach::Unreached(Obstacle::Reported(_) | Obstacle::Unread { .. }) => {
+                    CoverageGap::UnreadFile
+                }
+                Reach::Unreached(
+                    Obstacle::Untraced { .. }
+                    | Obstacle::Script { .. }
+                    | Obstacle::ScriptInput { .. },
+                ) => CoverageGap::UntracedEdit,
+            };
+            Some(RecordedGap { kind, subject: file.path.clone(), fails: false, is_allowed: false })
+        }));
+    }
+
+    pub(crate) fn extend(&mut self, gaps: impl IntoIterator<Item = RecordedGap>) {
+        self.gaps.extend(gaps);
+        self.gaps.stable_sort_by(RecordedGap::cmp);
+        // A gap is allowed only if all its occurrences are, and those that are not come first.
+        self.gaps.dedup_by(|a, b| (a.kind, &a.subject, a.fails) == (b.kind, &b.subject, b.fails));
+    }
+
+    pub(crate) fn gaps(&self) -> &[RecordedGap] {
+        &self.gaps
+    }
+
+    pub(crate) fn complete(&self) -> Option<CompleteCoverage> {
+        self.gaps.is_empty().then_some(CompleteCoverage(()))
+    }
+}
+
+impl Assessment<'_> {
+    /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
+    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: String, finding: Finding) {
+        self.summary.record_gap(kind, subject);
+        self.add_findings(Category::Gap, [finding]);
+    }
+
+    /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
+    /// edited manifest, the API server may never have accepted it.
+    pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
+        let deployment = sources.deployment();
+        let edited: HashSet<_> = self
+            .comparison
+            .diff
+            .objects
+            .iter()
+            .filter(|object| object.state == ChangeState::Changed)
+            .filter(|object| {
+                let count = |export: &ExportSummary| match object.item.object.kind {
+                    ObjectKind::Shoot => export.shoots,
+                    _ => export.profiles,
+                };
+                deployment.exports.iter().any(|export| count(export) > 0)
+            })
+            .map(|object| name_subject(object.item.subject()))
+            .collect();
+        for finding in findings {
+            let subject = name_subject(&finding.subject);
+            if finding.rule != unknown_field::RULE.name
+                || finding.severity != Severity::Warning
+                || !edited.contains(&subject)
+            {
+                self.add_findings(Category::Existing, [finding]);
+                continue;
+            }
+            let message = format!("{}, but no stored object has it", finding.message);
+            let finding = Finding { message, ..finding };
+            self.add_gap(CoverageGap::UnknownStoredState, subject, finding);
+        }
+    }
+
+    pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
+        for finding in duplicates.findings {
+            // It is the error that fails, so the gap must not count as a second problem.
+            let subject = name_subject(&finding.subject);
+            self.summary.record_gap(CoverageGap::AmbiguousObject, subject);
+            let category = match finding.severity {
+                Severity::Error => Category::Error,
+                _ => Category::Gap,
+            };
+            self.add_findings(category, [finding]);
+        }
+    }
+}
+
+/// Returns what an item leaves unchecked, and the name of the file, object or field.
+pub(super) fn find_gap(
+    item: &AssessedItem<'_>,
+    sources: &Sources,
+) -> Option<(CoverageGap, String)> {
+    match &item.content {
+        ItemContent::Finding(finding) => {
+            item.gap.map(|kind| (kind, name_gap(kind, finding, sources)))
+        }
+        ItemContent::Question(question) => {
+            let kind = match question.why {
+                OpenReason::Pairing(_) | OpenReason::Reference => CoverageGap::AmbiguousObject,
+                OpenReason::MissingProfiles(_) => CoverageGap::PartialFleet,
+                OpenReason::NoShoots { removed: false, .. } => CoverageGap::NoShoots,
+                OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
+                    CoverageGap::PendingDeletion
+                }
+                OpenReason::UnnamedVersions { .. } => CoverageGap::UnknownStoredState,
+                OpenReason::Unreadable(_) => CoverageGap::UndeterminedValue,
+            };
+            Some((kind, name_subject(&question.subject)))
+        }
+        ItemContent::Risk(risk) => risk
+            .pools
+            .is_empty()
+            .then(|| (CoverageGap::NoShoots, name_subject(risk.object.item.subject()))),
+        ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
+            .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
+        ItemContent::Hazard(_)
+        | ItemContent::NodeRisk(_)
+        | ItemContent::NodeStep(_)
+        | ItemContent::SkippedStage(..)
+        | ItemContent::Release(..)
+        | ItemContent::Change(..)
+        | ItemContent::Object(_) => None,
+    }
+}
+
+fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> String {
+    let is_about_file = matches!(
+        kind,
+        CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit
+    );
+    if is_about_file || finding.subject.kind.is_none() {
+        return sources.get(finding.place.file).name().to_owned();
+    }
+    name_subject(&finding.subject)
+}
+
+fn name_subject(subject: &Subject) -> String {
+    format!("{} {}", subject.kind(), subject.qualified())
+}

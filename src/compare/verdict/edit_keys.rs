@@ -1,0 +1,250 @@
+//! Identifies an edit independently of its object and landscape, so that a report lists it once.
+
+use super::{AssessedRisk, Assessment, RiskDecision};
+use crate::base::config::risk::RiskKind;
+use crate::base::finding::Finding;
+use crate::base::model::time::Time;
+use crate::compare::impact::{
+    Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
+};
+use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit, PlannedPool};
+use crate::gardener::nodes::{NodeAction, NodeTiming};
+
+/// Equal for the items that one decision causes in several objects or landscapes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EditKey {
+    Change(Box<ChangeKey>),
+    Field {
+        path: String,
+        values: Vec<Option<String>>,
+    },
+    Object {
+        state: ChangeState,
+        kind: &'static str,
+        name: String,
+    },
+    Finding {
+        rule: &'static str,
+        anchor: String,
+        message: String,
+    },
+    /// The removal of an entry, as an error or as the cause of a risk.
+    Removal(EntryName),
+    /// Entries are removed from a profile whose Shoots are not in the input.
+    NoShoots {
+        removed: bool,
+        elsewhere: bool,
+    },
+    Risk {
+        kind: RiskKind,
+        date: Option<Time>,
+        is_accepted: bool,
+        cause: RiskCause,
+    },
+    /// What follows from an edit that fails the command.
+    Consequences,
+    /// A step of one Shoot's node plan, by its description.
+    NodeStep(Vec<String>),
+    /// An action in the pools of several Shoots.
+    Rollout {
+        action: NodeAction,
+        timing: NodeTiming,
+        fields: Vec<String>,
+    },
+}
+
+/// An entry of a profile or Shoot.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct EntryName {
+    list: ImpactEntryKind,
+    owner: String,
+    name: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ChangeKey {
+    kind: ImpactKind,
+    cause: Option<ImpactCause>,
+    entry: Option<EntryName>,
+    before: Option<ChangeValue>,
+    after: Option<ChangeValue>,
+    version_step: VersionStep,
+    /// The worker pool of a Shoot's own change.
+    pool: String,
+    /// The machine types, volume types, images and regions that the change is limited to.
+    scope: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RiskCause {
+    Edit(Box<EditKey>),
+    /// An edit that is not among the changes, and the entry that it affects.
+    Unlisted(Option<ImpactCause>, Option<EntryName>),
+}
+
+impl EntryName {
+    pub(super) fn new(entry: &ImpactEntry<'_>) -> Self {
+        Self { list: entry.list, owner: entry.of.to_owned(), name: entry.name.to_string() }
+    }
+
+    pub(crate) fn entry(&self) -> ImpactEntry<'_> {
+        ImpactEntry::nested(self.list, &self.owner, self.name.as_str())
+    }
+}
+
+impl ChangeKey {
+    fn new(object: ComparedObject<'_>, change: &Change<'_>) -> Box<Self> {
+        let mut scope = Vec::new();
+        if !is_general_default(object, change) {
+            let names = [&change.machine_types, &change.volume_types, &change.regions];
+            scope.extend(names.into_iter().flatten().map(|name| (*name).to_owned()));
+            scope.extend(change.images.iter().map(|(image, version)| format!("{image} {version}")));
+            let images = change.moves().iter().flat_map(|moved| [&moved.before, &moved.after]);
+            scope.extend(images.flatten().cloned());
+        }
+        let pool = change.pools.first().filter(|_| object.is_shoot());
+        Box::new(Self {
+            kind: change.kind(),
+            cause: change.causes.first().copied(),
+            entry: change.entry.as_ref().map(EntryName::new),
+            before: change.before.clone(),
+            after: change.after.clone(),
+            version_step: change.version_step,
+            pool: pool.map_or("", |pool| pool.pool).to_owned(),
+            scope,
+        })
+    }
+}
+
+/// Whether a default changes for most machine types, so that their names, which differ between
+/// profiles, add little.
+pub(crate) fn is_general_default(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    object.profiles.is_some_and(|[_, new]| {
+        change.kind() == ImpactKind::Default
+            && 2 * change.machine_types.len() > new.profile.machine_types.len()
+    })
+}
+
+impl EditKey {
+    pub(crate) fn for_change(object: ComparedObject<'_>, change: &Change<'_>) -> Self {
+        Self::Change(ChangeKey::new(object, change))
+    }
+
+    pub(crate) fn for_field(field: &FieldEdit) -> Self {
+        Self::Field {
+            path: field.path.clone(),
+            values: field
+                .values
+                .iter()
+                .map(|value| value.as_ref().map(ToString::to_string))
+                .collect(),
+        }
+    }
+
+    pub(crate) fn for_object(object: ComparedObject<'_>) -> Self {
+        Self::Object {
+            state: object.state,
+            kind: object.item.object.kind.as_str(),
+            name: object.item.object.qualified(),
+        }
+    }
+
+    pub(crate) fn for_finding(assessment: &Assessment<'_>, finding: &Finding) -> Self {
+        let removal = assessment.rejected_removal(finding);
+        if let Some(entry) = removal.and_then(|change| change.entry.as_ref()) {
+            return Self::Removal(EntryName::new(entry));
+        }
+        Self::Finding {
+            rule: finding.rule,
+            anchor: match finding.anchor.as_str() {
+                "" => finding.field.to_string(),
+                anchor => anchor.to_owned(),
+            },
+            message: finding.message.clone(),
+        }
+    }
+
+    pub(crate) fn for_risk(risk: &AssessedRisk<'_>) -> Self {
+        let first = &risk.effects[0];
+        let cause = match risk.edit {
+            Some(edit) => {
+                let key = Self::for_change(risk.object, edit);
+                RiskCause::Edit(Box::new(key.as_removal(edit.is_removed()).unwrap_or(key)))
+            }
+            None => RiskCause::Unlisted(
+                first.changes.first().and_then(|change| change.causes.first().copied()),
+                first.risk.entries.first().map(EntryName::new),
+            ),
+        };
+        Self::Risk {
+            kind: risk.kind,
+            date: first.risk.date,
+            is_accepted: risk.decision > RiskDecision::Unaccepted,
+            cause,
+        }
+    }
+
+    /// The edit that an entry with this key names, whether or not it causes a problem.
+    pub(crate) fn named_edit(&self) -> Option<Self> {
+        match self {
+            Self::Risk { cause: RiskCause::Edit(edit), .. } => Some(Self::clone(edit)),
+            Self::Removal(_) => Some(self.clone()),
+            Self::Change(_) => self.as_removal(false).or_else(|| Some(self.clone())),
+            _ => None,
+        }
+    }
+
+    /// The version whose classification or dates change.
+    pub(crate) fn reclassified_version(&self) -> Option<ImpactEntry<'_>> {
+        match self {
+            Self::Change(change) if change.kind == ImpactKind::Classification => {
+                change.entry.as_ref().map(EntryName::entry)
+            }
+            _ => None,
+        }
+    }
+
+    /// The rule of a finding.
+    pub(crate) fn rule(&self) -> Option<&'static str> {
+        match self {
+            Self::Finding { rule, .. } => Some(rule),
+            _ => None,
+        }
+    }
+
+    /// The message of a finding.
+    pub(crate) fn message(&self) -> Option<&str> {
+        match self {
+            Self::Finding { message, .. } => Some(message),
+            _ => None,
+        }
+    }
+
+    /// Equal for the findings about one mistake whose messages name different things.
+    pub(crate) fn mistake(&self) -> Option<(&'static str, String)> {
+        match self {
+            Self::Finding { rule, anchor, .. } if !anchor.is_empty() => {
+                Some((rule, anchor.clone()))
+            }
+            _ => None,
+        }
+    }
+
+    /// The removal of an entry is the same edit, whichever Shoots still use it.
+    fn as_removal(&self, is_in_use: bool) -> Option<Self> {
+        let Self::Change(change) = self else {
+            return None;
+        };
+        let is_removal = is_in_use || change.kind == ImpactKind::Removed;
+        change.entry.clone().filter(|_| is_removal).map(Self::Removal)
+    }
+
+    pub(crate) fn for_rollout(pool: PlannedPool<'_>) -> Self {
+        let causes = pool.change.action_causes();
+        Self::Rollout {
+            action: pool.change.action,
+            timing: pool.change.timing,
+            fields: causes.map(|cause| cause.field.clone()).collect(),
+        }
+    }
+}

@@ -1,0 +1,407 @@
+//! Decides what a change means: its errors, risks and unknowns, and the verdict.
+//!
+//! `check`, `diff` and the editing commands all report an [`Assessment`]. They differ only in their
+//! [`ExitPolicy`].
+
+mod causes;
+mod coverage;
+mod edit_keys;
+mod failures;
+mod fleet;
+mod hazards;
+mod mistakes;
+mod nodes;
+mod policy;
+mod protection;
+mod releases;
+mod removals;
+mod risk_index;
+mod risks;
+mod shoot_edits;
+mod summary;
+mod timeline;
+
+use std::collections::{HashMap, HashSet};
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::Finding;
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Sources};
+use crate::compare::impact::{Change, ImpactKind, ReleaseImpact};
+use crate::compare::plan::{
+    ChangeState, ComparedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
+    OpenQuestion, OpenReason,
+};
+use crate::linter::rules::yaml::unrendered_template;
+
+pub(crate) use crate::compare::plan::SideEffect;
+pub(crate) use causes::{CauseId, RiskEffect};
+pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
+pub(crate) use edit_keys::{EditKey, is_general_default};
+pub(crate) use failures::{FailureKind, FailureScope, Failures};
+pub(crate) use hazards::{AssessedHazard, HazardTotals};
+pub(crate) use mistakes::{LikelyMistake, SkippedStage};
+pub(crate) use nodes::AssessedNodeRisk;
+pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+pub(crate) use releases::ReleaseScope;
+pub(crate) use risks::{AssessedRisk, unite_pools};
+pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
+pub(crate) use summary::{Summary, Verdict};
+pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
+
+/// What a finding means for the change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "FindingCategory")]
+pub(crate) enum Category {
+    /// The API server would reject the change, or the change adds an error.
+    Error,
+    /// The change harms an existing Shoot.
+    Risk,
+    /// An otherwise routine change that matches `--deny-impact`.
+    Denied,
+    /// Part of the change could not be checked.
+    Unknown,
+    /// The section of the report for the unknowns and gaps that the deployer does not apply.
+    #[schemars(skip)]
+    NotApplied,
+    /// Part of the change was not checked, which only rules out a green verdict.
+    #[serde(rename = "unknown")]
+    #[schemars(skip)]
+    Gap,
+    /// An error that the base already has, and that keeps this change from being deployed.
+    #[serde(rename = "existing")]
+    #[schemars(skip)]
+    Blocker,
+    /// A change to the configuration file or the baseline.
+    Policy,
+    /// A risk that the policy accepts.
+    Accepted,
+    /// What the change does to the nodes of a worker pool.
+    Nodes,
+    /// Something to know before applying the change, such as the order of the objects.
+    Advice,
+    /// A new finding below the failing severity.
+    Warning,
+    /// A changed field whose effect is not analyzed. Not a finding.
+    #[schemars(skip)]
+    Unanalyzed,
+    /// A change that harms no Shoot in the input. Not a finding.
+    #[schemars(skip)]
+    Routine,
+    /// An error that the base already has.
+    Existing,
+    /// A remark that does not affect the verdict.
+    Note,
+}
+
+/// The assessment of a change to one landscape.
+pub(crate) struct Assessment<'a> {
+    pub comparison: &'a Comparison<'a>,
+    /// Within a category, the most severe item comes first.
+    pub items: Vec<AssessedItem<'a>>,
+    /// The names in `--deny-impact` that the change matches.
+    pub denied: Vec<&'static str>,
+    /// The questions that the policy raises in addition to those of the comparison.
+    pub orphan_questions: Vec<&'a OpenQuestion>,
+    pub summary: Summary,
+    pub risks: risk_index::RiskIndex<'a>,
+    pub policy: LandscapePolicy<'a>,
+    exit: ExitPolicy<'a>,
+    /// The files whose gap is due to a template that cpcap cannot evaluate.
+    template_gaps: HashSet<FileId>,
+    /// The removals that the API server rejects.
+    rejected_removals: HashMap<removals::RemovalId, &'a Change<'a>>,
+}
+
+/// One thing to report.
+pub(crate) struct AssessedItem<'a> {
+    pub category: Category,
+    /// Whether it makes the command fail.
+    pub fails: bool,
+    /// What was not checked, if the content is a finding of the comparison.
+    gap: Option<CoverageGap>,
+    pub content: ItemContent<'a>,
+}
+
+impl AssessedItem<'_> {
+    /// The section of the report that lists it.
+    pub(crate) fn section(&self) -> Category {
+        if self.gap == Some(CoverageGap::NotApplied) { Category::NotApplied } else { self.category }
+    }
+}
+
+pub(crate) enum ItemContent<'a> {
+    Finding(Box<Finding>),
+    Question(&'a OpenQuestion),
+    Risk(AssessedRisk<'a>),
+    NodeRisk(AssessedNodeRisk<'a>),
+    Hazard(AssessedHazard<'a>),
+    NodeStep(NodeStep<'a>),
+    SkippedStage(Box<SkippedStage>, RiskDecision<'a>),
+    Release(ComparedObject<'a>, &'a ReleaseImpact<'a>),
+    Change(ComparedObject<'a>, &'a Change<'a>),
+    /// An object that is added, removed or renamed, or whose modification has no other item.
+    Object(ComparedObject<'a>),
+    Field(ComparedObject<'a>, &'a FieldEdit),
+}
+
+impl<'a> Assessment<'a> {
+    pub(crate) fn new(
+        comparison: &'a Comparison<'a>,
+        sources: &Sources,
+        policy: LandscapePolicy<'a>,
+        exit: ExitPolicy<'a>,
+    ) -> Self {
+        let diff = &comparison.diff;
+        let mut assessment = Self {
+            comparison,
+            items: Vec::new(),
+            denied: Vec::new(),
+            orphan_questions: risks::find_orphan_questions(comparison, policy, exit),
+            summary: Summary::new(comparison, exit),
+            policy,
+            exit,
+            template_gaps: sources
+                .gaps
+                .iter()
+                .filter(|gap| gap.is_template)
+                .map(|gap| gap.file)
+                .collect(),
+            risks: risk_index::RiskIndex::default(),
+            rejected_removals: HashMap::new(),
+        };
+        assessment.summary.lacks_shoots =
+            comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
+        assessment.add_findings(Category::Error, diff.refused.iter().cloned());
+        for finding in &diff.unreadable {
+            let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
+            assessment.add_diagnostic(Category::Unknown, unknown);
+        }
+        for unknown in &comparison.diagnostics.unknown {
+            assessment.add_diagnostic(Category::Unknown, unknown.clone());
+        }
+        for question in diff.open.iter().chain(assessment.orphan_questions.clone()) {
+            let category = if assessment.is_existing_duplicate(question) {
+                Category::Gap
+            } else {
+                Category::Unknown
+            };
+            assessment.add(category, ItemContent::Question(question));
+        }
+        for note in &comparison.diagnostics.notes {
+            let category = match note.kind {
+                DiagnosticKind::Gap(CoverageGap::PartialFleet)
+                    if fleet::depends_on_unseen_shoots(
+                        &note.finding,
+                        comparison,
+                        sources,
+                        policy,
+                    ) =>
+                {
+                    Category::Unknown
+                }
+                DiagnosticKind::Gap(_) => Category::Gap,
+                DiagnosticKind::SideEffect(_)
+                | DiagnosticKind::ApplyOrder
+                | DiagnosticKind::Advice => Category::Advice,
+                DiagnosticKind::Remark => Category::Note,
+                DiagnosticKind::NoShoots => continue,
+            };
+            assessment.add_diagnostic(category, note.clone());
+        }
+        assessment.add_objects();
+        assessment.add_risks_and_changes(sources);
+        assessment.add_releases();
+        assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
+        assessment.summary.shoots = ShootEdits::new(&assessment);
+        assessment
+    }
+
+    pub(crate) fn add_findings(
+        &mut self,
+        category: Category,
+        findings: impl IntoIterator<Item = Finding>,
+    ) {
+        for finding in findings {
+            self.add(category, ItemContent::Finding(Box::new(finding)));
+        }
+    }
+
+    fn add_diagnostic(&mut self, category: Category, Diagnostic { finding, kind }: Diagnostic) {
+        let gap = match kind {
+            DiagnosticKind::Gap(gap) => Some(gap),
+            _ => None,
+        };
+        self.add_item(category, gap, ItemContent::Finding(Box::new(finding)));
+    }
+
+    /// Returns the removal of an entry in use that an error rejects.
+    pub(crate) fn rejected_removal(&self, error: &Finding) -> Option<&'a Change<'a>> {
+        let removal = removals::RemovalId::of_error(error)?;
+        self.rejected_removals.get(&removal).copied()
+    }
+
+    /// Whether a question is about a second definition that the base has too. The edited one was
+    /// compared with its own predecessor, so the check does not fail.
+    fn is_existing_duplicate(&self, question: &OpenQuestion) -> bool {
+        let OpenReason::Pairing(pairing) = &question.why else { return false };
+        matches!(self.exit, ExitPolicy::Gate)
+            && pairing.old.is_empty()
+            && self.comparison.diff.objects.iter().any(|object| {
+                object.state == ChangeState::Changed && pairing.new == [object.item.name_at()]
+            })
+    }
+
+    /// Whether an unknown is due to something that `check.allow-missing` names.
+    fn allows_missing(&self, gap: Option<CoverageGap>, content: &ItemContent<'_>) -> bool {
+        let allowed = self.policy.policy.allow_missing;
+        let is_allowed = match content {
+            ItemContent::Finding(finding) => {
+                allowed.profiles && gap == Some(CoverageGap::MissingProfile)
+                    || allowed.shoots && gap == Some(CoverageGap::PartialFleet)
+                    || allowed.templates
+                        && (self.template_gaps.contains(&finding.place.file)
+                            || finding.rule == unrendered_template::RULE.name)
+            }
+            ItemContent::Question(question) => match question.why {
+                OpenReason::MissingProfiles(_) => allowed.profiles,
+                OpenReason::NoShoots { removed, .. } => allowed.shoots && !removed,
+                _ => false,
+            },
+            _ => false,
+        };
+        is_allowed && matches!(self.exit, ExitPolicy::Gate)
+    }
+
+    fn add(&mut self, category: Category, content: ItemContent<'a>) {
+        self.add_item(category, None, content);
+    }
+
+    fn add_item(&mut self, category: Category, gap: Option<CoverageGap>, content: ItemContent<'a>) {
+        if let ItemContent::Question(question) = &content
+            && matches!(question.why, OpenReason::NoShoots { .. })
+            && self.allows_missing(gap, &content)
+        {
+            self.summary.may_harm_others = true;
+        }
+        let fails = match &content {
+            ItemContent::Risk(risk) => {
+                self.exit.fails_on_risk(risk.kind, &risk.decision, &risk.pools)
+            }
+            ItemContent::NodeRisk(node) => {
+                self.exit.fails_on_risk(node.risk.kind(), &node.decision, &node.pools)
+            }
+            ItemContent::Hazard(AssessedHazard { risk: Some((kind, decision)), pools, .. }) => {
+                self.exit.fails_on_risk(*kind, decision, pools)
+            }
+            ItemContent::SkippedStage(..) => category == Category::Risk,
+            _ if category == Category::Unknown && self.allows_missing(gap, &content) => false,
+            _ => self.exit.fails_on(category),
+        };
+        self.summary.record(category, fails);
+        self.items.push(AssessedItem { category, fails, gap, content });
+    }
+
+    fn add_objects(&mut self) {
+        let diff = &self.comparison.diff;
+        let reported: HashSet<_> = diff
+            .refused
+            .iter()
+            .chain(&diff.unchecked)
+            .map(|finding| (&*finding.subject, finding.field.to_string()))
+            .collect();
+        let rejected: HashSet<_> = diff.refused.iter().map(|error| &*error.subject).collect();
+        for object in self.comparison.objects() {
+            let subject = &**object.item.subject();
+            for field in &object.details.unanalyzed {
+                // A field that is rejected or could not be checked is listed already.
+                if !reported.contains(&(subject, field.path.clone())) {
+                    self.add(Category::Unanalyzed, ItemContent::Field(object, field));
+                }
+            }
+            let details = object.details;
+            // The edits of a rejected Shoot never take effect.
+            if !(object.is_shoot() && rejected.contains(subject)) {
+                for field in &details.other_edits {
+                    self.add(Category::Routine, ItemContent::Field(object, field));
+                }
+            }
+            if object.state == ChangeState::Renamed {
+                self.add(Category::Advice, ItemContent::Object(object));
+            } else if details.changes.is_empty()
+                && details.risks.is_empty()
+                && details.unanalyzed.is_empty()
+                && (details.other_edits.is_empty() || object.state == ChangeState::Added)
+                && !details.affects_nodes
+                && !(object.state == ChangeState::Changed && rejected.contains(subject))
+            {
+                self.add(Category::Routine, ItemContent::Object(object));
+            }
+        }
+    }
+
+    fn add_releases(&mut self) {
+        let landscape = self.policy.landscape;
+        for object in self.comparison.objects() {
+            for impact in &object.details.releases {
+                self.summary.timeline.releases.add_impact(landscape, impact, &impact.pools);
+                self.add(Category::Advice, ItemContent::Release(object, impact));
+            }
+            let potential = object.details.risks.iter().filter(|risk| risk.pools.is_empty());
+            for impact in potential.filter_map(|risk| risk.release.as_ref()) {
+                self.summary.timeline.releases.add_impact(landscape, impact, &[]);
+            }
+        }
+    }
+
+    fn add_risks_and_changes(&mut self, sources: &Sources) {
+        let risks::AssessedChanges {
+            index,
+            risks,
+            mut changes,
+            mut denied,
+            rejected_removals,
+            updates,
+        } = risks::RiskAssessor::new(self.comparison, sources, self.policy, self.exit).assess();
+        self.risks = index;
+        let timeline = &mut self.summary.timeline;
+        let landscape = self.policy.landscape;
+        timeline.add_updates(landscape, &updates);
+        timeline.add_node_plan(landscape, &self.comparison.nodes);
+        self.rejected_removals.extend(rejected_removals);
+        let mut at_risk = self.summary.count_shoots(&risks);
+        for risk in risks::order_by_urgency(risks) {
+            let category = match risk.decision {
+                RiskDecision::Unaccepted | RiskDecision::Denied => Category::Risk,
+                _ => Category::Accepted,
+            };
+            self.add(category, ItemContent::Risk(risk));
+        }
+        at_risk.extend(self.add_hazards(&mut denied));
+        at_risk.extend(self.add_nodes(&mut denied));
+        self.summary.shoots_at_risk = at_risk.len();
+        self.denied = denied.into_iter().map(DeniedKind::code).collect();
+        changes.stable_sort_by_key(|(_, object, change)| {
+            // An addition is listed after the removals, and before what else its release changes.
+            let kind = change.kind();
+            let rank = if kind == ImpactKind::Added { ImpactKind::Flavor } else { kind };
+            (is_consequence(*object, change), rank)
+        });
+        for (category, object, change) in changes {
+            self.add(category, ItemContent::Change(object, change));
+        }
+    }
+}
+
+/// Whether a change is an expected result of other changes, and is listed after them.
+fn is_consequence(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
+    match change.kind() {
+        ImpactKind::Default | ImpactKind::Maintenance => true,
+        ImpactKind::Flavor | ImpactKind::Artifact => object.is_shoot(),
+        _ => false,
+    }
+}

@@ -1,0 +1,144 @@
+//! Relates the changes of a comparison to its risks, so that a report says everything once.
+
+use std::collections::HashMap;
+
+use crate::base::config::risk::RiskKind;
+use crate::base::source::Place;
+use crate::compare::impact::{AffectedPool, Change, ImpactKind, ShootRisk};
+use crate::compare::plan::ComparedObject;
+
+/// A Shoot's risks are reported either with the Shoot or with its profile.
+#[derive(PartialEq, Eq, Hash)]
+struct ShootKey {
+    shoot: Place,
+    is_own: bool,
+}
+
+impl ShootKey {
+    fn new(object: ComparedObject<'_>, pool: &AffectedPool<'_>) -> Self {
+        Self { shoot: pool.at, is_own: object.is_shoot() }
+    }
+}
+
+/// The reported risks, by Shoot.
+#[derive(Default)]
+pub(crate) struct RiskIndex<'a> {
+    /// Each risk, with the position of the object that it is reported for.
+    risks: Vec<(usize, &'a ShootRisk<'a>)>,
+    /// Positions in `risks`, each with a pool name that is empty for the whole Shoot.
+    by_shoot: HashMap<ShootKey, Vec<(usize, &'a str)>>,
+    /// The positions of the risks whose Shoots are not in the input, by object.
+    without_shoots: HashMap<usize, Vec<usize>>,
+}
+
+impl<'a> RiskIndex<'a> {
+    /// `owner` is the position of `object` in the comparison.
+    pub(super) fn add(
+        &mut self,
+        owner: usize,
+        object: ComparedObject<'_>,
+        risk: &'a ShootRisk<'a>,
+    ) {
+        let position = self.risks.len();
+        self.risks.push((owner, risk));
+        for pool in &risk.pools {
+            let risks = self.by_shoot.entry(ShootKey::new(object, pool));
+            risks.or_default().push((position, pool.pool));
+        }
+        if risk.pools.is_empty() {
+            self.without_shoots.entry(owner).or_default().push(position);
+        }
+    }
+
+    /// Each risk with the position of its object.
+    pub(super) fn list(&self) -> &[(usize, &'a ShootRisk<'a>)] {
+        &self.risks
+    }
+
+    /// The risks that `object`, or another profile, causes for the Shoot of a pool.
+    pub(crate) fn of_shoot(
+        &self,
+        object: ComparedObject<'_>,
+        pool: &AffectedPool<'_>,
+    ) -> impl Iterator<Item = &'a ShootRisk<'a>> {
+        self.entries(object, pool).iter().map(|(position, _)| self.risks[*position].1)
+    }
+
+    /// Whether a change does something to a pool that no risk states.
+    pub(crate) fn is_routine(
+        &self,
+        object: ComparedObject<'_>,
+        change: &Change<'_>,
+        pool: &AffectedPool<'_>,
+    ) -> bool {
+        let is_prevented = |risk: &ShootRisk<'_>| match risk.kind {
+            RiskKind::UpdatesBlocked => true,
+            RiskKind::MaintenanceFails | RiskKind::NoArtifact => {
+                risk.date.is_none() && change.fails()
+            }
+            _ => false,
+        };
+        let is_update = change.kind() == ImpactKind::Maintenance;
+        !(is_update && self.of_shoot(object, pool).any(is_prevented))
+            && self.find_for_pool(object, change, pool).next().is_none()
+    }
+
+    /// The positions of the risks that a change of an object leads to, in order.
+    pub(super) fn find_for_change(
+        &self,
+        owner: usize,
+        object: ComparedObject<'_>,
+        change: &Change<'_>,
+    ) -> Vec<usize> {
+        let potential = self.without_shoots.get(&owner).into_iter().flatten();
+        let potential = potential.filter(|position| leads_to(change, self.risks[**position].1));
+        let known = change.pools.iter().flat_map(|pool| self.find_for_pool(object, change, pool));
+        let mut positions: Vec<usize> = potential.copied().chain(known).collect();
+        positions.sort_unstable();
+        positions.dedup();
+        positions
+    }
+
+    fn find_for_pool(
+        &self,
+        object: ComparedObject<'_>,
+        change: &Change<'_>,
+        pool: &AffectedPool<'_>,
+    ) -> impl Iterator<Item = usize> {
+        self.entries(object, pool).iter().filter_map(move |&(position, name)| {
+            let is_same_pool = name == pool.pool || name.is_empty() || pool.pool.is_empty();
+            (is_same_pool && leads_to(change, self.risks[position].1)).then_some(position)
+        })
+    }
+
+    fn entries(&self, object: ComparedObject<'_>, pool: &AffectedPool<'_>) -> &[(usize, &'a str)] {
+        let entries = self.by_shoot.get(&ShootKey::new(object, pool));
+        entries.map_or(&[], Vec::as_slice)
+    }
+}
+
+/// Whether a risk is what a change means for a pool that has both.
+fn leads_to(change: &Change<'_>, risk: &ShootRisk<'_>) -> bool {
+    use {ImpactKind as Impact, RiskKind as Risk};
+
+    let is_like = match change.kind() {
+        _ if change.missing().is_some() => {
+            matches!(risk.kind, Risk::UpdatesBlocked | Risk::NoArtifact | Risk::ArtifactChanged)
+        }
+        Impact::Impossible | Impact::Incompatible | Impact::Removed | Impact::Changed => {
+            matches!(risk.kind, Risk::UpdatesBlocked | Risk::Unavailable)
+        }
+        Impact::Flavor => risk.kind == Risk::FlavorChanged,
+        Impact::Artifact => matches!(risk.kind, Risk::ArtifactChanged | Risk::WrongArchitecture),
+        Impact::Maintenance => {
+            let is_about_present = matches!(
+                risk.kind,
+                Risk::Unavailable | Risk::FlavorChanged | Risk::ArtifactChanged
+            );
+            change.after.is_some() && risk.date.is_none() && !is_about_present
+        }
+        Impact::Stuck => change.after.is_some() && risk.kind == Risk::NoUpgradePath,
+        _ => false,
+    };
+    is_like && change.involves(&risk.entries)
+}

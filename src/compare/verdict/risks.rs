@@ -1,0 +1,354 @@
+//! Collects the risks of each changed object, and applies the policy to them.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use super::causes::{CauseFinder, CauseId, RiskEffect};
+use super::removals::{RejectedRemovals, RemovalId};
+use super::risk_index::RiskIndex;
+use super::{Category, DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+use crate::analysis::messages::group_by_key;
+use crate::base::config::risk::RiskKind;
+use crate::base::model::object::ObjectKind;
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Place, Sources};
+use crate::compare::impact::{
+    AffectedPool, Change, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
+};
+use crate::compare::plan::{ComparedObject, Comparison, OpenQuestion};
+
+/// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
+pub(crate) struct AssessedRisk<'a> {
+    pub object: ComparedObject<'a>,
+    pub kind: RiskKind,
+    pub decision: RiskDecision<'a>,
+    /// Equal for the risks that have the same cause.
+    pub cause: CauseId,
+    /// The edit that causes it, if it is known.
+    pub edit: Option<&'a Change<'a>>,
+    /// Never empty.
+    pub effects: Vec<RiskEffect<'a>>,
+    /// Empty if the affected Shoots are not in the input.
+    pub pools: Vec<AffectedPool<'a>>,
+}
+
+impl AssessedRisk<'_> {
+    /// Whether it is a forced upgrade with enough notice, which the timeline states.
+    pub(crate) fn is_scheduled(&self) -> bool {
+        self.decision == RiskDecision::HasNotice && !self.pools.is_empty()
+    }
+}
+
+/// The risks and the other changes of a comparison.
+#[derive(Default)]
+pub(super) struct AssessedChanges<'a> {
+    pub index: RiskIndex<'a>,
+    pub risks: Vec<AssessedRisk<'a>>,
+    /// The changes that no risk or error states.
+    pub changes: Vec<(Category, ComparedObject<'a>, &'a Change<'a>)>,
+    pub denied: BTreeSet<DeniedKind>,
+    pub rejected_removals: Vec<(RemovalId, &'a Change<'a>)>,
+    /// The maintenance updates that the change schedules, unless it is rejected.
+    pub updates: Vec<&'a ShootUpdate<'a>>,
+}
+
+/// A risk before the policy decides on it.
+struct PendingRisk<'a> {
+    /// The position of the object that it is reported for.
+    object: usize,
+    effect: RiskEffect<'a>,
+    /// Whether `--deny-impact` matches it, or a change that leads to it.
+    is_denied: bool,
+}
+
+pub(super) struct RiskAssessor<'a> {
+    objects: Vec<ComparedObject<'a>>,
+    policy: LandscapePolicy<'a>,
+    exit: ExitPolicy<'a>,
+    rejected_removals: RejectedRemovals,
+    /// By file and name. A rendered Shoot has no file here if its finding points to a source file.
+    rejected_shoots: HashSet<(Option<FileId>, String)>,
+}
+
+impl<'a> RiskAssessor<'a> {
+    pub(crate) fn new(
+        comparison: &'a Comparison<'a>,
+        sources: &Sources,
+        policy: LandscapePolicy<'a>,
+        exit: ExitPolicy<'a>,
+    ) -> Self {
+        let rejections = || comparison.diff.refused.iter();
+        let files: HashSet<FileId> =
+            comparison.diff.objects.iter().map(|object| object.item.file).collect();
+        Self {
+            objects: comparison.objects().collect(),
+            policy,
+            exit,
+            rejected_removals: RejectedRemovals::new(&comparison.diff, sources),
+            rejected_shoots: rejections()
+                .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
+                .map(|finding| {
+                    let file = files.get(&finding.place.file).copied();
+                    (file, finding.subject.qualified())
+                })
+                .collect(),
+        }
+    }
+
+    pub(super) fn assess(&self) -> AssessedChanges<'a> {
+        let mut assessed =
+            AssessedChanges { index: self.index_risks(), ..AssessedChanges::default() };
+        let mut pending = Vec::new();
+        for &(object, risk) in assessed.index.list() {
+            let denied = self.exit.denies_risk(risk.kind);
+            assessed.denied.extend(denied);
+            let changes = Vec::new();
+            pending.push(PendingRisk {
+                object,
+                effect: RiskEffect { risk, changes },
+                is_denied: denied.is_some(),
+            });
+        }
+        for position in 0..self.objects.len() {
+            self.assess_changes(position, &mut pending, &mut assessed);
+        }
+        let by_object = pending.into_iter().map(|risk| (risk.object, risk));
+        for (position, risks) in group_by_key(by_object) {
+            assessed.risks.extend(self.decide(position, risks));
+        }
+        drop_impossible_upgrades(&mut assessed.risks);
+        drop_named_causes(&mut assessed);
+        assessed
+    }
+
+    /// A rejected change never takes effect, so its risks are left out.
+    fn index_risks(&self) -> RiskIndex<'a> {
+        let mut index = RiskIndex::default();
+        for (position, &object) in self.objects.iter().enumerate() {
+            if self.is_rejected_shoot(object) {
+                continue;
+            }
+            let kept = self.kept_versions(object);
+            for risk in &object.details.risks {
+                // A version loses its upgrade path however a Shoot gets there.
+                let relevant = match risk.kind {
+                    RiskKind::NoUpgradePath => 1,
+                    _ => risk.entries.len(),
+                };
+                let mut entries = risk.entries.iter().take(relevant);
+                if !entries.any(|entry| kept.contains(&entry)) {
+                    index.add(position, object, risk);
+                }
+            }
+        }
+        index
+    }
+
+    /// Attaches the changes of an object to the risks that they lead to, and lists the others.
+    fn assess_changes(
+        &self,
+        position: usize,
+        pending: &mut [PendingRisk<'a>],
+        assessed: &mut AssessedChanges<'a>,
+    ) {
+        let object = self.objects[position];
+        let kept = self.kept_versions(object);
+        let is_rejected = self.is_rejected_shoot(object);
+        let is_kept = |(image, version): (&str, &str)| {
+            kept.iter().any(|entry| entry.of == image && entry.name == version)
+        };
+        assessed.updates.extend(
+            object
+                .details
+                .updates
+                .iter()
+                .filter(|located| !is_rejected && !is_kept(located.update.from)),
+        );
+        for change in &object.details.changes {
+            let denied = self.exit.denies_change(change);
+            assessed.denied.extend(denied);
+            // An error describes the changes that are rejected.
+            if is_among(change, &kept) {
+                let removal = self.rejected_removals.find(object, change);
+                assessed.rejected_removals.extend(removal.zip(Some(change)));
+                continue;
+            }
+            if is_rejected
+                && (change.kind() == ImpactKind::Maintenance
+                    || change.rejection_scope() == Some(RejectionScope::Change))
+            {
+                continue;
+            }
+            let risks = assessed.index.find_for_change(position, object, change);
+            for &risk in &risks {
+                pending[risk].effect.changes.push(change);
+                pending[risk].is_denied |= denied.is_some();
+            }
+            let is_routine = |pool| assessed.index.is_routine(object, change, pool);
+            let is_stated = match change.pools.as_slice() {
+                [] => !risks.is_empty(),
+                pools => !pools.iter().any(is_routine),
+            };
+            let category = match denied {
+                _ if object.is_removed_in_use() => Category::Error,
+                Some(_) if risks.is_empty() || !is_stated => Category::Denied,
+                _ if is_stated => continue,
+                _ => Category::Routine,
+            };
+            assessed.changes.push((category, object, change));
+        }
+    }
+
+    fn is_rejected_shoot(&self, object: ComparedObject<'a>) -> bool {
+        let is_rejected = |file| {
+            let name = object.item.object.qualified();
+            self.rejected_shoots.contains(&(file, name))
+        };
+        object.is_shoot() && (is_rejected(Some(object.item.file)) || is_rejected(None))
+    }
+
+    /// Returns the versions that stay in the profile, because their removal is rejected.
+    fn kept_versions(&self, object: ComparedObject<'a>) -> Vec<&'a ImpactEntry<'a>> {
+        let is_rejected =
+            |change: &&Change<'_>| self.rejected_removals.find(object, change).is_some();
+        let changes = object.details.changes.iter().filter(is_rejected);
+        changes.filter_map(|change| change.entry.as_ref()).collect()
+    }
+
+    /// Applies the policy to the risks of an object, and merges those that have the same cause, kind
+    /// and decision.
+    fn decide(&self, position: usize, risks: Vec<PendingRisk<'a>>) -> Vec<AssessedRisk<'a>> {
+        let object = self.objects[position];
+        let mut causes = CauseFinder::new(position, object);
+        let keyed = risks.into_iter().map(|pending| {
+            let risk = pending.effect.risk;
+            let decision = if self.exit.rejects(risk.kind) {
+                RiskDecision::Unaccepted
+            } else if pending.is_denied {
+                RiskDecision::Denied
+            } else {
+                self.policy.decide(risk.risk(), &risk.pools)
+            };
+            let key = (causes.find(&pending.effect), risk.kind, decision);
+            (key, pending.effect)
+        });
+        group_by_key(keyed)
+            .into_iter()
+            .map(|((cause, kind, decision), effects)| AssessedRisk {
+                object,
+                kind,
+                decision,
+                cause,
+                edit: cause.edit(object),
+                pools: unite_pools(effects.iter().map(|effect| effect.risk.pools.as_slice())),
+                effects,
+            })
+            .collect()
+    }
+}
+
+/// Returns a question for each profile that may put Shoots with a missing NamespacedCloudProfile at
+/// a risk that is not accepted.
+pub(super) fn find_orphan_questions<'a>(
+    comparison: &'a Comparison<'a>,
+    policy: LandscapePolicy<'_>,
+    exit: ExitPolicy<'_>,
+) -> Vec<&'a OpenQuestion> {
+    let is_unaccepted = |risk: &ShootRisk<'_>| {
+        exit.rejects(risk.kind)
+            || exit.denies_risk(risk.kind).is_some()
+            || policy.decide(risk.risk(), &risk.pools) == RiskDecision::Unaccepted
+    };
+    comparison
+        .details
+        .iter()
+        .filter_map(|details| details.orphan_risks.as_ref())
+        .filter(|(risks, _)| risks.iter().any(is_unaccepted))
+        .map(|(_, question)| question)
+        .collect()
+}
+
+/// Leaves a Shoot out of an upgrade with enough notice if that upgrade fails: because of the same
+/// edit, or because the version has no upgrade path.
+fn drop_impossible_upgrades(risks: &mut Vec<AssessedRisk<'_>>) {
+    let mut by_cause = HashSet::new();
+    let mut by_version = HashSet::new();
+    for risk in &*risks {
+        if matches!(risk.kind, RiskKind::NoUpgradePath | RiskKind::MaintenanceFails) {
+            by_cause.extend(list_shoots(&risk.pools).map(|shoot| (risk.cause, shoot)));
+        }
+        if risk.kind == RiskKind::NoUpgradePath {
+            for effect in risk.effects.iter().map(|effect| effect.risk) {
+                let version = effect.entries.first();
+                by_version.extend(effect.pools.iter().map(|pool| (version, pool.at, pool.pool)));
+            }
+        }
+    }
+    risks.retain_mut(|risk| {
+        if risk.decision != RiskDecision::HasNotice {
+            return true;
+        }
+        let cause = risk.cause;
+        let mut pools = Vec::new();
+        risk.effects.retain(|effect| {
+            let version = effect.risk.entries.first();
+            let count = pools.len();
+            pools.extend(effect.risk.pools.iter().copied().filter(|pool| {
+                !by_cause.contains(&(cause, Some(pool.at)))
+                    && !by_version.contains(&(version, pool.at, pool.pool))
+            }));
+            pools.len() > count
+                || effect.risk.pools.is_empty() && !by_cause.contains(&(cause, None))
+        });
+        risk.pools = unite_pools(std::iter::once(pools.as_slice()));
+        !risk.effects.is_empty()
+    });
+}
+
+/// The Shoots of `pools`, or `None` for those that are not in the input.
+fn list_shoots(pools: &[AffectedPool<'_>]) -> impl Iterator<Item = Option<Place>> {
+    let known = pools.iter().map(|pool| Some(pool.at));
+    known.chain(pools.is_empty().then_some(None))
+}
+
+/// An edit of a profile that is named as the cause of a risk needs no entry of its own.
+fn drop_named_causes(assessed: &mut AssessedChanges<'_>) {
+    let causes = assessed.risks.iter().filter_map(|risk| {
+        let edit = risk.edit.filter(|edit| edit.entry.is_some() && !risk.is_scheduled())?;
+        Some((risk.object.item.name_at(), edit.kind(), &edit.entry))
+    });
+    let causes: HashSet<_> = causes.collect();
+    assessed.changes.retain(|(category, object, change)| {
+        *category != Category::Routine
+            || object.is_shoot()
+            || !causes.contains(&(object.item.name_at(), change.kind(), &change.entry))
+    });
+}
+
+fn is_among(change: &Change<'_>, entries: &[&ImpactEntry<'_>]) -> bool {
+    change.entry.as_ref().is_some_and(|entry| entries.contains(&entry))
+}
+
+/// Returns each pool once, ordered by name.
+pub(crate) fn unite_pools<'p, 'a: 'p>(
+    lists: impl Iterator<Item = &'p [AffectedPool<'a>]>,
+) -> Vec<AffectedPool<'a>> {
+    let mut pools: Vec<_> = lists.flatten().copied().collect();
+    pools.stable_sort_by(AffectedPool::compare_by_name);
+    pools.dedup_by_key(|pool| (pool.at, pool.pool));
+    pools
+}
+
+/// Orders the causes by their earliest and then their most severe risk, and keeps the risks of one
+/// cause together.
+pub(super) fn order_by_urgency(mut risks: Vec<AssessedRisk<'_>>) -> Vec<AssessedRisk<'_>> {
+    let rank = |risk: &AssessedRisk<'_>| {
+        (risk.effects.iter().map(|effect| effect.risk.date).min(), risk.kind)
+    };
+    let mut first = HashMap::new();
+    for risk in &risks {
+        let lowest = first.entry(risk.cause).or_insert(rank(risk));
+        *lowest = rank(risk).min(*lowest);
+    }
+    risks.stable_sort_by_key(|risk| (first.get(&risk.cause).copied(), risk.cause, rank(risk)));
+    risks
+}
