@@ -1,46 +1,8 @@
 //! Lint rules. Each rule has one file with its metadata and check, one page under `docs/rules`, and
 //! one entry in its group's list. Rules work on typed values; they do no parsing or I/O.
 
-/// Declares the file's `RULE` from its name, origin, severity, [`RuleCheck`] and one-sentence summary.
-/// The last argument is `Part` for a rule that validates values independently (see [`RuleScope`]), or
-/// `reads: ...` for one that depends on other fields (see [`FieldDependencies`]). The name must
-/// match the file's path, which is checked at compile time, and the path of its page under
-/// `docs/rules`.
-macro_rules! rule {
-    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal) => {
-        rule!($name, $origin, $severity, $check, $summary, Whole);
-    };
-    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, reads: $reads:expr) => {
-        rule!($name, $origin, $severity, $check, $summary, Whole, $reads);
-    };
-    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident) => {
-        rule!($name, $origin, $severity, $check, $summary, $scope, super::READS);
-    };
-    ($name:literal, $origin:ident, $severity:ident, $check:expr, $summary:literal, $scope:ident, $reads:expr) => {
-        #[doc = $summary]
-        #[allow(unreachable_pub, reason = "released where the rule's module is public")]
-        pub static RULE: $crate::linter::rules::Rule = {
-            #[allow(unused_imports)]
-            use $crate::linter::rules::{FieldDependencies::*, RuleCheck::*};
-            $crate::linter::rules::Rule {
-                name: $crate::linter::rules::name::checked_name($name, module_path!()),
-                origin: $crate::base::finding::Origin::$origin,
-                severity: $crate::base::finding::Severity::$severity,
-                summary: $summary,
-                since: "0.1.0",
-                scope: $crate::linter::rules::RuleScope::$scope,
-                reads: $reads,
-                docs: include_str!(concat!(
-                    env!("CARGO_MANIFEST_DIR"),
-                    "/docs/rules/",
-                    $name,
-                    ".md"
-                )),
-                check: $check,
-            }
-        };
-    };
-}
+#[macro_use]
+mod declaration;
 
 pub mod capability;
 pub mod causes;
@@ -174,13 +136,14 @@ pub enum RuleCheck {
     Namespaced(fn(&NamespacedView<'_>, &mut Reporter<'_>)),
     /// A NamespacedCloudProfile and its parent.
     Admission(fn(&AdmissionView<'_>, &mut Reporter<'_>)),
-    /// A Shoot admission error, which [`shoot_errors::say`] maps to its rule.
+    /// `ShootError` in `rule!`: an error in a Shoot, which [`shoot_errors::report_error`] or
+    /// `shoot::violations` maps to its rule.
     Fault,
     /// A Shoot and its admission result.
     Shoot(fn(&ShootView<'_>, &mut Reporter<'_>)),
     /// A profile handled by a provider extension, and its `providerConfig`.
     Provided(fn(&ProviderConfigView<'_>, &mut Reporter<'_>)),
-    /// A provider extension error, which `provider::errors` maps to its rule.
+    /// `ProviderError` in `rule!`: an error that `provider::errors` maps to its rule.
     ProviderFault,
     /// A CloudProfile and the stored one that it replaces.
     ProfileUpdate(fn(&ProfileView<'_>, &StoredProfile<'_>, &mut Reporter<'_>)),

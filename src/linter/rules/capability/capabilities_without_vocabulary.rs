@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/capabilities-without-vocabulary",
-    Static,
-    Error,
-    Spec(check),
-    "A machine type has `capabilities`, but the CloudProfile has no `spec.machineCapabilities`."
-);
+rule! {
+    name: "capability/capabilities-without-vocabulary",
+    summary: "A machine type has `capabilities`, but the CloudProfile has no `spec.machineCapabilities`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.vocabulary.is_empty() || !view.part.is_whole() {

@@ -4,13 +4,14 @@ use crate::base::finding::ErrorType;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/conflicting-architectures",
-    Static,
-    Error,
-    Spec(check),
-    "An image version's `architectures` lists an architecture that none of its flavors has."
-);
+rule! {
+    name: "capability/conflicting-architectures",
+    summary: "An image version's `architectures` lists an architecture that none of its flavors has.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {

@@ -3,15 +3,16 @@ use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/conflicting-machine-architecture",
-    Static,
-    Error,
-    Spec(check),
-    "The legacy field `architecture` of a machine type differs from the architecture in its \
+rule! {
+    name: "capability/conflicting-machine-architecture",
+    summary: "The legacy field `architecture` of a machine type differs from the architecture in its \
      capabilities.",
-    Part
-);
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {

@@ -1,15 +1,16 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "capability/disabled-gate",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.machineCapabilities` is set, but the feature gate `CloudProfileCapabilities` of \
+rule! {
+    name: "capability/disabled-gate",
+    summary: "`spec.machineCapabilities` is set, but the feature gate `CloudProfileCapabilities` of \
      gardener-apiserver is off.",
-    Part
-);
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let definitions = &view.profile.machine_capabilities;

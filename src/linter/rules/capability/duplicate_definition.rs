@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
-rule!(
-    "capability/duplicate-definition",
-    Static,
-    Error,
-    CloudProfile(check),
-    "A capability has two entries in `spec.machineCapabilities`.",
-    Part
-);
+rule! {
+    name: "capability/duplicate-definition",
+    summary: "A capability has two entries in `spec.machineCapabilities`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for DuplicateName { index, name, first } in duplicates::find_duplicates(

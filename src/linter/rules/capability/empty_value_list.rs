@@ -4,13 +4,14 @@ use crate::edit::remove_entry_at;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/empty-value-list",
-    Selection,
-    Error,
-    Effective(check),
-    "A flavor or machine type sets a capability to `[]` or null."
-);
+rule! {
+    name: "capability/empty-value-list",
+    summary: "A flavor or machine type sets a capability to `[]` or null.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Error,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // With several architectures, `capability/missing-flavor-architecture` already reports this.

@@ -1,14 +1,15 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/flavors-without-vocabulary",
-    Static,
-    Error,
-    Spec(check),
-    "An image version has `capabilityFlavors`, but the CloudProfile has no \
-     `spec.machineCapabilities`."
-);
+rule! {
+    name: "capability/flavors-without-vocabulary",
+    summary: "An image version has `capabilityFlavors`, but the CloudProfile has no \
+     `spec.machineCapabilities`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.vocabulary.is_empty() {

@@ -3,13 +3,14 @@ use std::collections::BTreeSet;
 use crate::gardener::capability::architecture;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/incomplete-architectures",
-    Documented,
-    Warning,
-    Effective(check),
-    "A flavor's architecture is missing from the image version's `architectures` field."
-);
+rule! {
+    name: "capability/incomplete-architectures",
+    summary: "A flavor's architecture is missing from the image version's `architectures` field.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {

@@ -4,13 +4,14 @@ use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
-rule!(
-    "capability/malformed-definition",
-    Static,
-    Error,
-    CloudProfile(check),
-    "A capability definition has a missing or invalid name or value."
-);
+rule! {
+    name: "capability/malformed-definition",
+    summary: "A capability definition has a missing or invalid name or value.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 /// The help for an invalid name or value.
 const SYNTAX_HELP: &str =

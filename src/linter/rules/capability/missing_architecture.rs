@@ -3,13 +3,14 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::capability::depend_on_unnamed_definition;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
-rule!(
-    "capability/missing-architecture",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.machineCapabilities` defines capabilities, but not `architecture`."
-);
+rule! {
+    name: "capability/missing-architecture",
+    summary: "`spec.machineCapabilities` defines capabilities, but not `architecture`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let vocabulary = view.vocabulary;

@@ -2,13 +2,14 @@ use crate::base::finding::ErrorType;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/missing-flavor-architecture",
-    Static,
-    Error,
-    Spec(check),
-    "A flavor has no architecture, although the profile defines several."
-);
+rule! {
+    name: "capability/missing-flavor-architecture",
+    summary: "A flavor has no architecture, although the profile defines several.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(definition) =

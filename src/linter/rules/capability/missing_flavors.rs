@@ -2,13 +2,14 @@ use crate::base::finding::ErrorType;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
-rule!(
-    "capability/missing-flavors",
-    Static,
-    Error,
-    Spec(check),
-    "An image version has no flavors, although the profile defines several architectures."
-);
+rule! {
+    name: "capability/missing-flavors",
+    summary: "An image version has no flavors, although the profile defines several architectures.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(definition) = view.vocabulary.get(ARCHITECTURE) else {

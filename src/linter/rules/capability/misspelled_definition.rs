@@ -8,13 +8,14 @@ use crate::base::model::spelling::near_miss;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
-rule!(
-    "capability/misspelled-definition",
-    Design,
-    Warning,
-    CloudProfile(check),
-    "`machineCapabilities` spells a name or value differently than every machine type and flavor."
-);
+rule! {
+    name: "capability/misspelled-definition",
+    summary: "`machineCapabilities` spells a name or value differently than every machine type and flavor.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 /// With fewer uses, the definition is as likely to be right as they are.
 const MIN_USES: usize = 3;

@@ -1,14 +1,15 @@
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/overruled-machine-architecture",
-    Selection,
-    Warning,
-    Effective(check),
-    "`spec.machineCapabilities` lists one architecture, but a machine type's `architecture` \
-     field has a different one."
-);
+rule! {
+    name: "capability/overruled-machine-architecture",
+    summary: "`spec.machineCapabilities` lists one architecture, but a machine type's `architecture` \
+     field has a different one.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(definition) = view.vocabulary.get(ARCHITECTURE) else {

@@ -3,14 +3,15 @@ use std::collections::HashMap;
 use crate::edit::remove_list_item;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
-rule!(
-    "capability/repeated-value",
-    Documented,
-    Warning,
-    CloudProfile(check),
-    "A capability lists the same value twice.",
-    Part
-);
+rule! {
+    name: "capability/repeated-value",
+    summary: "A capability lists the same value twice.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for definition in view.vocabulary.definitions() {

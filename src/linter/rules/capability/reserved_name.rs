@@ -9,14 +9,15 @@ use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX as PREFIX;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, paths, walk};
 
-rule!(
-    "capability/reserved-name",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The name of a capability begins with `gardener-`.",
-    Part
-);
+rule! {
+    name: "capability/reserved-name",
+    summary: "The name of a capability begins with `gardener-`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.item.release().has(Behavior::ReservedCapabilityPrefix) {

@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/several-flavor-architectures",
-    Static,
-    Error,
-    Spec(check),
-    "A flavor has more than one architecture.",
-    Part
-);
+rule! {
+    name: "capability/several-flavor-architectures",
+    summary: "A flavor has more than one architecture.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {

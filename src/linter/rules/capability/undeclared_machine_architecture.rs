@@ -4,14 +4,15 @@ use crate::edit::{insert_entry_after, is_simple_name};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/undeclared-machine-architecture",
-    Documented,
-    Warning,
-    CloudProfile(check),
-    "A machine type has no `architecture` capability, although the profile defines several \
-     architectures."
-);
+rule! {
+    name: "capability/undeclared-machine-architecture",
+    summary: "A machine type has no `architecture` capability, although the profile defines several \
+     architectures.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(definition) =

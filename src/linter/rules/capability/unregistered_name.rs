@@ -9,13 +9,14 @@ use crate::linter::rules::capability::{
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "capability/unregistered-name",
-    Static,
-    Error,
-    Spec(check),
-    "A flavor or machine type uses a capability that `machineCapabilities` does not define."
-);
+rule! {
+    name: "capability/unregistered-name",
+    summary: "A flavor or machine type uses a capability that `machineCapabilities` does not define.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {

@@ -9,13 +9,14 @@ use crate::linter::rules::capability::misspelled_definition::Misspellings;
 use crate::linter::rules::capability::worker_capability;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
-rule!(
-    "capability/unregistered-value",
-    Static,
-    Error,
-    Spec(check),
-    "A flavor or machine type uses a capability value that `machineCapabilities` does not define."
-);
+rule! {
+    name: "capability/unregistered-value",
+    summary: "A flavor or machine type uses a capability value that `machineCapabilities` does not define.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let misspellings = Misspellings::new(view.profile);

@@ -4,14 +4,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages
 
 use super::architecture;
 
-rule!(
-    "capability/unsupported-architecture",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The capability `architecture` has a value other than `amd64` and `arm64`.",
-    Part
-);
+rule! {
+    name: "capability/unsupported-architecture",
+    summary: "The capability `architecture` has a value other than `amd64` and `arm64`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let values = view.vocabulary.architectures();

@@ -7,14 +7,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages
 
 use super::architecture;
 
-rule!(
-    "capability/unsupported-legacy-architecture",
-    Static,
-    Error,
-    Spec(check),
-    "An image version's `architectures` or a machine type's `architecture` has an unsupported or \
-     undefined value."
-);
+rule! {
+    name: "capability/unsupported-legacy-architecture",
+    summary: "An image version's `architectures` or a machine type's `architecture` has an unsupported or \
+     undefined value.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, _, version| {

@@ -1,13 +1,14 @@
 use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
-rule!(
-    "change/ambiguous-object",
-    Change,
-    Error,
-    Pairing(check),
-    "Old and new objects cannot be paired, because several of them have the same kind and name."
-);
+rule! {
+    name: "change/ambiguous-object",
+    summary: "Old and new objects cannot be paired, because several of them have the same kind and name.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Error,
+    check: Pairing(check),
+}
 
 /// Maximum number of locations shown.
 const SHOWN: usize = 5;

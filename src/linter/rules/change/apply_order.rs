@@ -4,13 +4,14 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::units::ApplyUnit;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/apply-order",
-    Change,
-    Warning,
-    Apply,
-    "The objects of a change must be applied in a particular order."
-);
+rule! {
+    name: "change/apply-order",
+    summary: "The objects of a change must be applied in a particular order.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// Lists the objects of each step, as in `(1) …; (2) …`.
 pub(super) fn describe_steps(steps: &[Vec<&DecodedObject<'_>>]) -> String {

@@ -4,13 +4,14 @@ use crate::base::finding::Finding;
 use crate::gardener::apply::PopulatedField;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/assumed-default",
-    Change,
-    Warning,
-    Apply,
-    "A change is accepted only if the landscape uses Gardener's usual default for a field."
-);
+rule! {
+    name: "change/assumed-default",
+    summary: "A change is accepted only if the landscape uses Gardener's usual default for a field.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// Reports that `value`, which the change adds or removes, is taken to be the field's default.
 pub(crate) fn report(

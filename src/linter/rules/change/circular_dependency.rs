@@ -3,13 +3,14 @@ use crate::analysis::messages;
 use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/circular-dependency",
-    Change,
-    Warning,
-    Apply,
-    "A profile update and a Shoot update depend on each other, so neither can be applied first."
-);
+rule! {
+    name: "change/circular-dependency",
+    summary: "A profile update and a Shoot update depend on each other, so neither can be applied first.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
 pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {

@@ -2,14 +2,15 @@ use crate::analysis::uses::in_use::ConflictingChange;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
-rule!(
-    "change/claimed-image",
-    Admission,
-    Error,
-    References(check),
-    "An update adds a machine image to a CloudProfile, but one of its NamespacedCloudProfiles \
-     already uses the image name."
-);
+rule! {
+    name: "change/claimed-image",
+    summary: "An update adds a machine image to a CloudProfile, but one of its NamespacedCloudProfiles \
+     already uses the image name.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: References(check),
+}
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for users in users::group_by_entry(view.in_use) {

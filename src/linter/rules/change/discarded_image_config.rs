@@ -2,13 +2,14 @@ use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
 
-rule!(
-    "change/discarded-image-config",
-    Change,
-    Warning,
-    Shoot(check),
-    "An older Gardener release discards a change to an image's `providerConfig`."
-);
+rule! {
+    name: "change/discarded-image-config",
+    summary: "An older Gardener release discards a change to an image's `providerConfig`.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.release().has(Behavior::ImageConfigUpdate) {

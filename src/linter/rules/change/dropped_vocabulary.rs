@@ -3,13 +3,14 @@ use crate::linter::rules::{
     FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
 };
 
-rule!(
-    "change/dropped-vocabulary",
-    Change,
-    Warning,
-    ProfileUpdate(check),
-    "An update removes `spec.machineCapabilities`."
-);
+rule! {
+    name: "change/dropped-vocabulary",
+    summary: "An update removes `spec.machineCapabilities`.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: ProfileUpdate(check),
+}
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let vocabulary = &old.profile.machine_capabilities;

@@ -4,13 +4,14 @@ use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::apply_order::describe_steps;
 
-rule!(
-    "change/dry-run-order",
-    Admission,
-    Error,
-    Apply,
-    "An object needs another part of the same change, so Flux's dry run rejects it."
-);
+rule! {
+    name: "change/dry-run-order",
+    summary: "An object needs another part of the same change, so Flux's dry run rejects it.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Apply,
+}
 
 pub(crate) const CAUSE: &str =
     "the change must be split, because Flux dry-runs every object before it applies any";

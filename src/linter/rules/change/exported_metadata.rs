@@ -5,13 +5,14 @@ use crate::base::model::path::FieldPath;
 use crate::gardener::apply::field_at;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/exported-metadata",
-    Change,
-    Warning,
-    Apply,
-    "A manifest contains server-managed metadata that can make an apply fail."
-);
+rule! {
+    name: "change/exported-metadata",
+    summary: "A manifest contains server-managed metadata that can make an apply fail.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// `export` is the stored object, if it was supplied. `is_new` says that none exists.
 pub(crate) fn report(

@@ -9,13 +9,14 @@ use crate::base::model::version::Version;
 use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/field-conflict",
-    Admission,
-    Error,
-    Apply,
-    "Server-side apply would overwrite a field that another field manager has set."
-);
+rule! {
+    name: "change/field-conflict",
+    summary: "Server-side apply would overwrite a field that another field manager has set.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Apply,
+}
 
 pub(crate) fn report(
     shoot: &DecodedObject<'_>,

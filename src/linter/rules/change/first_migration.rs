@@ -2,14 +2,15 @@ use crate::linter::rules::{
     FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
 };
 
-rule!(
-    "change/first-migration",
-    Change,
-    Note,
-    ProfileUpdate(check),
-    "An update adds `spec.machineCapabilities`, but relies on the API server to derive flavors \
-     and capabilities."
-);
+rule! {
+    name: "change/first-migration",
+    summary: "An update adds `spec.machineCapabilities`, but relies on the API server to derive flavors \
+     and capabilities.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Note,
+    check: ProfileUpdate(check),
+}
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     if !old.profile.machine_capabilities.is_empty() || view.vocabulary.architectures().len() < 2 {

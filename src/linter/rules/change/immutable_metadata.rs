@@ -3,15 +3,16 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Spanned;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, paths};
 
-rule!(
-    "change/immutable-metadata",
-    Admission,
-    Error,
-    Object(check),
-    "An update changes `name`, `namespace` or `uid`, or adds `deletionTimestamp` or \
+rule! {
+    name: "change/immutable-metadata",
+    summary: "An update changes `name`, `namespace` or `uid`, or adds `deletionTimestamp` or \
      `deletionGracePeriodSeconds`.",
-    Part
-);
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };

@@ -4,14 +4,15 @@ use crate::base::finding::Finding;
 use crate::gardener::apply::VersionField;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/implicit-update",
-    Change,
-    Warning,
-    Apply,
-    "Reapplying an unchanged Shoot changes its version, because the manifest sets only a partial \
-     version."
-);
+rule! {
+    name: "change/implicit-update",
+    summary: "Reapplying an unchanged Shoot changes its version, because the manifest sets only a partial \
+     version.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 pub(crate) fn report(
     shoot: &DecodedObject<'_>,

@@ -3,13 +3,14 @@ use crate::base::release::Behavior;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter};
 
-rule!(
-    "change/limit-below-nodes",
-    Admission,
-    Error,
-    References(check),
-    "An update sets `limits.maxNodesTotal` below a Shoot's minimum number of nodes."
-);
+rule! {
+    name: "change/limit-below-nodes",
+    summary: "An update sets `limits.maxNodesTotal` below a Shoot's minimum number of nodes.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: References(check),
+}
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for users in users::group_by_entry(view.in_use) {

@@ -1,14 +1,15 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
 
-rule!(
-    "change/lowered-node-limit",
-    Admission,
-    Error,
-    ProfileUpdate(check),
-    "An update lowers `spec.limits.maxNodesTotal`.",
-    Part
-);
+rule! {
+    name: "change/lowered-node-limit",
+    summary: "An update lowers `spec.limits.maxNodesTotal`.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ProfileUpdate(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let new = view.profile.max_nodes_total;

@@ -2,14 +2,15 @@ use crate::analysis::uses::in_use::ConflictingChange;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
-rule!(
-    "change/machine-type-in-use",
-    Change,
-    Error,
-    References(check),
-    "A machine type that is still in use is removed from a profile that has \
-     `machineCapabilities`."
-);
+rule! {
+    name: "change/machine-type-in-use",
+    summary: "A machine type that is still in use is removed from a profile that has \
+     `machineCapabilities`.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Error,
+    check: References(check),
+}
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for users in users::group_by_entry(view.in_use) {

@@ -9,14 +9,15 @@ use crate::base::model::lifecycle::Classification;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
-rule!(
-    "change/made-unavailable",
-    Admission,
-    Error,
-    ProfileUpdate(check),
-    "An update makes an available version unavailable.",
-    Part
-);
+rule! {
+    name: "change/made-unavailable",
+    summary: "An update makes an available version unavailable.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ProfileUpdate(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporter<'_>) {
     let now = view.settings.now;

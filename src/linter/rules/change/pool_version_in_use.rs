@@ -2,13 +2,14 @@ use crate::analysis::uses::in_use::ConflictingChange;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
-rule!(
-    "change/pool-version-in-use",
-    Change,
-    Warning,
-    References(check),
-    "An update removes a Kubernetes version that a worker pool is pinned to."
-);
+rule! {
+    name: "change/pool-version-in-use",
+    summary: "An update removes a Kubernetes version that a worker pool is pinned to.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: References(check),
+}
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for pools in users::group_by_entry(view.pinned_pools) {

@@ -2,13 +2,14 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/rejected-on-reapply",
-    Change,
-    Warning,
-    Apply,
-    "A manifest is accepted once, but rejected when it is applied again."
-);
+rule! {
+    name: "change/rejected-on-reapply",
+    summary: "A manifest is accepted once, but rejected when it is applied again.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
     let message = format!(

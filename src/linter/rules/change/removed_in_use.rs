@@ -9,15 +9,16 @@ use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
-rule!(
-    "change/removed-in-use",
-    Admission,
-    Error,
-    References(check),
-    "An update removes a version, machine image or capability value that a Shoot or \
+rule! {
+    name: "change/removed-in-use",
+    summary: "An update removes a version, machine image or capability value that a Shoot or \
      NamespacedCloudProfile still uses.",
-    reads: Section(&["spec.machineCapabilities"])
-);
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: References(check),
+    reads: Section(&["spec.machineCapabilities"]),
+}
 
 fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
     for users in users::group_by_entry(view.in_use) {

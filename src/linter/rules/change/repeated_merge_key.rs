@@ -8,13 +8,14 @@ use crate::base::model::object::ObjectKind;
 use crate::gardener::apply::{RepeatedKey, repeated_keys};
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/repeated-merge-key",
-    Change,
-    Warning,
-    Apply,
-    "Two list entries have the same name or version, so `kubectl apply` cannot tell them apart."
-);
+rule! {
+    name: "change/repeated-merge-key",
+    summary: "Two list entries have the same name or version, so `kubectl apply` cannot tell them apart.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// Reports repeated keys, given the object's other `findings`. Without server-side apply, keys that
 /// validation already reports are skipped.

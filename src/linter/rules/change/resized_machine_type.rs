@@ -8,13 +8,14 @@ use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::design::implausible_machine_type::find_implausible_size;
 
-rule!(
-    "change/resized-machine-type",
-    Change,
-    Warning,
-    Apply,
-    "The CPUs, memory or GPUs of a machine type in use change by more than a correction."
-);
+rule! {
+    name: "change/resized-machine-type",
+    summary: "The CPUs, memory or GPUs of a machine type in use change by more than a correction.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// A smaller change, as a share of the larger value, is a correction such as 16Gi to 15Gi.
 const CORRECTION_PERCENT: i128 = 20;

@@ -10,13 +10,14 @@ use crate::gardener::apply::StoredDependency;
 use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/unknown-stored-state",
-    Change,
-    Warning,
-    Apply,
-    "The result of an apply depends on cluster state that cpcap cannot infer from the input."
-);
+rule! {
+    name: "change/unknown-stored-state",
+    summary: "The result of an apply depends on cluster state that cpcap cannot infer from the input.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
 pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {

@@ -10,13 +10,14 @@ use crate::edit::replace_scalar;
 use crate::gardener::apply::{VersionField, field_at, was_image_deployed};
 use crate::linter::rules::FindingBuilder;
 
-rule!(
-    "change/version-drift",
-    Change,
-    Warning,
-    Apply,
-    "A Shoot manifest pins a version that differs, or probably differs, from the stored one."
-);
+rule! {
+    name: "change/version-drift",
+    summary: "A Shoot manifest pins a version that differs, or probably differs, from the stored one.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Warning,
+    check: Apply,
+}
 
 /// Reports a difference from the exported Shoot.
 pub(crate) fn report_actual(

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/ambiguous-storage",
-    Static,
-    Error,
-    Spec(check),
-    "A machine type's `storage` sets both `size` and `minSize`, or neither."
-);
+rule! {
+    name: "cloudprofile/ambiguous-storage",
+    summary: "A machine type's `storage` sets both `size` and `minSize`, or neither.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::first_machine_types(view, |path, machine_type| {

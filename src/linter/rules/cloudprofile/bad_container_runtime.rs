@@ -6,14 +6,15 @@ use crate::base::model::path::Path;
 use crate::linter::rules::cloudprofile::duplicates;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, walk};
 
-rule!(
-    "cloudprofile/bad-container-runtime",
-    Static,
-    Error,
-    Spec(check),
-    "A container runtime's `type` is missing, malformed or listed twice.",
-    Part
-);
+rule! {
+    name: "cloudprofile/bad-container-runtime",
+    summary: "A container runtime's `type` is missing, malformed or listed twice.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, _, version| {

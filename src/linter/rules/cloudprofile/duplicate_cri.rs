@@ -1,14 +1,15 @@
 use crate::linter::rules::cloudprofile::duplicates;
 use crate::linter::rules::{ProfileView, Reporter, edit, walk};
 
-rule!(
-    "cloudprofile/duplicate-cri",
-    Static,
-    Error,
-    Spec(check),
-    "An image version lists the same container runtime interface twice.",
-    Part
-);
+rule! {
+    name: "cloudprofile/duplicate-cri",
+    summary: "An image version lists the same container runtime interface twice.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {

@@ -1,14 +1,15 @@
 use crate::linter::rules::cloudprofile::duplicates;
 use crate::linter::rules::{ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/duplicate-image",
-    Static,
-    Error,
-    Spec(check),
-    "Two machine images have the same name.",
-    Part
-);
+rule! {
+    name: "cloudprofile/duplicate-image",
+    summary: "Two machine images have the same name.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.part.has_all_lists() {

@@ -5,14 +5,15 @@ use crate::base::model::path::Path;
 use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit};
 
-rule!(
-    "cloudprofile/duplicate-name",
-    Static,
-    Error,
-    Spec(check),
-    "A machine type, volume type, region or zone is listed twice.",
-    Part
-);
+rule! {
+    name: "cloudprofile/duplicate-name",
+    summary: "A machine type, volume type, region or zone is listed twice.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let profile = view.profile;

@@ -9,14 +9,15 @@ use crate::base::model::version::is_kubernetes_version;
 use crate::linter::rules::cloudprofile::duplicates;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/duplicate-version",
-    Static,
-    Error,
-    Spec(check),
-    "A Kubernetes version or machine image version is listed twice.",
-    Part
-);
+rule! {
+    name: "cloudprofile/duplicate-version",
+    summary: "A Kubernetes version or machine image version is listed twice.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/empty-bastion",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.bastion` specifies neither a machine type nor a machine image."
-);
+rule! {
+    name: "cloudprofile/empty-bastion",
+    summary: "`spec.bastion` specifies neither a machine type nor a machine image.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(bastion) = view

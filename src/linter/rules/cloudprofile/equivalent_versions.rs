@@ -6,14 +6,15 @@ use crate::base::model::version::Version;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/equivalent-versions",
-    Design,
-    Warning,
-    CloudProfile(check),
-    "A list contains two spellings of the same version, such as `1921.0` and `1921.0.0`.",
-    Part
-);
+rule! {
+    name: "cloudprofile/equivalent-versions",
+    summary: "A list contains two spellings of the same version, such as `1921.0` and `1921.0.0`.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::version_lists(view.profile, |path, owner, versions| {

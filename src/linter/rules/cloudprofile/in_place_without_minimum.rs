@@ -1,12 +1,13 @@
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/in-place-without-minimum",
-    Design,
-    Warning,
-    CloudProfile(check),
-    "An image version has `inPlaceUpdates.supported: true` but no `minVersionForUpdate`."
-);
+rule! {
+    name: "cloudprofile/in-place-without-minimum",
+    summary: "An image version has `inPlaceUpdates.supported: true` but no `minVersionForUpdate`.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view.profile, |path, image, version| {

@@ -1,14 +1,15 @@
 use crate::base::model::object::ObjectKind;
 use crate::linter::rules::{ProfileUsageView, Reporter, in_use};
 
-rule!(
-    "cloudprofile/in-use",
-    Change,
-    Note,
-    Used(check),
-    "Shoots in the input refer to the CloudProfile.",
-    Part
-);
+rule! {
+    name: "cloudprofile/in-use",
+    summary: "Shoots in the input refer to the CloudProfile.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Note,
+    check: Used(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.object.kind == ObjectKind::CloudProfile {

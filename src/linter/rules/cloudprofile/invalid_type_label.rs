@@ -3,13 +3,14 @@ use crate::base::finding::ErrorType;
 use crate::base::model::name::qualified_name_faults;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/invalid-type-label",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The provider type cannot be used in a label key."
-);
+rule! {
+    name: "cloudprofile/invalid-type-label",
+    summary: "The provider type cannot be used in a label key.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider_type = view.profile.provider_type;

@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::base::model::pem::{CertificateFault, first_certificate};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
-rule!(
-    "cloudprofile/malformed-ca-bundle",
-    Static,
-    Error,
-    Spec(check),
-    "`spec.caBundle` does not begin with a certificate.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-ca-bundle",
+    summary: "`spec.caBundle` does not begin with a certificate.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if matches!(view.part, ValidatedPart::Additions(_) | ValidatedPart::Merged) {

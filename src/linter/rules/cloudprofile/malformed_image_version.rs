@@ -4,14 +4,15 @@ use crate::base::model::path::Path;
 use crate::base::model::version::{MAX_VERSION_BYTES, Version};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/malformed-image-version",
-    Static,
-    Error,
-    Spec(check),
-    "A machine image version is missing or is not a version number.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-image-version",
+    summary: "A machine image version is missing or is not a version number.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, image, version| {

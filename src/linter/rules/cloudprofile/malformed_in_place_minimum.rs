@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::base::model::version::Version;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/malformed-in-place-minimum",
-    Static,
-    Error,
-    Spec(check),
-    "`inPlaceUpdates.minVersionForUpdate` is not a version number.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-in-place-minimum",
+    summary: "`inPlaceUpdates.minVersionForUpdate` is not a version number.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, image, version| {

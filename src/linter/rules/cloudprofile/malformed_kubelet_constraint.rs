@@ -5,14 +5,15 @@ use crate::base::source::Span;
 use crate::edit::content_span;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/malformed-kubelet-constraint",
-    Static,
-    Error,
-    Spec(check),
-    "A `kubeletVersionConstraint` cannot be parsed.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-kubelet-constraint",
+    summary: "A `kubeletVersionConstraint` cannot be parsed.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::image_versions(view, |path, image, version| {

@@ -5,14 +5,15 @@ use crate::base::model::version::is_kubernetes_version;
 use crate::edit::replace_scalar;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/malformed-kubernetes-version",
-    Static,
-    Error,
-    Spec(check),
-    "A Kubernetes version does not have the form `major.minor.patch`.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-kubernetes-version",
+    summary: "A Kubernetes version does not have the form `major.minor.patch`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::kubernetes_versions(view, |path, version| {

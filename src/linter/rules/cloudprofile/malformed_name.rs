@@ -4,14 +4,15 @@ use crate::base::release::Behavior;
 use crate::linter::rules::cloudprofile::names::{self, RequiredName};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/malformed-name",
-    Static,
-    Error,
-    Spec(check),
-    "A machine image, machine type, volume type or volume class has an invalid name.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-name",
+    summary: "A machine image, machine type, volume type or volume class has an invalid name.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     names::visit_names(view, |kind, name, path| {

@@ -1,14 +1,15 @@
 use crate::linter::rules::cloudprofile::labels;
 use crate::linter::rules::{ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/malformed-region-label",
-    Static,
-    Error,
-    CloudProfile(check),
-    "A region label has an invalid key or value.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-region-label",
+    summary: "A region label has an invalid key or value.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (index, region) in view.profile.regions.iter().enumerate() {

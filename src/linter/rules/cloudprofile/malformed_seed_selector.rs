@@ -6,14 +6,15 @@ use crate::base::model::spelling::near;
 use crate::linter::rules::cloudprofile::labels;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, paths};
 
-rule!(
-    "cloudprofile/malformed-seed-selector",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.seedSelector` is not a valid Kubernetes label selector.",
-    Part
-);
+rule! {
+    name: "cloudprofile/malformed-seed-selector",
+    summary: "`spec.seedSelector` is not a valid Kubernetes label selector.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(selector) = &view.profile.seed_selector else {

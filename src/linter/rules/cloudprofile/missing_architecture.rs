@@ -3,15 +3,16 @@ use crate::base::model::cursor::Spanned;
 use crate::edit::replace_scalar;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/missing-architecture",
-    Static,
-    Error,
-    Spec(check),
-    "A machine type's `architecture` is an empty string in a profile without \
+rule! {
+    name: "cloudprofile/missing-architecture",
+    summary: "A machine type's `architecture` is an empty string in a profile without \
      `machineCapabilities`.",
-    Part
-);
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.vocabulary.is_empty() || !view.part.is_whole() {

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/missing-image-versions",
-    Static,
-    Error,
-    Spec(check),
-    "A machine image has no versions."
-);
+rule! {
+    name: "cloudprofile/missing-image-versions",
+    summary: "A machine image has no versions.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/missing-kubernetes-versions",
-    Static,
-    Error,
-    Spec(check),
-    "`spec.kubernetes.versions` is missing or empty."
-);
+rule! {
+    name: "cloudprofile/missing-kubernetes-versions",
+    summary: "`spec.kubernetes.versions` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let versions = &view.profile.kubernetes_versions;

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/missing-machine-images",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.machineImages` is missing or empty."
-);
+rule! {
+    name: "cloudprofile/missing-machine-images",
+    summary: "`spec.machineImages` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let images = &view.profile.machine_images;

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/missing-machine-types",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.machineTypes` is missing or empty."
-);
+rule! {
+    name: "cloudprofile/missing-machine-types",
+    summary: "`spec.machineTypes` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let machine_types = &view.profile.machine_types;

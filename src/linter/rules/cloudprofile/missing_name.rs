@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::linter::rules::cloudprofile::names;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/missing-name",
-    Static,
-    Error,
-    Spec(check),
-    "A machine image, machine type, volume type, region or zone has no name, or a volume type \
-     has no class."
-);
+rule! {
+    name: "cloudprofile/missing-name",
+    summary: "A machine image, machine type, volume type, region or zone has no name, or a volume type \
+     has no class.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     names::visit_names(view, |kind, name, path| {

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/missing-regions",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.regions` is missing or empty."
-);
+rule! {
+    name: "cloudprofile/missing-regions",
+    summary: "`spec.regions` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let regions = &view.profile.regions;

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/missing-type",
-    Static,
-    Error,
-    CloudProfile(check),
-    "`spec.type` is missing or empty."
-);
+rule! {
+    name: "cloudprofile/missing-type",
+    summary: "`spec.type` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let provider_type = view.profile.provider_type;

@@ -6,14 +6,15 @@ use crate::base::model::path::Path;
 use crate::base::model::quantity::Quantity;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "cloudprofile/negative-quantity",
-    Static,
-    Error,
-    Spec(check),
-    "A `cpu`, `gpu`, `memory` or size value is negative.",
-    Part
-);
+rule! {
+    name: "cloudprofile/negative-quantity",
+    summary: "A `cpu`, `gpu`, `memory` or size value is negative.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::first_machine_types(view, |path, machine_type| {

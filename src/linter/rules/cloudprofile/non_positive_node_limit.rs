@@ -1,14 +1,15 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
-rule!(
-    "cloudprofile/non-positive-node-limit",
-    Static,
-    Error,
-    Spec(check),
-    "`limits.maxNodesTotal` is zero or negative.",
-    Part
-);
+rule! {
+    name: "cloudprofile/non-positive-node-limit",
+    summary: "`limits.maxNodesTotal` is zero or negative.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if matches!(view.part, ValidatedPart::Additions(_) | ValidatedPart::Merged) {

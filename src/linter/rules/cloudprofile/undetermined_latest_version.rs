@@ -5,13 +5,14 @@ use crate::base::model::path::Path;
 use crate::base::model::version::Version;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/undetermined-latest-version",
-    Static,
-    Error,
-    Spec(check),
-    "An invalid version prevents the API server from determining the latest version."
-);
+rule! {
+    name: "cloudprofile/undetermined-latest-version",
+    summary: "An invalid version prevents the API server from determining the latest version.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let spec = view.spec();

@@ -5,13 +5,14 @@ use crate::base::model::version::Version;
 use crate::linter::rules::cloudprofile::bastion;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
-rule!(
-    "cloudprofile/unknown-bastion-image",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The bastion's machine image or image version is not in `spec.machineImages`."
-);
+rule! {
+    name: "cloudprofile/unknown-bastion-image",
+    summary: "The bastion's machine image or image version is not in `spec.machineImages`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some((name, version)) = bastion::requested_image(view.profile) else {

@@ -2,13 +2,14 @@ use crate::base::model::cursor::Spanned;
 use crate::linter::rules::cloudprofile::bastion;
 use crate::linter::rules::{ProfileView, Reporter};
 
-rule!(
-    "cloudprofile/unknown-bastion-machine-type",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The bastion's machine type is not in `spec.machineTypes`."
-);
+rule! {
+    name: "cloudprofile/unknown-bastion-machine-type",
+    summary: "The bastion's machine type is not in `spec.machineTypes`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if let Some(name) = bastion::requested_machine_type(view.profile)

@@ -3,14 +3,15 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::spelling::near;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
 
-rule!(
-    "cloudprofile/unknown-update-strategy",
-    Static,
-    Error,
-    Spec(check),
-    "A machine image's `updateStrategy` is not `patch`, `minor` or `major`.",
-    Part
-);
+rule! {
+    name: "cloudprofile/unknown-update-strategy",
+    summary: "A machine image's `updateStrategy` is not `patch`, `minor` or `major`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 const STRATEGIES: [&str; 3] = ["patch", "minor", "major"];
 

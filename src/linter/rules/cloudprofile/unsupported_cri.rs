@@ -6,14 +6,15 @@ use crate::base::source::Span;
 use crate::edit::remove_list_item;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, walk};
 
-rule!(
-    "cloudprofile/unsupported-cri",
-    Static,
-    Error,
-    Spec(check),
-    "An image version lists a container runtime interface other than `containerd`.",
-    Part
-);
+rule! {
+    name: "cloudprofile/unsupported-cri",
+    summary: "An image version lists a container runtime interface other than `containerd`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 const CONTAINERD: &str = "containerd";
 

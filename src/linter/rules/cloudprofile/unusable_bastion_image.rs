@@ -4,14 +4,15 @@ use crate::base::model::path::FieldPath;
 use crate::linter::rules::cloudprofile::bastion::{self, BastionImageProblem, BastionRequirements};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
-rule!(
-    "cloudprofile/unusable-bastion-image",
-    Static,
-    Error,
-    CloudProfile(check),
-    "The bastion's image is not classified as supported, or does not support the machine type's \
-     architecture."
-);
+rule! {
+    name: "cloudprofile/unusable-bastion-image",
+    summary: "The bastion's image is not classified as supported, or does not support the machine type's \
+     architecture.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: CloudProfile(check),
+}
 
 /// Maximum number of versions explained.
 const MAX_LISTED: usize = 5;

@@ -2,15 +2,16 @@ use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "design/boolean-values",
-    Design,
-    Note,
-    CloudProfile(check),
-    "A capability has boolean or negated values (`no-nvme`), or is named like a flag \
+rule! {
+    name: "design/boolean-values",
+    summary: "A capability has boolean or negated values (`no-nvme`), or is named like a flag \
      (`supportsNVMe`).",
-    Part
-);
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 /// Boolean-like values.
 const BOOLEANS: [&str; 8] = ["true", "false", "yes", "no", "enabled", "disabled", "on", "off"];

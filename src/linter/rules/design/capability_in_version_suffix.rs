@@ -6,15 +6,16 @@ use crate::base::model::version::Version;
 use crate::gardener::capability;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "design/capability-in-version-suffix",
-    Design,
-    Note,
-    CloudProfile(check),
-    "An image version encodes a hardware feature in its suffix, such as `-metal`, `-gen2` or \
+rule! {
+    name: "design/capability-in-version-suffix",
+    summary: "An image version encodes a hardware feature in its suffix, such as `-metal`, `-gen2` or \
      `-arm64`.",
-    Part
-);
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 /// Maximum number of versions listed.
 const NAMED: usize = 3;

@@ -5,13 +5,14 @@ use crate::base::source::Span;
 use crate::linter::rules::size::measure::{self, ByteSize};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "design/heavy-flavors",
-    Design,
-    Note,
-    CloudProfile(check),
-    "Long value lists in flavors make up a large share of the CloudProfile."
-);
+rule! {
+    name: "design/heavy-flavors",
+    summary: "Long value lists in flavors make up a large share of the CloudProfile.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: CloudProfile(check),
+}
 
 /// The average flavor size, in bytes, at which the rule applies.
 const MIN_AVERAGE_BYTES: u64 = 256;

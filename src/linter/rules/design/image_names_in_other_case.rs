@@ -2,13 +2,14 @@ use std::collections::HashMap;
 
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "design/image-names-in-other-case",
-    Design,
-    Warning,
-    CloudProfile(check),
-    "Two machine images have names that differ by case only."
-);
+rule! {
+    name: "design/image-names-in-other-case",
+    summary: "Two machine images have names that differ by case only.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut known = HashMap::new();

@@ -12,14 +12,15 @@ use crate::gardener::provider::machine_names::{NamedProcessor, find_family, find
 use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
-rule!(
-    "design/implausible-machine-type",
-    Design,
-    Warning,
-    Effective(check),
-    "A machine type has an implausible size, or an architecture that contradicts its name or its \
-     family."
-);
+rule! {
+    name: "design/implausible-machine-type",
+    summary: "A machine type has an implausible size, or an architecture that contradicts its name or its \
+     family.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Effective(check),
+}
 
 const NANOS: i128 = 1_000_000_000;
 /// The limits are at least a factor of two beyond what the large clouds sell.

@@ -9,14 +9,15 @@ use crate::gardener::capability::{ARCHITECTURE, Vocabulary};
 use crate::linter::rules::size::measure::{ByteSize, capability_size};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
-rule!(
-    "design/redundant-all-values",
-    Design,
-    Note,
-    CloudProfile(check),
-    "A flavor lists all values of a capability, which is the same as omitting the capability.",
-    Part
-);
+rule! {
+    name: "design/redundant-all-values",
+    summary: "A flavor lists all values of a capability, which is the same as omitting the capability.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 /// The redundant value lists of one image.
 struct RedundantLists<'t> {

@@ -1,14 +1,15 @@
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "design/single-value-capability",
-    Design,
-    Note,
-    CloudProfile(check),
-    "A capability other than `architecture` is defined with only one value.",
-    Part
-);
+rule! {
+    name: "design/single-value-capability",
+    summary: "A capability other than `architecture` is defined with only one value.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (path, definition) in walk::effective_definitions(view) {

@@ -5,13 +5,14 @@ use crate::linter::rules::{
     FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, paths, walk,
 };
 
-rule!(
-    "design/type-available-nowhere",
-    Design,
-    Warning,
-    Effective(check),
-    "A machine type or volume type is unavailable in every zone."
-);
+rule! {
+    name: "design/type-available-nowhere",
+    summary: "A machine type or volume type is unavailable in every zone.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Effective(check),
+}
 
 type Unavailable<'z, 't> = &'z [Spanned<&'t str>];
 

@@ -4,13 +4,14 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
 
-rule!(
-    "design/unknown-unavailable-type",
-    Design,
-    Warning,
-    CloudProfile(check),
-    "A zone marks an unknown machine type or volume type as unavailable."
-);
+rule! {
+    name: "design/unknown-unavailable-type",
+    summary: "A zone marks an unknown machine type or volume type as unavailable.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let profile = view.written;

@@ -3,14 +3,15 @@ use crate::base::model::version::Version;
 use crate::gardener::matching::VersionPrefix;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 
-rule!(
-    "design/version-of-many-parts",
-    Design,
-    Warning,
-    Object(check),
-    "An image version has more than three dot-separated parts.",
-    Part
-);
+rule! {
+    name: "design/version-of-many-parts",
+    summary: "An image version has more than three dot-separated parts.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Object(check),
+    scope: Part,
+}
 
 /// Maximum number of versions listed.
 const NAMED: usize = 3;

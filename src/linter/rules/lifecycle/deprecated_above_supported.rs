@@ -7,13 +7,14 @@ use crate::gardener::matching::Matcher;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "lifecycle/deprecated-above-supported",
-    Time,
-    Warning,
-    CloudProfile(check),
-    "Maintenance updates Shoots from a supported version to a newer, deprecated one."
-);
+rule! {
+    name: "lifecycle/deprecated-above-supported",
+    summary: "Maintenance updates Shoots from a supported version to a newer, deprecated one.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 /// Maximum number of versions or machine types listed.
 const NAMED: usize = 3;

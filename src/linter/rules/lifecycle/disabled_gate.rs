@@ -1,15 +1,16 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
-rule!(
-    "lifecycle/disabled-gate",
-    Static,
-    Error,
-    Spec(check),
-    "A version has a `lifecycle`, but the feature gate `VersionClassificationLifecycle` of \
+rule! {
+    name: "lifecycle/disabled-gate",
+    summary: "A version has a `lifecycle`, but the feature gate `VersionClassificationLifecycle` of \
      gardener-apiserver is off.",
-    Part
-);
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.settings.gates.lifecycle {

@@ -4,14 +4,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::{WRITABLE, visit_validated};
 
-rule!(
-    "lifecycle/disordered-stages",
-    Static,
-    Error,
-    Spec(check),
-    "The stages of a lifecycle are out of order.",
-    Part
-);
+rule! {
+    name: "lifecycle/disordered-stages",
+    summary: "The stages of a lifecycle are out of order.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {

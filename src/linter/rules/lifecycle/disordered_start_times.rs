@@ -6,14 +6,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 
-rule!(
-    "lifecycle/disordered-start-times",
-    Static,
-    Error,
-    Spec(check),
-    "A lifecycle stage starts before a stage listed earlier.",
-    Part
-);
+rule! {
+    name: "lifecycle/disordered-start-times",
+    summary: "A lifecycle stage starts before a stage listed earlier.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 /// The time of a first stage without a start time: midnight of 1 January of the year 1.
 const ZERO: Time = Time::from_unix(-62_135_596_800);

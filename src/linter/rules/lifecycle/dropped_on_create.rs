@@ -6,14 +6,15 @@ use crate::gardener::merge::{DroppedVersion, DroppedVersions, version_list};
 use crate::linter::rules::shoot::versions;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-rule!(
-    "lifecycle/dropped-on-create",
-    Time,
-    Note,
-    CloudProfile(check),
-    "The API server drops an expired or unavailable version when the CloudProfile is created.",
-    Part
-);
+rule! {
+    name: "lifecycle/dropped-on-create",
+    summary: "The API server drops an expired or unavailable version when the CloudProfile is created.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 /// Maximum number of versions listed.
 const NAMED: usize = 3;

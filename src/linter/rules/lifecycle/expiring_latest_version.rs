@@ -3,14 +3,15 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::version::Version;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-rule!(
-    "lifecycle/expiring-latest-version",
-    Static,
-    Error,
-    Spec(check),
-    "The highest Kubernetes version has an `expirationDate`, or its `lifecycle` ends in \
-     `expired`."
-);
+rule! {
+    name: "lifecycle/expiring-latest-version",
+    summary: "The highest Kubernetes version has an `expirationDate`, or its `lifecycle` ends in \
+     `expired`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.part.is_whole() {

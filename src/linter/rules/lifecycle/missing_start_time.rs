@@ -3,13 +3,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 
-rule!(
-    "lifecycle/missing-start-time",
-    Static,
-    Error,
-    Spec(check),
-    "A lifecycle stage other than the first has no `startTime`."
-);
+rule! {
+    name: "lifecycle/missing-start-time",
+    summary: "A lifecycle stage other than the first has no `startTime`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {

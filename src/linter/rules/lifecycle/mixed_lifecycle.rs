@@ -3,14 +3,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 
-rule!(
-    "lifecycle/mixed-lifecycle",
-    Static,
-    Error,
-    Spec(check),
-    "A version has a `lifecycle` and also `classification` or `expirationDate`.",
-    Part
-);
+rule! {
+    name: "lifecycle/mixed-lifecycle",
+    summary: "A version has a `lifecycle` and also `classification` or `expirationDate`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {

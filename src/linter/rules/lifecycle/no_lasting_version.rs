@@ -4,13 +4,14 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "lifecycle/no-lasting-version",
-    Time,
-    Warning,
-    CloudProfile(check),
-    "Every version of a machine image expires, or has expired."
-);
+rule! {
+    name: "lifecycle/no-lasting-version",
+    summary: "Every version of a machine image expires, or has expired.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 const SOON: i64 = 365 * 24 * 60 * 60;
 

@@ -11,13 +11,14 @@ use crate::gardener::maintenance::{Maintenance, StuckOn, UpdateFailure};
 use crate::linter::rules::selection::names;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-rule!(
-    "lifecycle/no-upgrade-path",
-    Time,
-    Warning,
-    CloudProfile(check),
-    "A version expires within 90 days and has no upgrade path."
-);
+rule! {
+    name: "lifecycle/no-upgrade-path",
+    summary: "A version expires within 90 days and has no upgrade path.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 /// Covers the default notice period of `cpcap retire`, which is rounded up to midnight.
 const HORIZON: i64 = 91 * SECONDS_PER_DAY;

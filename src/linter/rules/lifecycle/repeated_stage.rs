@@ -5,14 +5,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
 
-rule!(
-    "lifecycle/repeated-stage",
-    Static,
-    Error,
-    Spec(check),
-    "A lifecycle has two stages with the same classification.",
-    Part
-);
+rule! {
+    name: "lifecycle/repeated-stage",
+    summary: "A lifecycle has two stages with the same classification.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {

@@ -9,14 +9,15 @@ use crate::base::model::version::Version;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "lifecycle/several-effectively-supported",
-    Time,
-    Warning,
-    CloudProfile(check),
-    "Several patch versions of one minor version count as supported because they have no \
-     classification."
-);
+rule! {
+    name: "lifecycle/several-effectively-supported",
+    summary: "Several patch versions of one minor version count as supported because they have no \
+     classification.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: CloudProfile(check),
+}
 
 /// Maximum number of versions listed.
 const NAMED: usize = 3;

@@ -5,13 +5,14 @@ use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "lifecycle/several-supported",
-    Static,
-    Error,
-    Spec(check),
-    "Two patch versions of the same minor version are `supported` at the same time."
-);
+rule! {
+    name: "lifecycle/several-supported",
+    summary: "Two patch versions of the same minor version are `supported` at the same time.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 /// The API server reports every pair. Above this many overlaps, a version gets one combined
 /// finding.

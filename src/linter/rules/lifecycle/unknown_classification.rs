@@ -6,14 +6,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages
 
 use super::stages::{WRITABLE, is_writable, visit_validated};
 
-rule!(
-    "lifecycle/unknown-classification",
-    Static,
-    Error,
-    Spec(check),
-    "A `classification` is not `preview`, `supported`, `deprecated` or `expired`.",
-    Part
-);
+rule! {
+    name: "lifecycle/unknown-classification",
+    summary: "A `classification` is not `preview`, `supported`, `deprecated` or `expired`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {

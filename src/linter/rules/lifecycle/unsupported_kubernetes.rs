@@ -8,13 +8,14 @@ use crate::base::release::GardenerRelease;
 use crate::gardener::apply::field_at;
 use crate::linter::rules::{FindingBuilder, ProfileUsageView, Reporter, paths};
 
-rule!(
-    "lifecycle/unsupported-kubernetes",
-    Design,
-    Warning,
-    Used(check),
-    "A Kubernetes version is not supported by the Gardener release."
-);
+rule! {
+    name: "lifecycle/unsupported-kubernetes",
+    summary: "A Kubernetes version is not supported by the Gardener release.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Used(check),
+}
 
 fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     let release = view.item.release();

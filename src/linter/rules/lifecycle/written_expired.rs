@@ -5,13 +5,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::stages::visit_validated;
 
-rule!(
-    "lifecycle/written-expired",
-    Static,
-    Error,
-    Spec(check),
-    "A version has `classification: expired`."
-);
+rule! {
+    name: "lifecycle/written-expired",
+    summary: "A version has `classification: expired`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let expired = Classification::Expired.as_str();

@@ -3,13 +3,14 @@ use crate::base::model::cursor::Spanned;
 use crate::linter::rules::metadata::report_twice_on_update;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/annotations-too-long",
-    Static,
-    Error,
-    Object(check),
-    "An object's annotations exceed 256 KiB in total."
-);
+rule! {
+    name: "metadata/annotations-too-long",
+    summary: "An object's annotations exceed 256 KiB in total.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+}
 
 /// The limit for all keys and values together, in bytes.
 const MAX_TOTAL_BYTES: usize = 256 << 10;

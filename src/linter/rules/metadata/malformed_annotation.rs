@@ -3,14 +3,15 @@ use crate::base::model::name::annotation_key_faults;
 use crate::linter::rules::metadata::{KEY_HELP, report_twice_on_update};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/malformed-annotation",
-    Static,
-    Error,
-    Object(check),
-    "An annotation has an invalid key.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-annotation",
+    summary: "An annotation has an invalid key.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, _) in view.item.object.meta.more().annotations.iter() {

@@ -2,14 +2,15 @@ use crate::base::finding::ErrorType;
 use crate::base::model::name::qualified_name_faults;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/malformed-finalizer",
-    Static,
-    Error,
-    Object(check),
-    "A finalizer has an invalid name.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-finalizer",
+    summary: "A finalizer has an invalid name.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for finalizer in view.item.object.meta.more().finalizers.iter() {

@@ -3,14 +3,15 @@ use crate::base::model::name::{label_value_faults, qualified_name_faults};
 use crate::linter::rules::metadata::{KEY_HELP, report_twice_on_update};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/malformed-label",
-    Static,
-    Error,
-    Object(check),
-    "A label has an invalid key or value.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-label",
+    summary: "A label has an invalid key or value.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for (key, value) in view.item.object.meta.more().labels.iter() {

@@ -3,14 +3,15 @@ use crate::base::model::name::subdomain_faults;
 use crate::linter::rules::metadata::{add_lowercase_fix, uses_generic_validation};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/malformed-name",
-    Static,
-    Error,
-    Object(check),
-    "`metadata.name` or `metadata.generateName` is not a lower-case DNS subdomain.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-name",
+    summary: "`metadata.name` or `metadata.generateName` is not a lower-case DNS subdomain.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     if !uses_generic_validation(view) {

@@ -3,14 +3,15 @@ use crate::base::model::name::label_faults;
 use crate::linter::rules::metadata::add_lowercase_fix;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/malformed-namespace",
-    Static,
-    Error,
-    Object(check),
-    "`metadata.namespace` is not a lower-case DNS label.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-namespace",
+    summary: "`metadata.namespace` is not a lower-case DNS label.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let namespace = view.item.object.meta.namespace;

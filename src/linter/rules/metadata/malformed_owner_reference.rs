@@ -4,14 +4,15 @@ use crate::base::source::Span;
 use crate::linter::rules::metadata::report_twice_on_update;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, paths};
 
-rule!(
-    "metadata/malformed-owner-reference",
-    Static,
-    Error,
-    Object(check),
-    "An owner reference is incomplete, or several owners are marked as the controller.",
-    Part
-);
+rule! {
+    name: "metadata/malformed-owner-reference",
+    summary: "An owner reference is incomplete, or several owners are marked as the controller.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let owners = paths::METADATA.field("ownerReferences");

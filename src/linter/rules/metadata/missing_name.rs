@@ -2,13 +2,14 @@ use crate::base::finding::ErrorType;
 use crate::linter::rules::metadata::uses_generic_validation;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/missing-name",
-    Static,
-    Error,
-    Object(check),
-    "`metadata.name` is missing or empty."
-);
+rule! {
+    name: "metadata/missing-name",
+    summary: "`metadata.name` is missing or empty.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let meta = &view.item.object.meta;

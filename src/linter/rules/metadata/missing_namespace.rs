@@ -2,13 +2,14 @@ use crate::base::finding::ErrorType;
 use crate::linter::rules::metadata::uses_generic_validation;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/missing-namespace",
-    Static,
-    Error,
-    Object(check),
-    "A NamespacedCloudProfile has no namespace."
-);
+rule! {
+    name: "metadata/missing-namespace",
+    summary: "A NamespacedCloudProfile has no namespace.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let meta = &view.item.object.meta;

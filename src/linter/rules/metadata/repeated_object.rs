@@ -1,13 +1,14 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
-rule!(
-    "metadata/repeated-object",
-    Input,
-    Warning,
-    Repeated(check),
-    "A file contains several objects with the same kind, namespace and name."
-);
+rule! {
+    name: "metadata/repeated-object",
+    summary: "A file contains several objects with the same kind, namespace and name.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Repeated(check),
+}
 
 fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
     let message = format!(

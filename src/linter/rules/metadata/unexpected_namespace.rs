@@ -1,14 +1,15 @@
 use crate::edit::remove_entry;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "metadata/unexpected-namespace",
-    Design,
-    Warning,
-    Object(check),
-    "A CloudProfile has a namespace, which is ignored.",
-    Part
-);
+rule! {
+    name: "metadata/unexpected-namespace",
+    summary: "A CloudProfile has a namespace, which is ignored.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let object = &view.item.object;

@@ -1,15 +1,16 @@
 use crate::base::finding::Severity;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "namespaced/ambiguous-parent",
-    Input,
-    Note,
-    Admission(check),
-    "A NamespacedCloudProfile's parent is ambiguous, because several CloudProfiles in the input \
+rule! {
+    name: "namespaced/ambiguous-parent",
+    summary: "A NamespacedCloudProfile's parent is ambiguous, because several CloudProfiles in the input \
      have the same name.",
-    Part
-);
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: Admission(check),
+    scope: Part,
+}
 
 /// Maximum number of other candidates shown.
 const SHOWN: usize = 3;

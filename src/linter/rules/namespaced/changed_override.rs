@@ -2,14 +2,15 @@ use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "namespaced/changed-override",
-    Admission,
-    Error,
-    Admission(check),
-    "An update changes more than `expirationDate` in an image version that the parent also \
-     defines."
-);
+rule! {
+    name: "namespaced/changed-override",
+    summary: "An update changes more than `expirationDate` in an image version that the parent also \
+     defines.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.own.old else { return };

@@ -1,14 +1,15 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
-rule!(
-    "namespaced/changed-parent",
-    Admission,
-    Error,
-    Namespaced(check),
-    "An update changes a NamespacedCloudProfile's `spec.parent`.",
-    Part
-);
+rule! {
+    name: "namespaced/changed-parent",
+    summary: "An update changes a NamespacedCloudProfile's `spec.parent`.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Namespaced(check),
+    scope: Part,
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let Some(stored) = view.old else { return };

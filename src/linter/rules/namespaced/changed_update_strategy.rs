@@ -2,13 +2,14 @@ use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 
-rule!(
-    "namespaced/changed-update-strategy",
-    Admission,
-    Error,
-    Admission(check),
-    "An update changes the `updateStrategy` of an image that the parent also defines."
-);
+rule! {
+    name: "namespaced/changed-update-strategy",
+    summary: "An update changes the `updateStrategy` of an image that the parent also defines.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(family), Some(stored)) = (&view.family, view.own.old) else {

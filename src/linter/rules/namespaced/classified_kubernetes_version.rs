@@ -1,14 +1,15 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages, walk};
 
-rule!(
-    "namespaced/classified-kubernetes-version",
-    Static,
-    Error,
-    Namespaced(check),
-    "A NamespacedCloudProfile sets the `classification` of a Kubernetes version.",
-    Part
-);
+rule! {
+    name: "namespaced/classified-kubernetes-version",
+    summary: "A NamespacedCloudProfile sets the `classification` of a Kubernetes version.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Namespaced(check),
+    scope: Part,
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     walk::kubernetes_versions(&view.prepared.profile, |path, version| {

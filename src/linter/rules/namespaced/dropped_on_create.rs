@@ -5,14 +5,15 @@ use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
 use crate::linter::rules::shoot::versions;
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages};
 
-rule!(
-    "namespaced/dropped-on-create",
-    Time,
-    Note,
-    Namespaced(check),
-    "The API server silently drops an expired or unavailable version, or an empty image entry.",
-    Part
-);
+rule! {
+    name: "namespaced/dropped-on-create",
+    summary: "The API server silently drops an expired or unavailable version, or an empty image entry.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Note,
+    check: Namespaced(check),
+    scope: Part,
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let written = &view.child.spec;

@@ -7,13 +7,14 @@ use crate::base::release::Behavior;
 use crate::gardener::merge::find_expiration;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
-rule!(
-    "namespaced/expired-override",
-    Admission,
-    Error,
-    Admission(check),
-    "An update changes a version's expiration date to a date in the past."
-);
+rule! {
+    name: "namespaced/expired-override",
+    summary: "An update changes a version's expiration date to a date in the past.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if let Some(rejected) = view.rejected_kubernetes_version()

@@ -2,14 +2,15 @@ use std::collections::HashMap;
 
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
-rule!(
-    "namespaced/image-name-in-other-case",
-    Design,
-    Warning,
-    Admission(check),
-    "A NamespacedCloudProfile adds an image whose name differs only in case from another image's \
-     name."
-);
+rule! {
+    name: "namespaced/image-name-in-other-case",
+    summary: "A NamespacedCloudProfile adds an image whose name differs only in case from another image's \
+     name.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };

@@ -1,14 +1,15 @@
 use crate::base::model::object::ObjectKind;
 use crate::linter::rules::{ProfileUsageView, Reporter, in_use};
 
-rule!(
-    "namespaced/in-use",
-    Change,
-    Note,
-    Used(check),
-    "Shoots in the input refer to the NamespacedCloudProfile.",
-    Part
-);
+rule! {
+    name: "namespaced/in-use",
+    summary: "Shoots in the input refer to the NamespacedCloudProfile.",
+    since: "0.1.0",
+    origin: Change,
+    severity: Note,
+    check: Used(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     if view.item.object.kind == ObjectKind::NamespacedCloudProfile {

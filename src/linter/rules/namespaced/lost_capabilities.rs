@@ -6,13 +6,14 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
-rule!(
-    "namespaced/lost-capabilities",
-    Selection,
-    Warning,
-    Admission(check),
-    "A NamespacedCloudProfile uses capabilities, but its parent defines none."
-);
+rule! {
+    name: "namespaced/lost-capabilities",
+    summary: "A NamespacedCloudProfile uses capabilities, but its parent defines none.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Admission(check),
+}
 
 /// Maximum number of capabilities listed.
 const NAMED: usize = 3;

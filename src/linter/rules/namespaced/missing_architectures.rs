@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "namespaced/missing-architectures",
-    Admission,
-    Error,
-    Spec(check),
-    "An added image version has no `architectures`, and the parent does not define capabilities."
-);
+rule! {
+    name: "namespaced/missing-architectures",
+    summary: "An added image version has no `architectures`, and the parent does not define capabilities.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if !view.vocabulary.is_empty() {

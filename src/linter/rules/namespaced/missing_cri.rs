@@ -2,13 +2,14 @@ use crate::base::finding::ErrorType;
 use crate::edit::insert_entry_after;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
-rule!(
-    "namespaced/missing-cri",
-    Admission,
-    Error,
-    Spec(check),
-    "A NamespacedCloudProfile adds an image version without `cri`."
-);
+rule! {
+    name: "namespaced/missing-cri",
+    summary: "A NamespacedCloudProfile adds an image version without `cri`.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, image, version| {

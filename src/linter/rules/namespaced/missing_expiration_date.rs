@@ -5,13 +5,14 @@ use crate::base::finding::ErrorType;
 use crate::base::release::Behavior;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
-rule!(
-    "namespaced/missing-expiration-date",
-    Admission,
-    Error,
-    Admission(check),
-    "An override of a parent version has no `expirationDate` or `lifecycle`."
-);
+rule! {
+    name: "namespaced/missing-expiration-date",
+    summary: "An override of a parent version has no `expirationDate` or `lifecycle`.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if let Some(rejected) = view.rejected_kubernetes_version()

@@ -1,12 +1,13 @@
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter};
 
-rule!(
-    "namespaced/missing-parent-name",
-    Static,
-    Error,
-    Namespaced(check),
-    "A NamespacedCloudProfile does not specify the name of its parent."
-);
+rule! {
+    name: "namespaced/missing-parent-name",
+    summary: "A NamespacedCloudProfile does not specify the name of its parent.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Namespaced(check),
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let name = view.child.parent.name;

@@ -1,13 +1,14 @@
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
-rule!(
-    "namespaced/missing-update-strategy",
-    Admission,
-    Error,
-    Spec(check),
-    "A NamespacedCloudProfile adds an image without `updateStrategy`."
-);
+rule! {
+    name: "namespaced/missing-update-strategy",
+    summary: "A NamespacedCloudProfile adds an image without `updateStrategy`.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Spec(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // A CloudProfile has a default, and a NamespacedCloudProfile may inherit the parent's value.

@@ -2,13 +2,14 @@ use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "namespaced/overridden-field",
-    Admission,
-    Error,
-    Admission(check),
-    "A new override of a parent's image version sets more than the expiration date."
-);
+rule! {
+    name: "namespaced/overridden-field",
+    summary: "A new override of a parent's image version sets more than the expiration date.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     for rejected in view.rejected_image_versions() {

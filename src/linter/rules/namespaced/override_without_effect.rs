@@ -6,13 +6,14 @@ use crate::gardener::merge;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, walk};
 
-rule!(
-    "namespaced/override-without-effect",
-    Design,
-    Warning,
-    Admission(check),
-    "A version override has the same expiration date as the parent."
-);
+rule! {
+    name: "namespaced/override-without-effect",
+    summary: "A version override has the same expiration date as the parent.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };

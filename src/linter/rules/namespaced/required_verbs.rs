@@ -1,13 +1,14 @@
 use crate::gardener::merge;
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter, messages, paths};
 
-rule!(
-    "namespaced/required-verbs",
-    Admission,
-    Note,
-    Namespaced(check),
-    "Applying a NamespacedCloudProfile requires additional RBAC verbs."
-);
+rule! {
+    name: "namespaced/required-verbs",
+    summary: "Applying a NamespacedCloudProfile requires additional RBAC verbs.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Note,
+    check: Namespaced(check),
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let needed = merge::verbs(view.item.raw(), view.old.map(|old| old.item.raw()));

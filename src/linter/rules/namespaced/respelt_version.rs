@@ -4,13 +4,14 @@ use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::version::Version;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "namespaced/respelt-version",
-    Design,
-    Warning,
-    Admission(check),
-    "An image version equals a version in the parent CloudProfile, but is spelled differently."
-);
+rule! {
+    name: "namespaced/respelt-version",
+    summary: "An image version equals a version in the parent CloudProfile, but is spelled differently.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };

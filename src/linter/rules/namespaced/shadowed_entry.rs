@@ -16,14 +16,15 @@ use crate::gardener::merge;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 
-rule!(
-    "namespaced/shadowed-entry",
-    Design,
-    Warning,
-    Admission(check),
-    "A machine type, volume type or image version completely replaces the parent's entry of the \
-     same name."
-);
+rule! {
+    name: "namespaced/shadowed-entry",
+    summary: "A machine type, volume type or image version completely replaces the parent's entry of the \
+     same name.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Admission(check),
+}
 
 /// A named list entry of the NamespacedCloudProfile or its parent.
 struct NamedEntry<'t> {

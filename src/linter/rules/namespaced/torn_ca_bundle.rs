@@ -1,13 +1,14 @@
 use crate::gardener::merge;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
-rule!(
-    "namespaced/torn-ca-bundle",
-    Design,
-    Warning,
-    Admission(check),
-    "The merged CA bundle is corrupt because the parent's bundle has no trailing newline."
-);
+rule! {
+    name: "namespaced/torn-ca-bundle",
+    summary: "The merged CA bundle is corrupt because the parent's bundle has no trailing newline.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };

@@ -1,13 +1,14 @@
 use super::kubernetes::KubernetesOverrideErrorKind;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "namespaced/unknown-kubernetes-version",
-    Admission,
-    Error,
-    Admission(check),
-    "A NamespacedCloudProfile lists a Kubernetes version that its parent does not have."
-);
+rule! {
+    name: "namespaced/unknown-kubernetes-version",
+    summary: "A NamespacedCloudProfile lists a Kubernetes version that its parent does not have.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: Admission(check),
+}
 
 /// Maximum number of parent versions listed.
 const NAMED: usize = 10;

@@ -2,13 +2,14 @@ use crate::base::model::object::ObjectKind;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
 // Not an admission error: the parent may exist in the cluster.
-rule!(
-    "namespaced/unknown-parent",
-    Input,
-    Warning,
-    Admission(check),
-    "A NamespacedCloudProfile's parent is not in the input."
-);
+rule! {
+    name: "namespaced/unknown-parent",
+    summary: "A NamespacedCloudProfile's parent is not in the input.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let name = view.own.child.parent.name;

@@ -2,13 +2,14 @@ use crate::base::model::object::ObjectKind;
 use crate::edit::replace_name;
 use crate::linter::rules::{FindingBuilder, NamespacedView, Reporter};
 
-rule!(
-    "namespaced/unsupported-parent-kind",
-    Static,
-    Error,
-    Namespaced(check),
-    "The parent of a NamespacedCloudProfile is not a CloudProfile."
-);
+rule! {
+    name: "namespaced/unsupported-parent-kind",
+    summary: "The parent of a NamespacedCloudProfile is not a CloudProfile.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: Namespaced(check),
+}
 
 fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
     let kind = view.child.parent.kind;

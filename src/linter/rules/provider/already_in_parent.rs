@@ -1,18 +1,24 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::entries`]
+//! - [`crate::gardener::provider::azure::validate_machine_types`]
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/already-in-parent",
-    Provider,
-    Error,
-    ProviderFault,
-    "A NamespacedCloudProfile has a `providerConfig` entry for an inherited version or machine \
+rule! {
+    name: "provider/already-in-parent",
+    summary: "A NamespacedCloudProfile has a `providerConfig` entry for an inherited version or machine \
      type.",
-    Part
-);
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let (message, help, span) = match context.error.what {

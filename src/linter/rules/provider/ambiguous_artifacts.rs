@@ -9,13 +9,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 use super::names;
 
-rule!(
-    "provider/ambiguous-artifacts",
-    Selection,
-    Error,
-    Provided(check),
-    "Several provider images of one version match the same machine types."
-);
+rule! {
+    name: "provider/ambiguous-artifacts",
+    summary: "Several provider images of one version match the same machine types.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Error,
+    check: Provided(check),
+}
 
 /// Maximum number of further pairs shown.
 const MAX_FURTHER_PAIRS: usize = 3;

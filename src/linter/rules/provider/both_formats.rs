@@ -1,3 +1,11 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::gcp::validate_entry`]
+//! - [`crate::gardener::provider::mapping::validate_regions`]
+//! - [`crate::gardener::provider::local::forbid_image`]
+//! - [`crate::gardener::provider::azure::validate_entry`]
+//! - [`crate::gardener::provider::regional::RegionalProvider::validate_entry`]
+
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -5,14 +13,15 @@ use crate::linter::rules::{FindingBuilder, messages};
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/both-formats",
-    Provider,
-    Error,
-    ProviderFault,
-    "An image version in `providerConfig` has both legacy fields and `capabilityFlavors`.",
-    Part
-);
+rule! {
+    name: "provider/both-formats",
+    summary: "An image version in `providerConfig` has both legacy fields and `capabilityFlavors`.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 /// Legacy fields that errors report under their real name.
 const CORRECTLY_NAMED: &[&str] = &["architecture", "acceleratedNetworking"];

@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::provider::metal::validate_update`].
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/changed-setting",
-    Provider,
-    Error,
-    ProviderFault,
-    "An update makes a forbidden change to the network isolation of a metal-stack profile.",
-    Part
-);
+rule! {
+    name: "provider/changed-setting",
+    summary: "An update makes a forbidden change to the network isolation of a metal-stack profile.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {

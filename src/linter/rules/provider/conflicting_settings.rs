@@ -1,16 +1,22 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::openstack::constraints::validate_class`]
+//! - [`crate::gardener::provider::openstack::settings::validate_storage_classes`]
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/conflicting-settings",
-    Provider,
-    Error,
-    ProviderFault,
-    "`providerConfig` has mutually exclusive settings.",
-    Part
-);
+rule! {
+    name: "provider/conflicting-settings",
+    summary: "`providerConfig` has mutually exclusive settings.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let WebhookErrorKind::Exclusive { fields } = context.error.what else {

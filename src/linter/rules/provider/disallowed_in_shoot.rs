@@ -1,16 +1,23 @@
+//! Decided by:
+//!
+//! - each use of [`crate::gardener::provider::shoots::ShootWebhookErrorKind::NotAllowed`]
+//! - [`crate::gardener::provider::openstack::shoots::check_server_group`]
+//! - [`crate::gardener::provider::metal::shoots::check_pools`]
+
 use std::collections::HashSet;
 
 use crate::base::source::Span;
 use crate::gardener::shoot::ShootError;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
-rule!(
-    "provider/disallowed-in-shoot",
-    Provider,
-    Error,
-    Fault,
-    "A Shoot uses a provider-specific value that its profile does not allow."
-);
+rule! {
+    name: "provider/disallowed-in-shoot",
+    summary: "A Shoot uses a provider-specific value that its profile does not allow.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ShootError,
+}
 
 /// Maximum number of allowed values listed.
 const NAMED: usize = 5;

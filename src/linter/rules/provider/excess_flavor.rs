@@ -1,3 +1,8 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_architecture`]
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_flavors`]
+
 use crate::base::model::cloudprofile::Capabilities;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -5,14 +10,15 @@ use crate::linter::rules::{FindingBuilder, messages};
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/excess-flavor",
-    Provider,
-    Error,
-    ProviderFault,
-    "A NamespacedCloudProfile's `providerConfig` maps a flavor or architecture that \
-     `spec.machineImages` does not list."
-);
+rule! {
+    name: "provider/excess-flavor",
+    summary: "A NamespacedCloudProfile's `providerConfig` maps a flavor or architecture that \
+     `spec.machineImages` does not list.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {

@@ -2,14 +2,15 @@ use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/flavor-without-architecture",
-    Selection,
-    Error,
-    Provided(check),
-    "A `providerConfig` flavor omits the architecture, which the extension needs to create \
-     machines."
-);
+rule! {
+    name: "provider/flavor-without-architecture",
+    summary: "A `providerConfig` flavor omits the architecture, which the extension needs to create \
+     machines.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Error,
+    check: Provided(check),
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // With several architectures the webhook itself rejects such flavors.

@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::provider::mapping::MappedVersion::forbid_flavors`].
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::FindingBuilder;
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/flavors-without-vocabulary",
-    Provider,
-    Error,
-    ProviderFault,
-    "`providerConfig` has flavors, but the profile defines no capabilities."
-);
+rule! {
+    name: "provider/flavors-without-vocabulary",
+    summary: "`providerConfig` has flavors, but the profile defines no capabilities.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let WebhookErrorKind::FlavorsWithoutVocabulary(key) = context.error.what else {

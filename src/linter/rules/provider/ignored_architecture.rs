@@ -5,14 +5,15 @@ use crate::gardener::provider::config::ArchitectureAt;
 use crate::linter::rules::provider::{entry_path, region_mapping};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/ignored-architecture",
-    Design,
-    Warning,
-    Provided(check),
-    "An architecture is ignored when the provider image is looked up.",
-    Part
-);
+rule! {
+    name: "provider/ignored-architecture",
+    summary: "An architecture is ignored when the provider image is looked up.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+    scope: Part,
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let provider = view.provided.provider;

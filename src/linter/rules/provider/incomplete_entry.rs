@@ -1,16 +1,23 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::metal::read_required_list`]
+//! - [`crate::gardener::provider::metal::validate_mirror`]
+//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`]
+
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/incomplete-entry",
-    Provider,
-    Error,
-    ProviderFault,
-    "A `providerConfig` entry lacks a required field, such as its name, version or regions."
-);
+rule! {
+    name: "provider/incomplete-entry",
+    summary: "A `providerConfig` entry lacks a required field, such as its name, version or regions.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     match context.error.what {

@@ -10,13 +10,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 use super::names;
 
-rule!(
-    "provider/lost-in-merge",
-    Design,
-    Warning,
-    Provided(check),
-    "Provider images are lost when a NamespacedCloudProfile is merged with its parent."
-);
+rule! {
+    name: "provider/lost-in-merge",
+    summary: "Provider images are lost when a NamespacedCloudProfile is merged with its parent.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Maximum number of names listed.
 const NAMED: usize = 3;

@@ -3,13 +3,14 @@ use crate::base::model::path::FieldPath;
 use crate::gardener::provider::pattern;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/malformed-pattern",
-    Design,
-    Warning,
-    Provided(check),
-    "A floating pool or subnet name starts with `~` but is not a valid regular expression."
-);
+rule! {
+    name: "provider/malformed-pattern",
+    summary: "A floating pool or subnet name starts with `~` but is not a valid regular expression.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let patterns = view.provided.provider.settings.patterns;

@@ -1,17 +1,28 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_malformed`]
+//! - [`crate::gardener::provider::azure::validate_domain_counts`]
+//! - each use of [`crate::gardener::provider::fault::WebhookErrorKind::NotAllowed`]
+//! - [`crate::gardener::provider::metal::validate_controller_versions`]
+//! - [`crate::gardener::provider::vsphere::validate_region`]
+//! - [`crate::gardener::provider::openstack::constraints::validate_class_text`]
+//! - [`crate::gardener::provider::metal::validate_isolation`]
+
 use crate::base::model::cursor::Spanned;
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/malformed-setting",
-    Provider,
-    Error,
-    ProviderFault,
-    "A `providerConfig` value has an invalid format.",
-    Part
-);
+rule! {
+    name: "provider/malformed-setting",
+    summary: "A `providerConfig` value has an invalid format.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let setting = || {

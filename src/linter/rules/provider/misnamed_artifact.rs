@@ -6,13 +6,14 @@ use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::{entry_path, named_capabilities};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/misnamed-artifact",
-    Design,
-    Warning,
-    Provided(check),
-    "The name of a provider image contradicts its version or its flavor."
-);
+rule! {
+    name: "provider/misnamed-artifact",
+    summary: "The name of a provider image contradicts its version or its flavor.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 

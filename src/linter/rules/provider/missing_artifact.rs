@@ -1,16 +1,24 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`]
+//! - [`crate::gardener::provider::azure::validate_entry`]
+//! - [`crate::gardener::provider::gcp::validate_entry`]
+//! - [`crate::gardener::provider::azure::validate_references`]
+
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/missing-artifact",
-    Provider,
-    Error,
-    ProviderFault,
-    "An image version or flavor in `providerConfig` does not have exactly one image reference."
-);
+rule! {
+    name: "provider/missing-artifact",
+    summary: "An image version or flavor in `providerConfig` does not have exactly one image reference.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     // `missing` lists the fields that might be present under a misspelled key.

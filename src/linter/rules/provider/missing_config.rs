@@ -1,3 +1,5 @@
+//! Decided by the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`].
+
 use crate::base::model::cursor::Cursor;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::gardener::provider::part::CONFIG_KIND;
@@ -6,13 +8,14 @@ use crate::linter::rules::FindingBuilder;
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/missing-config",
-    Provider,
-    Error,
-    ProviderFault,
-    "A profile lacks the `spec.providerConfig` that its provider extension requires."
-);
+rule! {
+    name: "provider/missing-config",
+    summary: "A profile lacks the `spec.providerConfig` that its provider extension requires.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let WebhookErrorKind::Missing(MissingProviderField::Config) = context.error.what else {

@@ -1,17 +1,20 @@
+//! Decided by [`crate::gardener::provider::regional::require_regions`].
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/missing-region",
-    Provider,
-    Error,
-    ProviderFault,
-    "A NamespacedCloudProfile adds an image version whose flavors or architectures cover \
-     different regions."
-);
+rule! {
+    name: "provider/missing-region",
+    summary: "A NamespacedCloudProfile adds an image version whose flavors or architectures cover \
+     different regions.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 /// Returns `None` if some provider images are undecodable.
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {

@@ -3,14 +3,15 @@ use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/networking-never-accelerated",
-    Design,
-    Warning,
-    Provided(check),
-    "`acceleratedNetworking` has no effect, because the `azure-networking` capability is not \
-     defined."
-);
+rule! {
+    name: "provider/networking-never-accelerated",
+    summary: "`acceleratedNetworking` has no effect, because the `azure-networking` capability is not \
+     defined.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(section) = view.config() else { return };

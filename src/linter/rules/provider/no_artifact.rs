@@ -10,14 +10,15 @@ use crate::linter::rules::provider::unserved::{LookupChecker, LookupFailureKind}
 use crate::linter::rules::provider::{lost_in_merge, names, region_gaps};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/no-artifact",
-    Selection,
-    Warning,
-    Provided(check),
-    "`providerConfig` has no provider image for a compatible combination of image version and \
-     machine type."
-);
+rule! {
+    name: "provider/no-artifact",
+    summary: "`providerConfig` has no provider image for a compatible combination of image version and \
+     machine type.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Provided(check),
+}
 
 const NAMED: usize = 3;
 

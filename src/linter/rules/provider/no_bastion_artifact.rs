@@ -9,13 +9,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter};
 use super::names::describe_names;
 use super::no_artifact;
 
-rule!(
-    "provider/no-bastion-artifact",
-    Selection,
-    Warning,
-    Provided(check),
-    "`providerConfig` has no provider image for the bastion in a region."
-);
+rule! {
+    name: "provider/no-bastion-artifact",
+    summary: "`providerConfig` has no provider image for the bastion in a region.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Maximum number of regions listed.
 const NAMED: usize = 3;

@@ -1,3 +1,8 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::entries`]
+//! - [`crate::gardener::provider::azure::validate_machine_types`]
+
 use crate::base::model::version::Version;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView};
@@ -5,14 +10,15 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView};
 use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};
 
-rule!(
-    "provider/not-in-child",
-    Provider,
-    Error,
-    ProviderFault,
-    "A NamespacedCloudProfile has a `providerConfig` entry for an image, version or machine type \
-     that is not in its own spec."
-);
+rule! {
+    name: "provider/not-in-child",
+    summary: "A NamespacedCloudProfile has a `providerConfig` entry for an image, version or machine type \
+     that is not in its own spec.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let entry = match context.error.what {

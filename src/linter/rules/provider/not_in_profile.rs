@@ -1,17 +1,23 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
+//! - [`crate::gardener::provider::vsphere::validate_machine_types`]
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::FindingBuilder;
 
 use super::error_context::ErrorContext;
 use super::unlisted::{self, UnlistedEntry};
 
-rule!(
-    "provider/not-in-profile",
-    Provider,
-    Error,
-    ProviderFault,
-    "A kubevirt or vsphere `providerConfig` refers to an image, version or machine type that the \
-     CloudProfile does not offer."
-);
+rule! {
+    name: "provider/not-in-profile",
+    summary: "A kubevirt or vsphere `providerConfig` refers to an image, version or machine type that the \
+     CloudProfile does not offer.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let entry = match context.error.what {

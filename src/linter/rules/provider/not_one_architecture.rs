@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
+
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/not-one-architecture",
-    Provider,
-    Error,
-    ProviderFault,
-    "A `providerConfig` flavor does not have exactly one architecture."
-);
+rule! {
+    name: "provider/not-one-architecture",
+    summary: "A `providerConfig` flavor does not have exactly one architecture.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 /// Returns `None` for a flavor that the webhook copies into `spec.machineImages`.
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {

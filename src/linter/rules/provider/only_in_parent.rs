@@ -1,18 +1,24 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::openstack::allow_only_images`]
+//! - [`crate::gardener::provider::azure::forbid_parent_fields`]
+
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/only-in-parent",
-    Provider,
-    Error,
-    ProviderFault,
-    "A NamespacedCloudProfile's `providerConfig` has a setting that is allowed only in a \
+rule! {
+    name: "provider/only-in-parent",
+    summary: "A NamespacedCloudProfile's `providerConfig` has a setting that is allowed only in a \
      CloudProfile.",
-    Part
-);
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let (fields, help) = match &context.error.what {

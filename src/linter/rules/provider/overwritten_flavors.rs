@@ -6,14 +6,15 @@ use crate::gardener::capability::{BitLayout, CapabilityRow};
 use crate::linter::rules::provider::names;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/overwritten-flavors",
-    Design,
-    Warning,
-    Provided(check),
-    "The provider's webhook overwrites an image version's flavors with those from \
-     `providerConfig`."
-);
+rule! {
+    name: "provider/overwritten-flavors",
+    summary: "The provider's webhook overwrites an image version's flavors with those from \
+     `providerConfig`.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Maximum number of flavors listed.
 const SHOWN: usize = 4;

@@ -7,13 +7,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 use super::names;
 
-rule!(
-    "provider/region-without-setting",
-    Design,
-    Warning,
-    Provided(check),
-    "A region is missing from a per-region `providerConfig` setting."
-);
+rule! {
+    name: "provider/region-without-setting",
+    summary: "A region is missing from a per-region `providerConfig` setting.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Maximum number of regions listed.
 const NAMED: usize = 5;

@@ -7,13 +7,14 @@ use crate::gardener::provider::config::ProviderVersion;
 use crate::linter::rules::provider::{COMPARISONS, names, region_gaps};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/regional-fallback",
-    Selection,
-    Warning,
-    Provided(check),
-    "A flavor has no provider image in a region, so machines there get a less preferred flavor."
-);
+rule! {
+    name: "provider/regional-fallback",
+    summary: "A flavor has no provider image in a region, so machines there get a less preferred flavor.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Provided(check),
+}
 
 const NAMED: usize = 3;
 

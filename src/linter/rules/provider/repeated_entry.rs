@@ -9,13 +9,14 @@ use crate::linter::rules::provider::region_mapping::MappingPosition;
 use crate::linter::rules::provider::{entry_path, image_path, lost_in_merge};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/repeated-entry",
-    Design,
-    Warning,
-    Provided(check),
-    "`providerConfig` lists an image, version or region twice."
-);
+rule! {
+    name: "provider/repeated-entry",
+    summary: "`providerConfig` lists an image, version or region twice.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Region lists up to this length are checked pairwise, which avoids allocating.
 const MAX_PAIRWISE: usize = 32;

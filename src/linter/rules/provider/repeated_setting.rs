@@ -1,17 +1,24 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::provider::fault::WebhookErrors::require_unique`]
+//! - [`crate::gardener::provider::metal::validate_controller_versions`]
+//! - [`crate::gardener::provider::openstack::constraints::validate_classes`]
+
 use crate::base::source::Span;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/repeated-setting",
-    Provider,
-    Error,
-    ProviderFault,
-    "`providerConfig` has a duplicate setting.",
-    Part
-);
+rule! {
+    name: "provider/repeated-setting",
+    summary: "`providerConfig` has a duplicate setting.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {

@@ -10,13 +10,14 @@ use crate::gardener::provider::lookup::references::{
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/shared-artifact",
-    Design,
-    Warning,
-    Provided(check),
-    "The same provider image is used for different architectures, versions or regions."
-);
+rule! {
+    name: "provider/shared-artifact",
+    summary: "The same provider image is used for different architectures, versions or regions.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// A version entry and the name of its image.
 #[derive(Clone, Copy)]

@@ -1,3 +1,5 @@
+//! Decided by [`crate::gardener::shoot::decision::decide_admission`].
+
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Preview;
 use crate::base::finding::{Finding, Origin, Severity};
@@ -7,15 +9,16 @@ use crate::gardener::field_support::FieldSupport;
 use crate::gardener::shoot::validation::UncertainViolation;
 use crate::linter::rules::shoot::violations::report_violation;
 
-rule!(
-    "provider/uncertain-rejection",
-    Provider,
-    Warning,
-    ProviderFault,
-    "A configuration violates a rule of its extension, but has an unknown field that may lift the \
+rule! {
+    name: "provider/uncertain-rejection",
+    summary: "A configuration violates a rule of its extension, but has an unknown field that may lift the \
      rule.",
-    Part
-);
+    since: "0.1.0",
+    origin: Provider,
+    severity: Warning,
+    check: ProviderError,
+    scope: Part,
+}
 
 /// Reports the uncertain violations of a Shoot. `old` is the Shoot that it replaces.
 pub(crate) fn report_violations(

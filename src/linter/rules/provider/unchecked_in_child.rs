@@ -2,14 +2,15 @@ use crate::gardener::provider::fault::{MissingProviderField, WebhookError, Webho
 use crate::linter::rules::provider::names;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
-rule!(
-    "provider/unchecked-in-child",
-    Design,
-    Warning,
-    Provided(check),
-    "A NamespacedCloudProfile's `providerConfig` has a mistake that would be rejected in a \
-     CloudProfile."
-);
+rule! {
+    name: "provider/unchecked-in-child",
+    summary: "A NamespacedCloudProfile's `providerConfig` has a mistake that would be rejected in a \
+     CloudProfile.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let (Some(section), Some(_), None) = (&view.provided.part, view.parent, &view.undecodable)

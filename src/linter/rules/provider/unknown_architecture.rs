@@ -1,3 +1,5 @@
+//! Decided by [`crate::gardener::provider::mapping::validate_architecture`].
+
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::provider::fault::WebhookErrorKind;
@@ -6,14 +8,15 @@ use crate::linter::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/unknown-architecture",
-    Provider,
-    Error,
-    ProviderFault,
-    "A provider image has an architecture other than `amd64` or `arm64`.",
-    Part
-);
+rule! {
+    name: "provider/unknown-architecture",
+    summary: "A provider image has an architecture other than `amd64` or `arm64`.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+    scope: Part,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let WebhookErrorKind::UnknownArchitecture(value) = context.error.what else {

@@ -12,13 +12,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, edit, m
 
 use super::names::{describe_names, is_or_are};
 
-rule!(
-    "provider/unknown-region",
-    Design,
-    Warning,
-    Provided(check),
-    "`providerConfig` has an image or setting for a region that the profile does not list."
-);
+rule! {
+    name: "provider/unknown-region",
+    summary: "`providerConfig` has an image or setting for a region that the profile does not list.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Provided(check),
+}
 
 /// Maximum number of regions listed.
 const NAMED: usize = 5;

@@ -5,14 +5,15 @@ use crate::edit::replace_scalar;
 use crate::gardener::provider;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-rule!(
-    "provider/unknown-type",
-    Input,
-    Note,
-    CloudProfile(check),
-    "A CloudProfile has a `providerConfig`, but `cpcap` does not know its `spec.type`.",
-    Part
-);
+rule! {
+    name: "provider/unknown-type",
+    summary: "A CloudProfile has a `providerConfig`, but `cpcap` does not know its `spec.type`.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: CloudProfile(check),
+    scope: Part,
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let item = view.item;

@@ -1,3 +1,9 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::mapping::CoreVersion::report_unmapped_architecture`]
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::missing_flavor`]
+//! - [`crate::gardener::provider::mapping::CoreVersion::flavors`]
+
 use std::collections::BTreeSet;
 
 use crate::base::model::cloudprofile::Capabilities;
@@ -8,13 +14,14 @@ use crate::linter::rules::{FindingBuilder, messages};
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/unmapped-flavor",
-    Provider,
-    Error,
-    ProviderFault,
-    "A flavor or an architecture of an image version has no provider image in `providerConfig`."
-);
+rule! {
+    name: "provider/unmapped-flavor",
+    summary: "A flavor or an architecture of an image version has no provider image in `providerConfig`.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     // A matching entry could be in an undecodable part.

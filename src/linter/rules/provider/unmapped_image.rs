@@ -1,3 +1,8 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::child::NamespacedProfileConfig::versions`]
+//! - [`crate::gardener::provider::mapping::compare_images`]
+
 use crate::edit::replace_name;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -5,13 +10,14 @@ use crate::linter::rules::{FindingBuilder, messages};
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/unmapped-image",
-    Provider,
-    Error,
-    ProviderFault,
-    "An image in `spec.machineImages` is missing from `providerConfig`."
-);
+rule! {
+    name: "provider/unmapped-image",
+    summary: "An image in `spec.machineImages` is missing from `providerConfig`.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 /// Returns `None` if some images are undecodable.
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {

@@ -1,3 +1,8 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::mapping::CoreVersion::unmapped`]
+//! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
+
 use crate::edit::replace_scalar;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -5,13 +10,14 @@ use crate::linter::rules::{FindingBuilder, messages};
 use super::error_context::ErrorContext;
 use super::names;
 
-rule!(
-    "provider/unmapped-version",
-    Provider,
-    Error,
-    ProviderFault,
-    "`providerConfig` lists an image, but lacks one of the image's versions."
-);
+rule! {
+    name: "provider/unmapped-version",
+    summary: "`providerConfig` lists an image, but lacks one of the image's versions.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     // A matching entry could be in an undecodable part.

@@ -1,3 +1,5 @@
+//! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
+
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::declared_values;
 use crate::gardener::provider::fault::WebhookErrorKind;
@@ -5,14 +7,15 @@ use crate::linter::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/unregistered-capability",
-    Provider,
-    Error,
-    ProviderFault,
-    "A `providerConfig` flavor uses a capability or value that `machineCapabilities` does not \
-     define."
-);
+rule! {
+    name: "provider/unregistered-capability",
+    summary: "A `providerConfig` flavor uses a capability or value that `machineCapabilities` does not \
+     define.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     // Core validation reports a flavor that the webhook copies into `spec.machineImages`.

@@ -1,13 +1,19 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::metal::shoots::check_pools`]
+//! - [`crate::gardener::provider::openstack::shoots::check_server_group`]
+
 use crate::gardener::shoot::ShootError;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
-rule!(
-    "provider/unsupported-pool-setting",
-    Provider,
-    Error,
-    Fault,
-    "A worker pool has a setting that the provider extension does not support."
-);
+rule! {
+    name: "provider/unsupported-pool-setting",
+    summary: "A worker pool has a setting that the provider extension does not support.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(in crate::linter::rules) fn report_field(
     view: &ShootView<'_>,

@@ -1,16 +1,22 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::provider::metal::validate`]
+//! - [`crate::gardener::provider::hcloud::validate`]
+
 use crate::base::model::cursor::Spanned;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
 
-rule!(
-    "provider/unusable-zone",
-    Provider,
-    Error,
-    ProviderFault,
-    "A profile's zones are invalid for its provider (metal-stack or Hetzner Cloud)."
-);
+rule! {
+    name: "provider/unusable-zone",
+    summary: "A profile's zones are invalid for its provider (metal-stack or Hetzner Cloud).",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ProviderError,
+}
 
 pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     Some(match context.error.what {

@@ -7,13 +7,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 use super::names;
 
-rule!(
-    "provider/unused-entry",
-    Design,
-    Note,
-    Provided(check),
-    "`providerConfig` maps an image or version that is not in `spec.machineImages`."
-);
+rule! {
+    name: "provider/unused-entry",
+    summary: "`providerConfig` maps an image or version that is not in `spec.machineImages`.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: Provided(check),
+}
 
 const NAMED: usize = 5;
 

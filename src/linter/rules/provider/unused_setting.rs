@@ -8,14 +8,15 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter};
 
 use super::names::{describe_names, is_or_are};
 
-rule!(
-    "provider/unused-setting",
-    Design,
-    Note,
-    Provided(check),
-    "`providerConfig` has a setting for a region, zone or machine type that is not in the \
-     profile."
-);
+rule! {
+    name: "provider/unused-setting",
+    summary: "`providerConfig` has a setting for a region, zone or machine type that is not in the \
+     profile.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: Provided(check),
+}
 
 /// Maximum number of names shown.
 const NAMED: usize = 5;

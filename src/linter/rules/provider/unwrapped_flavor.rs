@@ -6,14 +6,15 @@ use crate::linter::rules::schema::location::{find_flavor, flavor_path};
 use crate::linter::rules::schema::select_unwrapped_capabilities;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
-rule!(
-    "provider/unwrapped-flavor",
-    Decode,
-    Error,
-    Object(check),
-    "A `providerConfig` flavor lists capabilities directly instead of under `capabilities`.",
-    Part
-);
+rule! {
+    name: "provider/unwrapped-flavor",
+    summary: "A `providerConfig` flavor lists capabilities directly instead of under `capabilities`.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let mut problems = select_unwrapped_capabilities(view).peekable();

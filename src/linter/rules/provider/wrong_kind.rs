@@ -9,13 +9,14 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 use super::names;
 
-rule!(
-    "provider/wrong-kind",
-    Provider,
-    Error,
-    Provided(check),
-    "`providerConfig` has a missing or wrong `apiVersion` or `kind`."
-);
+rule! {
+    name: "provider/wrong-kind",
+    summary: "`providerConfig` has a missing or wrong `apiVersion` or `kind`.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: Provided(check),
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(section) = &view.provided.part else {

@@ -6,14 +6,15 @@ use crate::base::yaml::NodeValue;
 use crate::linter::rules::schema::walk::{self, ShapeFilter};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/empty-quantity",
-    Design,
-    Warning,
-    Object(check),
-    "A quantity has a unit, such as `Gi`, but no number.",
-    Part
-);
+rule! {
+    name: "schema/empty-quantity",
+    summary: "A quantity has a unit, such as `Gi`, but no number.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Object(check),
+    scope: Part,
+}
 
 static QUANTITIES: LazyLock<ShapeFilter> =
     LazyLock::new(|| ShapeFilter::new(|shape| matches!(shape, Shape::Quantity)));

@@ -2,14 +2,15 @@ use crate::analysis::landscape::kustomize::PatchEvidence;
 use crate::base::finding::{Finding, Severity};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages};
 
-rule!(
-    "schema/kustomize-patch",
-    Input,
-    Note,
-    Object(check),
-    "The file is a Kustomize patch, so only field names and types are checked.",
-    Part
-);
+rule! {
+    name: "schema/kustomize-patch",
+    summary: "The file is a Kustomize patch, so only field names and types are checked.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let evidence = match &view.item.patch {

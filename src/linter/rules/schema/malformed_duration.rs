@@ -5,14 +5,15 @@ use crate::linter::rules::schema::location::{substring_span, unquoted_span};
 use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
-rule!(
-    "schema/malformed-duration",
-    Decode,
-    Error,
-    Object(check),
-    "A duration field has an invalid value.",
-    Part
-);
+rule! {
+    name: "schema/malformed-duration",
+    summary: "A duration field has an invalid value.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

@@ -3,13 +3,14 @@ use crate::base::model::object::ListFault;
 use crate::base::yaml;
 use crate::linter::rules::{FindingBuilder, Reporter};
 
-rule!(
-    "schema/malformed-list",
-    Input,
-    Error,
-    Other(check),
-    "A `List` object has an invalid structure."
-);
+rule! {
+    name: "schema/malformed-list",
+    summary: "A `List` object has an invalid structure.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Other(check),
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {

@@ -5,14 +5,15 @@ use crate::linter::rules::schema::location::{substring_span, unquoted_span};
 use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit};
 
-rule!(
-    "schema/malformed-time",
-    Decode,
-    Error,
-    Object(check),
-    "A timestamp is not in RFC 3339 format.",
-    Part
-);
+rule! {
+    name: "schema/malformed-time",
+    summary: "A timestamp is not in RFC 3339 format.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

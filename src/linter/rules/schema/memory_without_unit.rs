@@ -2,14 +2,15 @@ use crate::base::model::cloudprofile::MachineType;
 use crate::edit::quote_like;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
 
-rule!(
-    "schema/memory-without-unit",
-    Design,
-    Warning,
-    Object(check),
-    "A machine type's memory has no unit and is implausibly small.",
-    Part
-);
+rule! {
+    name: "schema/memory-without-unit",
+    summary: "A machine type's memory has no unit and is implausibly small.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Object(check),
+    scope: Part,
+}
 
 /// The smallest plausible amount of memory, in bytes.
 const MIN_PLAUSIBLE_BYTES: i128 = 512 << 20;

@@ -7,14 +7,15 @@ use crate::linter::rules::schema::{
 };
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/misplaced-field",
-    Decode,
-    Error,
-    Object(check),
-    "A field is at the wrong level, or in the wrong kind of object.",
-    Part
-);
+rule! {
+    name: "schema/misplaced-field",
+    summary: "A field is at the wrong level, or in the wrong kind of object.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

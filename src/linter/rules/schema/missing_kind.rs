@@ -2,13 +2,14 @@ use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::API_VERSION;
 use crate::linter::rules::{FindingBuilder, Reporter};
 
-rule!(
-    "schema/missing-kind",
-    Input,
-    Error,
-    Other(check),
-    "A document has no `apiVersion` or no `kind`."
-);
+rule! {
+    name: "schema/missing-kind",
+    summary: "A document has no `apiVersion` or no `kind`.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Other(check),
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     // The field may be in the unreadable part.

@@ -3,13 +3,14 @@ use crate::base::yaml::NodeValue;
 use crate::edit::insert_entry_after;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
 
-rule!(
-    "schema/missing-quantity",
-    Design,
-    Warning,
-    Object(check),
-    "A machine type lacks `cpu`, `gpu` or `memory`."
-);
+rule! {
+    name: "schema/missing-quantity",
+    summary: "A machine type lacks `cpu`, `gpu` or `memory`.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

@@ -4,13 +4,14 @@ use crate::base::yaml::NodeValue;
 use crate::linter::rules::schema::walk;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/null-entry",
-    Input,
-    Warning,
-    Object(check),
-    "A list entry is null, typically a dash with nothing after it."
-);
+rule! {
+    name: "schema/null-entry",
+    summary: "A list entry is null, typically a dash with nothing after it.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

@@ -2,14 +2,15 @@ use crate::base::model::shape::ShapeKind;
 use crate::linter::rules::schema::{describe_consequence, select_problems};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/number-out-of-range",
-    Decode,
-    Error,
-    Object(check),
-    "An integer is out of range for its field.",
-    Part
-);
+rule! {
+    name: "schema/number-out-of-range",
+    summary: "An integer is out of range for its field.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

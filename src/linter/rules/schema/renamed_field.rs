@@ -7,15 +7,16 @@ use crate::linter::rules::schema::location::enclosing_objects;
 use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/renamed-field",
-    Decode,
-    Error,
-    Object(check),
-    "A field comes from a draft or an earlier version of the API, and has been renamed or \
+rule! {
+    name: "schema/renamed-field",
+    summary: "A field comes from a draft or an earlier version of the API, and has been renamed or \
      removed.",
-    Part
-);
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

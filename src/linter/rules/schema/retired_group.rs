@@ -2,15 +2,16 @@ use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::model::object::{ObjectKind, RETIRED_GROUP, group_of};
 use crate::linter::rules::{FindingBuilder, Reporter};
 
-rule!(
-    "schema/retired-group",
-    Input,
-    Error,
-    Other(check),
-    "A CloudProfile or Shoot uses `garden.sapcloud.io`, the API group that preceded \
+rule! {
+    name: "schema/retired-group",
+    summary: "A CloudProfile or Shoot uses `garden.sapcloud.io`, the API group that preceded \
      `core.gardener.cloud`.",
-    Part
-);
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Other(check),
+    scope: Part,
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {

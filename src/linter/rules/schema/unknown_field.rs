@@ -17,14 +17,15 @@ use crate::linter::rules::schema::{
 };
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 
-rule!(
-    "schema/unknown-field",
-    Decode,
-    Error,
-    Object(check),
-    "A field is not in the object's schema.",
-    Part
-);
+rule! {
+    name: "schema/unknown-field",
+    summary: "A field is not in the object's schema.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 /// Maximum number of valid fields listed in the help.
 const MAX_LISTED_FIELDS: usize = 14;

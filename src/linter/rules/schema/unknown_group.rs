@@ -7,14 +7,15 @@ use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
 use super::retired_group;
 
-rule!(
-    "schema/unknown-group",
-    Input,
-    Error,
-    Other(check),
-    "A CloudProfile, NamespacedCloudProfile or Shoot has a missing or misspelled API group.",
-    Part
-);
+rule! {
+    name: "schema/unknown-group",
+    summary: "A CloudProfile, NamespacedCloudProfile or Shoot has a missing or misspelled API group.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Other(check),
+    scope: Part,
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Foreign(foreign) = &other.what else {

@@ -6,14 +6,15 @@ use crate::base::yaml;
 use crate::edit::replace_scalar;
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
-rule!(
-    "schema/unknown-kind",
-    Decode,
-    Error,
-    Other(check),
-    "A `core.gardener.cloud/v1beta1` object has a missing or unknown kind.",
-    Part
-);
+rule! {
+    name: "schema/unknown-kind",
+    summary: "A `core.gardener.cloud/v1beta1` object has a missing or unknown kind.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Other(check),
+    scope: Part,
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Unknown(unknown) = &other.what else {

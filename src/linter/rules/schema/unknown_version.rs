@@ -4,14 +4,15 @@ use crate::base::yaml;
 use crate::edit::replace_scalar;
 use crate::linter::rules::{FindingBuilder, Reporter};
 
-rule!(
-    "schema/unknown-version",
-    Decode,
-    Error,
-    Other(check),
-    "A `core.gardener.cloud` object has an API version that Gardener does not serve for its kind.",
-    Part
-);
+rule! {
+    name: "schema/unknown-version",
+    summary: "A `core.gardener.cloud` object has an API version that Gardener does not serve for its kind.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Other(check),
+    scope: Part,
+}
 
 fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let OtherKind::Unknown(unknown) = &other.what else {

@@ -3,15 +3,16 @@ use crate::linter::rules::schema::location::find_flavor;
 use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
-rule!(
-    "schema/wrapped-flavor",
-    Decode,
-    Error,
-    Object(check),
-    "A flavor in `spec.machineImages` has a `capabilities` key, which is valid only in \
+rule! {
+    name: "schema/wrapped-flavor",
+    summary: "A flavor in `spec.machineImages` has a `capabilities` key, which is valid only in \
      `providerConfig`.",
-    Part
-);
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let tree = &view.item.document.tree;

@@ -3,14 +3,15 @@ use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::schema::type_mismatch::{self, TypeMismatch};
 use crate::linter::rules::{ObjectView, Reporter, messages};
 
-rule!(
-    "schema/wrong-type",
-    Decode,
-    Error,
-    Object(check),
-    "A value has the wrong type for its field.",
-    Part
-);
+rule! {
+    name: "schema/wrong-type",
+    summary: "A value has the wrong type for its field.",
+    since: "0.1.0",
+    origin: Decode,
+    severity: Error,
+    check: Object(check),
+    scope: Part,
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

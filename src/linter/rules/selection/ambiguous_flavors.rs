@@ -8,13 +8,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 use super::classes::ProfileClasses;
 use super::{names, ties};
 
-rule!(
-    "selection/ambiguous-flavors",
-    Selection,
-    Error,
-    Effective(check),
-    "Several flavors of an image version match a machine type equally well."
-);
+rule! {
+    name: "selection/ambiguous-flavors",
+    summary: "Several flavors of an image version match a machine type equally well.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Error,
+    check: Effective(check),
+}
 
 /// The versions that have these flavors, each with their positions.
 type AmbiguousVersions<'a> = Vec<(&'a IndexedImageVersion<'a, 'a>, &'a [usize])>;

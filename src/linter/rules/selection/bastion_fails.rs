@@ -17,13 +17,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, path
 use super::classes::{ProfileClasses, has_known_architectures, is_usable};
 use super::names;
 
-rule!(
-    "selection/bastion-fails",
-    Selection,
-    Warning,
-    Effective(check),
-    "No image version is compatible with the bastion's machine type."
-);
+rule! {
+    name: "selection/bastion-fails",
+    summary: "No image version is compatible with the bastion's machine type.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher.filter(|_| is_readable(view) && has_known_architectures(view))

@@ -4,13 +4,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk
 
 use super::named_values::{ExplicitValues, contains_value, report_values};
 
-rule!(
-    "selection/dead-vocabulary",
-    Selection,
-    Note,
-    Effective(check),
-    "A capability or value is not used by any machine type or flavor."
-);
+rule! {
+    name: "selection/dead-vocabulary",
+    summary: "A capability or value is not used by any machine type or flavor.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Note,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(explicit) = ExplicitValues::from_view(view) else {

@@ -12,13 +12,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;
 
-rule!(
-    "selection/default-image-fails",
-    Selection,
-    Warning,
-    Effective(check),
-    "Gardener finds no usable default image for a machine type, so Shoots must specify an image."
-);
+rule! {
+    name: "selection/default-image-fails",
+    summary: "Gardener finds no usable default image for a machine type, so Shoots must specify an image.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 /// Maximum number of machine class and version pairs compared.
 const MAX_PAIRS: usize = 1_000_000;

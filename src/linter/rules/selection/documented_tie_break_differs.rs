@@ -5,13 +5,14 @@ use super::classes::ProfileClasses;
 use super::names;
 use super::unexpected_selection::{SelectionGroup, group_selections};
 
-rule!(
-    "selection/documented-tie-break-differs",
-    Selection,
-    Warning,
-    Effective(check),
-    "Gardener selects a different flavor than the operator guide's tie-breaker predicts."
-);
+rule! {
+    name: "selection/documented-tie-break-differs",
+    summary: "Gardener selects a different flavor than the operator guide's tie-breaker predicts.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::without_workers(view) else {

@@ -8,13 +8,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 use super::classes::ProfileClasses;
 use super::{names, ties};
 
-rule!(
-    "selection/indistinguishable-flavors",
-    Selection,
-    Error,
-    Effective(check),
-    "An image version has identical flavors that no machine type uses yet."
-);
+rule! {
+    name: "selection/indistinguishable-flavors",
+    summary: "An image version has identical flavors that no machine type uses yet.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Error,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::with_vocabulary(view) else {

@@ -7,13 +7,14 @@ use super::classes::{MachineClass, ProfileClasses};
 use super::names;
 use super::nearest::{self, ClosestMismatch, MismatchKey};
 
-rule!(
-    "selection/machine-type-without-image",
-    Selection,
-    Warning,
-    Effective(check),
-    "A usable machine type has no compatible image version."
-);
+rule! {
+    name: "selection/machine-type-without-image",
+    summary: "A usable machine type has no compatible image version.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)

@@ -8,13 +8,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use super::classes::{ProfileClasses, classify_version};
 use super::names;
 
-rule!(
-    "selection/machine-type-without-supported-image",
-    Selection,
-    Note,
-    Effective(check),
-    "A usable machine type has no compatible image version classified as `supported`."
-);
+rule! {
+    name: "selection/machine-type-without-supported-image",
+    summary: "A usable machine type has no compatible image version classified as `supported`.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Note,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)

@@ -6,13 +6,14 @@ use super::classes::ProfileClasses;
 use super::names;
 use super::unexpected_selection::{SelectionGroup, group_selections};
 
-rule!(
-    "selection/preference-of-absent-value",
-    Selection,
-    Note,
-    Effective(check),
-    "A flavor is preferred because of a value that the machine type does not support."
-);
+rule! {
+    name: "selection/preference-of-absent-value",
+    summary: "A flavor is preferred because of a value that the machine type does not support.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Note,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::without_workers(view) else {

@@ -4,14 +4,15 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk
 
 use super::named_values::{ExplicitValues, contains_value, report_values};
 
-rule!(
-    "selection/preference-only-value",
-    Selection,
-    Note,
-    Effective(check),
-    "No machine type lists a certain capability or value, so it only affects how flavors are \
-     ranked."
-);
+rule! {
+    name: "selection/preference-only-value",
+    summary: "No machine type lists a certain capability or value, so it only affects how flavors are \
+     ranked.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Note,
+    check: Effective(check),
+}
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(explicit) = ExplicitValues::from_view(view) else {

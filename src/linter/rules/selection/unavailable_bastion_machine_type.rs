@@ -8,13 +8,14 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use super::bastion_fails::is_readable;
 use super::names::noun_suffix;
 
-rule!(
-    "selection/unavailable-bastion-machine-type",
-    Selection,
-    Warning,
-    Effective(check),
-    "The bastion's machine type is unusable, or unavailable in all zones of a region."
-);
+rule! {
+    name: "selection/unavailable-bastion-machine-type",
+    summary: "The bastion's machine type is unusable, or unavailable in all zones of a region.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 /// Maximum number of regions listed.
 const NAMED: usize = 3;

@@ -10,13 +10,14 @@ use super::names;
 use super::nearest::ClosestMismatch;
 use super::unreached::{UnselectedFlavor, UnselectedReason, unselected_flavors};
 
-rule!(
-    "selection/unreachable-flavor",
-    Selection,
-    Warning,
-    Effective(check),
-    "A flavor is never selected for any machine type."
-);
+rule! {
+    name: "selection/unreachable-flavor",
+    summary: "A flavor is never selected for any machine type.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 const REMOVE_OR_RESTRICT: &str = "remove the unused flavor and its `providerConfig` entry. To use \
     this flavor instead, restrict the preferred flavor so that it matches fewer machine types";

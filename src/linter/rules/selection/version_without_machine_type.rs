@@ -9,13 +9,14 @@ use super::classes::{ProfileClasses, VersionClass};
 use super::names;
 use super::nearest::{self, ClosestMismatch, MismatchKey};
 
-rule!(
-    "selection/version-without-machine-type",
-    Selection,
-    Warning,
-    Effective(check),
-    "An image version is incompatible with all usable machine types."
-);
+rule! {
+    name: "selection/version-without-machine-type",
+    summary: "An image version is incompatible with all usable machine types.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Effective(check),
+}
 
 /// The closest mismatch, and the versions that share it.
 type UnusableVersions<'a> = (ClosestMismatch<'a>, Vec<&'a IndexedImageVersion<'a, 'a>>);

@@ -3,13 +3,14 @@ use crate::base::finding::Severity;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/ambiguous-profile",
-    Input,
-    Note,
-    Shoot(check),
-    "Several profiles in the input match a Shoot's profile reference."
-);
+rule! {
+    name: "shoot/ambiguous-profile",
+    summary: "Several profiles in the input match a Shoot's profile reference.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: Shoot(check),
+}
 
 /// Maximum number of other candidates shown.
 const MAX_LISTED: usize = 3;

@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::statics::counts::validate`].
+
 use crate::base::source::Span;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/bad-node-count",
-    Static,
-    Error,
-    Fault,
-    "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`.",
-    reads: Pool(&["minimum", "maximum"])
-);
+rule! {
+    name: "shoot/bad-node-count",
+    summary: "A worker pool's `minimum` or `maximum` is negative, or `minimum` exceeds `maximum`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&["minimum", "maximum"]),
+}
 
 pub(crate) fn report_negative(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
     let message = format!("the `{name}` of {} is negative", view.describe_pool());

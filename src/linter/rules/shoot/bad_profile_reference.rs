@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::reference::check_resolvable`].
+
 use crate::gardener::shoot::ProfileReferenceError;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/bad-profile-reference",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot's profile reference is invalid."
-);
+rule! {
+    name: "shoot/bad-profile-reference",
+    summary: "A Shoot's profile reference is invalid.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: ProfileReferenceError) -> FindingBuilder {
     let (message, help) = match reason {

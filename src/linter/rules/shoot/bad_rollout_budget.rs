@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::statics::counts::validate_budgets`].
+
 use crate::gardener::shoot::RolloutBudgetError;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/bad-rollout-budget",
-    Static,
-    Error,
-    Fault,
-    "A worker pool has an invalid `maxSurge` or `maxUnavailable`."
-);
+rule! {
+    name: "shoot/bad-rollout-budget",
+    summary: "A worker pool has an invalid `maxSurge` or `maxUnavailable`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

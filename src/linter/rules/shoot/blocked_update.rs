@@ -1,8 +1,11 @@
-rule!(
-    "shoot/blocked-update",
-    Static,
-    Error,
-    Fault,
-    "An update is not allowed in the Shoot's current state.",
-    Part
-);
+//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::BlockedUpdate`].
+
+rule! {
+    name: "shoot/blocked-update",
+    summary: "An update is not allowed in the Shoot's current state.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    scope: Part,
+}

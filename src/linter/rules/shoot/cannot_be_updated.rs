@@ -1,7 +1,10 @@
-rule!(
-    "shoot/cannot-be-updated",
-    Admission,
-    Warning,
-    Fault,
-    "A stored Shoot conflicts with its profile, so every update of it is rejected."
-);
+//! Decided by [`crate::linter::lint::shoot_forecast::add_forecast_warnings`].
+
+rule! {
+    name: "shoot/cannot-be-updated",
+    summary: "A stored Shoot conflicts with its profile, so every update of it is rejected.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Warning,
+    check: ShootError,
+}

@@ -2,13 +2,14 @@ use crate::base::model::object::ObjectKind;
 use crate::gardener::shoot::{ProfileReferenceError, ShootErrorReason};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/contradicting-profile-name",
-    Design,
-    Warning,
-    Shoot(check),
-    "`cloudProfileName` and `cloudProfile` reference different profiles."
-);
+rule! {
+    name: "shoot/contradicting-profile-name",
+    summary: "`cloudProfileName` and `cloudProfile` reference different profiles.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let name = view.written.cloud_profile_name;

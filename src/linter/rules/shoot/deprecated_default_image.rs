@@ -3,13 +3,14 @@ use crate::gardener::shoot::fields::WORKERS;
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/deprecated-default-image",
-    Selection,
-    Warning,
-    Shoot(check),
-    "A worker pool defaults to a deprecated image version."
-);
+rule! {
+    name: "shoot/deprecated-default-image",
+    summary: "A worker pool defaults to a deprecated image version.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(catalog) = view.catalog_if_defaulted() else {

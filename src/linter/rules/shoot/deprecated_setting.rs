@@ -1,8 +1,11 @@
-rule!(
-    "shoot/deprecated-setting",
-    Documented,
-    Warning,
-    Fault,
-    "A Shoot uses a setting for which the API server returns a deprecation warning.",
-    Part
-);
+//! Decided by [`crate::gardener::shoot::validation::deprecations::warn_about_deprecations`].
+
+rule! {
+    name: "shoot/deprecated-setting",
+    summary: "A Shoot uses a setting for which the API server returns a deprecation warning.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

@@ -1,13 +1,16 @@
+//! Decided by [`crate::gardener::shoot::statics::pool::validate_strategy`].
+
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/disabled-in-place-updates",
-    Static,
-    Error,
-    Fault,
-    "A worker pool uses in-place updates while their feature gate is disabled."
-);
+rule! {
+    name: "shoot/disabled-in-place-updates",
+    summary: "A worker pool uses in-place updates while their feature gate is disabled.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(

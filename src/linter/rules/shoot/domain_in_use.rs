@@ -1,7 +1,10 @@
-rule!(
-    "shoot/domain-in-use",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot's DNS domain overlaps that of another Shoot."
-);
+//! Decided by [`crate::linter::neighbors::domains::check_domains`].
+
+rule! {
+    name: "shoot/domain-in-use",
+    summary: "A Shoot's DNS domain overlaps that of another Shoot.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}

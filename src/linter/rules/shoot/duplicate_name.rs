@@ -1,16 +1,19 @@
+//! Decided by the callers of [`crate::gardener::shoot::error::ShootErrors::require_unique`].
+
 use crate::base::source::Span;
 use crate::gardener::shoot::DuplicateKind;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/duplicate-name",
-    Static,
-    Error,
-    Fault,
-    "A Shoot has a duplicate worker pool, volume, taint or container runtime.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/duplicate-name",
+    summary: "A Shoot has a duplicate worker pool, volume, taint or container runtime.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, kind: DuplicateKind, first: Span) -> FindingBuilder {
     let name = view.quoted_value();

@@ -1,8 +1,14 @@
-rule!(
-    "shoot/duplicate-value",
-    Static,
-    Error,
-    Fault,
-    "A list in a Shoot contains a duplicate entry.",
-    Part
-);
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::validation::extensions::addons::registry_mirror::validate_against_caches`]
+//! - the callers of [`crate::gardener::shoot::validation::field::ShootField::duplicate_of`]
+
+rule! {
+    name: "shoot/duplicate-value",
+    summary: "A list in a Shoot contains a duplicate entry.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    scope: Part,
+}

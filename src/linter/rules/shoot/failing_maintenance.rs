@@ -4,14 +4,15 @@ use crate::gardener::shoot::fields::WORKERS;
 use crate::linter::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
 
-rule!(
-    "shoot/failing-maintenance",
-    Time,
-    Warning,
-    Shoot(check),
-    "A version must be updated in the next maintenance window, but has no upgrade path or the \
-     update is rejected."
-);
+rule! {
+    name: "shoot/failing-maintenance",
+    summary: "A version must be updated in the next maintenance window, but has no upgrade path or the \
+     update is rejected.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     for update in pending_updates(view) {

@@ -1,8 +1,11 @@
-rule!(
-    "shoot/failing-nodes",
-    Documented,
-    Warning,
-    Fault,
-    "The API server accepts a setting with which the nodes of a pool cannot start.",
-    Part
-);
+//! Decided by [`crate::gardener::shoot::validation::hazards::find_hazards`].
+
+rule! {
+    name: "shoot/failing-nodes",
+    summary: "The API server accepts a setting with which the nodes of a pool cannot start.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

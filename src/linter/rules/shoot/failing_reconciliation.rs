@@ -1,8 +1,11 @@
-rule!(
-    "shoot/failing-reconciliation",
-    Documented,
-    Warning,
-    Fault,
-    "The API server accepts a setting with which every reconciliation of the Shoot fails.",
-    Part
-);
+//! Decided by [`crate::gardener::shoot::validation::hazards::find_hazards`].
+
+rule! {
+    name: "shoot/failing-reconciliation",
+    summary: "The API server accepts a setting with which every reconciliation of the Shoot fails.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

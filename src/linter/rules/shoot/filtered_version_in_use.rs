@@ -2,14 +2,15 @@ use crate::gardener::maintenance::{Absence, UpdateCause};
 use crate::linter::rules::shoot::planned_updates::pending_updates;
 use crate::linter::rules::{Reporter, ShootView, messages};
 
-rule!(
-    "shoot/filtered-version-in-use",
-    Time,
-    Warning,
-    Shoot(check),
-    "A worker pool's image version is no longer compatible with the pool, so maintenance forces \
-     an update."
-);
+rule! {
+    name: "shoot/filtered-version-in-use",
+    summary: "A worker pool's image version is no longer compatible with the pool, so maintenance forces \
+     an update.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     for update in pending_updates(view) {

@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::shoot::profile_switch::validate_profile_switch`].
+
 use crate::base::source::Span;
 use crate::gardener::shoot::ProfileSwitchError;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/forbidden-profile-move",
-    Admission,
-    Error,
-    Fault,
-    "An update switches a Shoot to an unrelated or incompatible profile."
-);
+rule! {
+    name: "shoot/forbidden-profile-move",
+    summary: "An update switches a Shoot to an unrelated or incompatible profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: &ProfileSwitchError<'_>) -> FindingBuilder {
     let new = view.profile_name();

@@ -1,15 +1,22 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::update::require_unchanged`]
+//! - [`crate::gardener::shoot::statics::update::validate_in_place_update`]
+//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Immutable`]
+
 use crate::base::source::Span;
 use crate::gardener::shoot::ImmutabilityReason;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/immutable-field",
-    Static,
-    Error,
-    Fault,
-    "An update changes an immutable field of a Shoot."
-);
+rule! {
+    name: "shoot/immutable-field",
+    summary: "An update changes an immutable field of a Shoot.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

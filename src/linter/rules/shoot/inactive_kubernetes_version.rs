@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::validate_kubernetes_version`].
+
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::versions;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/inactive-kubernetes-version",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot uses a Kubernetes version that is expired or not yet available."
-);
+rule! {
+    name: "shoot/inactive-kubernetes-version",
+    summary: "A Shoot uses a Kubernetes version that is expired or not yet available.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

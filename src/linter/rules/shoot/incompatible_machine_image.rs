@@ -1,17 +1,20 @@
+//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`].
+
 use crate::gardener::capability::WorkerRequirements;
 use crate::linter::rules::selection::names;
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/incompatible-machine-image",
-    Admission,
-    Error,
-    Fault,
-    "An image version's capabilities are incompatible with the worker pool's machine type.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
-);
+rule! {
+    name: "shoot/incompatible-machine-image",
+    summary: "An image version's capabilities are incompatible with the worker pool's machine type.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
+}
 
 /// How many flavors a message explains.
 const MAX_FLAVORS: usize = 3;

@@ -3,13 +3,14 @@ use crate::edit::{insert_entry_after, is_simple_name};
 use crate::gardener::shoot::fields::WORKERS;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/inferred-architecture",
-    Design,
-    Note,
-    Shoot(check),
-    "A worker pool omits `architecture`, and its machine type is not amd64."
-);
+rule! {
+    name: "shoot/inferred-architecture",
+    summary: "A worker pool omits `architecture`, and its machine type is not amd64.",
+    since: "0.1.0",
+    origin: Design,
+    severity: Note,
+    check: Shoot(check),
+}
 
 /// The unconditional default of older Gardener versions.
 const DEFAULT_ARCHITECTURE: &str = "amd64";

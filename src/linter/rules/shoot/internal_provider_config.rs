@@ -1,13 +1,16 @@
+//! Decided by [`crate::gardener::shoot::admission::reject_internal_version`].
+
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/internal-provider-config",
-    Admission,
-    Error,
-    Fault,
-    "A provider-specific section of a Shoot uses an internal API version."
-);
+rule! {
+    name: "shoot/internal-provider-config",
+    summary: "A provider-specific section of a Shoot uses an internal API version.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!("{} is an internal API version", view.quoted_value());

@@ -1,7 +1,10 @@
-rule!(
-    "shoot/invalid-config-map",
-    Admission,
-    Error,
-    Fault,
-    "The audit policy or authentication configuration that a Shoot refers to is invalid."
-);
+//! Decided by [`crate::linter::neighbors::config_maps::check_config_maps`].
+
+rule! {
+    name: "shoot/invalid-config-map",
+    summary: "The audit policy or authentication configuration that a Shoot refers to is invalid.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}

@@ -1,9 +1,12 @@
-rule!(
-    "shoot/invalid-network-range",
-    Admission,
-    Error,
-    Fault,
-    "A network range overlaps another range, lies outside the network that must contain it, or is \
+//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Network`].
+
+rule! {
+    name: "shoot/invalid-network-range",
+    summary: "A network range overlaps another range, lies outside the network that must contain it, or is \
      too small.",
-    Part
-);
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    scope: Part,
+}

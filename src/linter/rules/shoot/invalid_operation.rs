@@ -1,8 +1,15 @@
-rule!(
-    "shoot/invalid-operation",
-    Static,
-    Error,
-    Fault,
-    "An annotation requests an operation that is unknown or cannot run now.",
-    Part
-);
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::validation::admission::validate_live_migration`]
+//! - [`crate::gardener::shoot::validation::metadata::validate_force_deletion`]
+//! - [`crate::gardener::shoot::validation::operations::RequestedOperation::reject`]
+
+rule! {
+    name: "shoot/invalid-operation",
+    summary: "An annotation requests an operation that is unknown or cannot run now.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    scope: Part,
+}

@@ -1,8 +1,11 @@
-rule!(
-    "shoot/invalid-provider-config",
-    Provider,
-    Error,
-    Fault,
-    "An extension cannot decode its configuration in a Shoot.",
-    Part
-);
+//! Decided by each use of [`crate::gardener::shoot::validation::violation::ViolationKind::UndecodableConfig`].
+
+rule! {
+    name: "shoot/invalid-provider-config",
+    summary: "An extension cannot decode its configuration in a Shoot.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ShootError,
+    scope: Part,
+}

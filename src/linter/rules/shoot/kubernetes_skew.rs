@@ -1,14 +1,20 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::pool::validate_version_skew`]
+//! - [`crate::gardener::shoot::statics::update::KubernetesVersionChange::validate`]
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/kubernetes-skew",
-    Static,
-    Error,
-    Fault,
-    "A worker pool's Kubernetes version violates the version skew policy."
-);
+rule! {
+    name: "shoot/kubernetes-skew",
+    summary: "A worker pool's Kubernetes version violates the version skew policy.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::statics::update::KubernetesVersionChange::validate`].
+
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/kubernetes-version-step",
-    Static,
-    Error,
-    Fault,
-    "An update downgrades Kubernetes or skips a minor version.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
-);
+rule! {
+    name: "shoot/kubernetes-version-step",
+    summary: "An update downgrades Kubernetes or skips a minor version.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, old: &str, down: bool, follows: bool) -> FindingBuilder {
     let subject = if view.error.worker.is_some() {

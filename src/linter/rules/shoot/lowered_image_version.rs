@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::statics::update::reject_image_downgrade`].
+
 use crate::base::release::Behavior;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/lowered-image-version",
-    Static,
-    Error,
-    Fault,
-    "An update downgrades the image of a worker pool that uses in-place updates."
-);
+rule! {
+    name: "shoot/lowered-image-version",
+    summary: "An update downgrades the image of a worker pool that uses in-place updates.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, old: &str) -> FindingBuilder {
     let pool = view.describe_pool();

@@ -3,13 +3,14 @@ use crate::gardener::maintenance::UpdateMethod;
 use crate::linter::rules::shoot::planned_updates::pending_updates;
 use crate::linter::rules::{Reporter, ShootView, messages};
 
-rule!(
-    "shoot/maintained-onto-deprecated",
-    Time,
-    Warning,
-    Shoot(check),
-    "The next maintenance window updates a Shoot to a deprecated version."
-);
+rule! {
+    name: "shoot/maintained-onto-deprecated",
+    summary: "The next maintenance window updates a Shoot to a deprecated version.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     for update in pending_updates(view) {

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::statics::settings::validate`].
+
 use crate::base::model::pem::CertificateFault;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/malformed-ca-bundle",
-    Static,
-    Error,
-    Fault,
-    "A worker pool's CA bundle does not start with a certificate."
-);
+rule! {
+    name: "shoot/malformed-ca-bundle",
+    summary: "A worker pool's CA bundle does not start with a certificate.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: &CertificateFault) -> FindingBuilder {
     let message = format!(

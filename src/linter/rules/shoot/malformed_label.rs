@@ -1,15 +1,21 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::settings::validate_labels`]
+//! - [`crate::gardener::shoot::statics::settings::validate_taints`]
+
 use crate::base::model::name::NameFault;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/malformed-label",
-    Static,
-    Error,
-    Fault,
-    "A worker pool has an invalid label, annotation or taint.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/malformed-label",
+    summary: "A worker pool has an invalid label, annotation or taint.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report_key(view: &ErrorView<'_>, noun: &str, reason: &NameFault) -> FindingBuilder {
     let article = if noun == "annotation" { "an" } else { "a" };

@@ -1,17 +1,25 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::validate_provider`]
+//! - [`crate::gardener::shoot::statics::pool::validate_name`]
+//! - [`crate::gardener::shoot::validation::metadata::validate_name`]
+//! - [`crate::gardener::shoot::validation::metadata::validate_extension_labels`]
+
 use std::fmt::Display;
 
 use crate::gardener::shoot::NameKind;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/malformed-name",
-    Static,
-    Error,
-    Fault,
-    "A name in a Shoot has an invalid format or is too long.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/malformed-name",
+    summary: "A name in a Shoot has an invalid format or is too long.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report_too_long(view: &ErrorView<'_>, kind: NameKind, most: usize) -> FindingBuilder {
     report(

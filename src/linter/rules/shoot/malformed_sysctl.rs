@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::statics::settings::validate_sysctls`].
+
 use crate::gardener::shoot::SysctlError;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/malformed-sysctl",
-    Static,
-    Error,
-    Fault,
-    "A worker pool's sysctl key is not a valid kernel parameter name.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/malformed-sysctl",
+    summary: "A worker pool's sysctl key is not a valid kernel parameter name.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: SysctlError) -> FindingBuilder {
     let reason = match reason {

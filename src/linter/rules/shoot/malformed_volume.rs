@@ -1,14 +1,20 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::pool::validate_volume_size`]
+//! - [`crate::gardener::shoot::statics::pool::validate_volumes`]
+
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/malformed-volume",
-    Static,
-    Error,
-    Fault,
-    "A worker pool has an invalid volume size or references an unknown volume.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/malformed-volume",
+    summary: "A worker pool has an invalid volume size or references an unknown volume.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report_size(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(

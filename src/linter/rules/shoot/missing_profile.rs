@@ -1,7 +1,16 @@
+//! Decided by [`crate::gardener::shoot::reference::validate`].
+
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!("shoot/missing-profile", Static, Error, Fault, "A Shoot does not reference a profile.");
+rule! {
+    name: "shoot/missing-profile",
+    summary: "A Shoot does not reference a profile.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = "the Shoot references no profile, but the API server needs one to validate \

@@ -1,8 +1,20 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::shoot::error::ShootErrors::add_missing`]
+//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::Missing`]
+
 use crate::gardener::shoot::MissingShootField;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!("shoot/missing-value", Static, Error, Fault, "A required Shoot field is not set.");
+rule! {
+    name: "shoot/missing-value",
+    summary: "A required Shoot field is not set.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, field: MissingShootField) -> FindingBuilder {
     let (field, help) = match field {

@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::shoot::artifact::check_image_references`].
+
 use crate::analysis::messages::{self, artifacts};
 use crate::base::finding::{Origin, Severity};
 use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/no-artifact",
-    Provider,
-    Error,
-    Fault,
-    "The profile has no provider image, such as an AMI, for a worker pool in the Shoot's region."
-);
+rule! {
+    name: "shoot/no-artifact",
+    summary: "The profile has no provider image, such as an AMI, for a worker pool in the Shoot's region.",
+    since: "0.1.0",
+    origin: Provider,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,3 +1,5 @@
+//! Decided by [`crate::gardener::shoot::mutate::choose_image`].
+
 use crate::base::model::shoot::Worker;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
@@ -5,13 +7,14 @@ use crate::gardener::shoot::ProfileCatalog;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
-rule!(
-    "shoot/no-default-image",
-    Admission,
-    Error,
-    Fault,
-    "The API server cannot choose a default machine image for a worker pool."
-);
+rule! {
+    name: "shoot/no-default-image",
+    summary: "The API server cannot choose a default machine image for a worker pool.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<FindingBuilder> {
     let worker = view.pool()?;

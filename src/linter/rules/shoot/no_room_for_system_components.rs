@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::statics::system::validate`].
+
 use crate::base::model::path::FieldPath;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
-rule!(
-    "shoot/no-room-for-system-components",
-    Static,
-    Error,
-    Fault,
-    "A Shoot's worker pools cannot run its system components."
-);
+rule! {
+    name: "shoot/no-room-for-system-components",
+    summary: "A Shoot's worker pools cannot run its system components.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report_no_pool(view: &ErrorView<'_>) -> Option<FindingBuilder> {
     let message = "no worker pool can run system components such as cluster DNS: each pool \

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::admission::validate_node_limit`].
+
 use crate::base::source::Span;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/node-limit-exceeded",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot's worker pools need more nodes than the profile allows."
-);
+rule! {
+    name: "shoot/node-limit-exceeded",
+    summary: "A Shoot's worker pools need more nodes than the profile allows.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, minimum: i64, limit: i64, span: Span) -> FindingBuilder {
     let message = format!(

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::admission::validate`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/other-provider-type",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot's provider type differs from that of its profile or binding."
-);
+rule! {
+    name: "shoot/other-provider-type",
+    summary: "A Shoot's provider type differs from that of its profile or binding.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, profile: &str, span: Span) -> FindingBuilder {
     let message = format!(

@@ -1,8 +1,11 @@
-rule!(
-    "shoot/overdue-rotation",
-    Documented,
-    Warning,
-    Fault,
-    "A credential rotation is overdue or was never completed.",
-    Part
-);
+//! Decided by [`crate::gardener::shoot::validation::rotation::warn_about_rotation`].
+
+rule! {
+    name: "shoot/overdue-rotation",
+    summary: "A credential rotation is overdue or was never completed.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::admission::validate`].
+
 use crate::base::source::Span;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/pinned-control-plane-zones",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot pins its control plane zones, but the profile does not allow it."
-);
+rule! {
+    name: "shoot/pinned-control-plane-zones",
+    summary: "A Shoot pins its control plane zones, but the profile does not allow it.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, span: Span) -> FindingBuilder {
     let message = format!(

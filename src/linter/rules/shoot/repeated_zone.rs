@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_zones`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, edit};
 
-rule!(
-    "shoot/repeated-zone",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool lists a zone twice.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/repeated-zone",
+    summary: "A worker pool lists a zone twice.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
     let message = format!("{} lists the zone {} twice", view.describe_pool(), view.quoted_value());

@@ -5,13 +5,14 @@ use crate::gardener::matching::VersionPrefix;
 use crate::gardener::shoot::fields::{KUBERNETES, WORKERS, read_if_set};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/replaced-version",
-    Selection,
-    Warning,
-    Shoot(check),
-    "The API server silently replaces a version that has more than three dot-separated parts."
-);
+rule! {
+    name: "shoot/replaced-version",
+    summary: "The API server silently replaces a version that has more than three dot-separated parts.",
+    since: "0.1.0",
+    origin: Selection,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(catalog) = view.catalog_if_defaulted() else {

@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::reference::validate`].
+
 use crate::base::finding::Edit;
 use crate::edit::{rename_key, scalar_to_reference};
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
-rule!(
-    "shoot/retired-profile-name",
-    Static,
-    Error,
-    Fault,
-    "A Shoot with Kubernetes 1.34 or later sets `cloudProfileName`."
-);
+rule! {
+    name: "shoot/retired-profile-name",
+    summary: "A Shoot with Kubernetes 1.34 or later sets `cloudProfileName`.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
     let message = format!(

@@ -1,14 +1,21 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::shoot::statics::settings::add_out_of_range`]
+//! - [`crate::gardener::shoot::statics::settings::validate_machine_controller`]
+//! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::OutOfRange`]
+
 use crate::gardener::shoot::AllowedRange;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/setting-out-of-range",
-    Static,
-    Error,
-    Fault,
-    "A Shoot setting is out of range, or requires a different update strategy."
-);
+rule! {
+    name: "shoot/setting-out-of-range",
+    summary: "A Shoot setting is out of range, or requires a different update strategy.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report_needs_in_place(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
     let message =

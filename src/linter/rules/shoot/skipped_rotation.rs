@@ -1,8 +1,11 @@
-rule!(
-    "shoot/skipped-rotation",
-    Documented,
-    Warning,
-    Fault,
-    "The etcd encryption key is never rotated, because every maintenance window falls into hibernation.",
-    Part
-);
+//! Decided by [`crate::gardener::shoot::validation::hazards::find_hazards`].
+
+rule! {
+    name: "shoot/skipped-rotation",
+    summary: "The etcd encryption key is never rotated, because every maintenance window falls into hibernation.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

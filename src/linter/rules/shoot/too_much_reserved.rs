@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_reservations`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/too-much-reserved",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool's kubelet settings reserve all of a machine's CPU or memory."
-);
+rule! {
+    name: "shoot/too-much-reserved",
+    summary: "A worker pool's kubelet settings reserve all of a machine's CPU or memory.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

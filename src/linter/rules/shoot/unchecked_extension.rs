@@ -4,13 +4,14 @@ use crate::base::yaml::template;
 use crate::gardener::shoot::validation::Extension;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
-rule!(
-    "shoot/unchecked-extension",
-    Input,
-    Note,
-    Shoot(check),
-    "A Shoot configures an extension that cpcap does not know, so the configuration is not checked."
-);
+rule! {
+    name: "shoot/unchecked-extension",
+    summary: "A Shoot configures an extension that cpcap does not know, so the configuration is not checked.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: Shoot(check),
+}
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let written_type = *view.written.provider.provider_type;

@@ -1,17 +1,20 @@
+//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
+
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::shoot::ImageCause;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::shoot::{images, versions};
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unfit-image-version",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool uses an image version that is expired or otherwise unusable for the pool.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
-);
+rule! {
+    name: "shoot/unfit-image-version",
+    summary: "A worker pool uses an image version that is expired or otherwise unusable for the pool.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

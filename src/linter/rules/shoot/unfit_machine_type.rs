@@ -1,16 +1,19 @@
+//! Decided by [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`].
+
 use crate::gardener::shoot::MachineTypeCause;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unfit-machine-type",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool's machine type is unusable, is unavailable in a zone, or has the wrong \
+rule! {
+    name: "shoot/unfit-machine-type",
+    summary: "A worker pool's machine type is unusable, is unavailable in a zone, or has the wrong \
      architecture.",
-    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
-);
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> FindingBuilder {
     let mut clauses = Vec::new();

@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_volume`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unfit-volume-type",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool's volume type is unusable, or is unavailable in one of the pool's zones.",
-    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] }
-);
+rule! {
+    name: "shoot/unfit-volume-type",
+    summary: "A worker pool's volume type is unusable, or is unavailable in one of the pool's zones.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume", "zones"] },
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

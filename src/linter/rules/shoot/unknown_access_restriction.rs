@@ -1,13 +1,16 @@
+//! Decided by [`crate::gardener::shoot::admission::validate_region`].
+
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-access-restriction",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot requests an access restriction that its region does not offer."
-);
+rule! {
+    name: "shoot/unknown-access-restriction",
+    summary: "A Shoot requests an access restriction that its region does not offer.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);

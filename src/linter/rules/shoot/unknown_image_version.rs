@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
+
 use crate::linter::rules::shoot::versions::INACTIVE_VERSIONS;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, edit, messages};
 
-rule!(
-    "shoot/unknown-image-version",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool uses a machine image or image version that is not in the profile.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
-);
+rule! {
+    name: "shoot/unknown-image-version",
+    summary: "A worker pool uses a machine image or image version that is not in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,15 +1,21 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::admission::validate_kubernetes_version`]
+//! - [`crate::gardener::shoot::admission::validate`]
+
 use crate::linter::rules::shoot::versions;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-kubernetes-version",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot uses a Kubernetes version that is not in the profile.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] }
-);
+rule! {
+    name: "shoot/unknown-kubernetes-version",
+    summary: "A Shoot uses a Kubernetes version that is not in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str]) -> FindingBuilder {
     let owner = view.pool_suffix();

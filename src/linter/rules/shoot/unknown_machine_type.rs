@@ -1,14 +1,20 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`]
+//! - [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`]
+
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-machine-type",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool uses a machine type that is not in the profile.",
-    reads: Lookup { spec: &[], pool: &["machine.type", "machine.architecture"] }
-);
+rule! {
+    name: "shoot/unknown-machine-type",
+    summary: "A worker pool uses a machine type that is not in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &[], pool: &["machine.type", "machine.architecture"] },
+}
 
 /// Maximum number of alternative machine types listed.
 const MAX_LISTED: usize = 5;

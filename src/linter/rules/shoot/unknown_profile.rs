@@ -3,13 +3,14 @@ use crate::base::model::object::ObjectKind;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 
-rule!(
-    "shoot/unknown-profile",
-    Input,
-    Warning,
-    Shoot(check),
-    "A Shoot's profile is not in the input, or is partly unreadable."
-);
+rule! {
+    name: "shoot/unknown-profile",
+    summary: "A Shoot's profile is not in the input, or is partly unreadable.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Shoot(check),
+}
 
 /// The profile fields that Shoots are validated against, with their display names.
 const PARTS: &[(&str, &str)] = &[

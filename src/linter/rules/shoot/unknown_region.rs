@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::validate_region`].
+
 use crate::base::model::spelling::is_location_typo;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-region",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot uses a region that is not in the profile.",
-    reads: Lookup { spec: &["spec.region"], pool: &[] }
-);
+rule! {
+    name: "shoot/unknown-region",
+    summary: "A Shoot uses a region that is not in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.region"], pool: &[] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let near = messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));

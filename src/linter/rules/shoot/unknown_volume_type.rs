@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_volume`].
+
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-volume-type",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool uses a volume type that is not in the profile.",
-    reads: Lookup { spec: &[], pool: &["volume"] }
-);
+rule! {
+    name: "shoot/unknown-volume-type",
+    summary: "A worker pool uses a volume type that is not in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &[], pool: &["volume"] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, usable_types: &[&str]) -> FindingBuilder {
     let message = format!(

@@ -1,15 +1,21 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_zones`]
+//! - [`crate::gardener::shoot::validation::extensions::shared::require_profile_zone`]
+
 use crate::base::model::spelling::is_location_typo;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unknown-zone",
-    Admission,
-    Error,
-    Fault,
-    "A Shoot uses a zone that is not in its region.",
-    reads: Lookup { spec: &["spec.region"], pool: &["zones"] }
-);
+rule! {
+    name: "shoot/unknown-zone",
+    summary: "A Shoot uses a zone that is not in its region.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.region"], pool: &["zones"] },
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);

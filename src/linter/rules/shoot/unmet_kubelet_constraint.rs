@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_runtime`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unmet-kubelet-constraint",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool's image version does not support the pool's Kubernetes version."
-);
+rule! {
+    name: "shoot/unmet-kubelet-constraint",
+    summary: "A worker pool's image version does not support the pool's Kubernetes version.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,14 +1,17 @@
+//! Decided by [`crate::gardener::shoot::mutate::resolve_version_prefix`].
+
 use crate::base::model::lifecycle::Classification;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unresolvable-kubernetes-version",
-    Admission,
-    Error,
-    Fault,
-    "A Kubernetes version prefix matches no supported version in the profile."
-);
+rule! {
+    name: "shoot/unresolvable-kubernetes-version",
+    summary: "A Kubernetes version prefix matches no supported version in the profile.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, malformed: bool) -> FindingBuilder {
     let written = view.quoted_value();

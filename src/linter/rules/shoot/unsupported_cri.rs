@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_cri`].
+
 use crate::gardener::matching::IndexedImageVersion;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unsupported-cri",
-    Admission,
-    Error,
-    Fault,
-    "A worker pool uses a container runtime that its image version does not support.",
-    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] }
-);
+rule! {
+    name: "shoot/unsupported-cri",
+    summary: "A worker pool uses a container runtime that its image version does not support.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
+}
 
 pub(crate) fn report_cri(view: &ErrorView<'_>, version: usize) -> Option<FindingBuilder> {
     let version = view.catalog()?.version_at(version);

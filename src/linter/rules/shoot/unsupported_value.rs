@@ -1,15 +1,22 @@
+//! Decided by:
+//!
+//! - the callers of [`crate::gardener::shoot::error::ShootErrors::require_one_of`]
+//! - [`crate::gardener::shoot::validation::extensions::calico::validate_resource_names`]
+//! - the callers of [`crate::gardener::shoot::validation::field::ShootField::unsupported`]
+
 use crate::gardener::shoot::EnumeratedField;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/unsupported-value",
-    Static,
-    Error,
-    Fault,
-    "A Shoot field has a value outside its allowed set.",
-    reads: Pool(&[])
-);
+rule! {
+    name: "shoot/unsupported-value",
+    summary: "A Shoot field has a value outside its allowed set.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+    reads: Pool(&[]),
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,8 +1,14 @@
-rule!(
-    "shoot/unusable-network-range",
-    Documented,
-    Warning,
-    Fault,
-    "A network range is too small, is reserved, or is used by another Shoot in the same VPC.",
-    Part
-);
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::validation::hazards::find_hazards`]
+//! - [`crate::linter::neighbors::subnets::check_shared_networks`]
+
+rule! {
+    name: "shoot/unusable-network-range",
+    summary: "A network range is too small, is reserved, or is used by another Shoot in the same VPC.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}

@@ -1,8 +1,14 @@
-rule!(
-    "shoot/upgrade-blocker",
-    Time,
-    Note,
-    Fault,
-    "A Shoot setting must change before Kubernetes can be upgraded.",
-    Part
-);
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::validation::deprecations::check_pool_readiness`]
+//! - the callers of [`crate::gardener::shoot::validation::version::VersionGuard::restrict_from`]
+
+rule! {
+    name: "shoot/upgrade-blocker",
+    summary: "A Shoot setting must change before Kubernetes can be upgraded.",
+    since: "0.1.0",
+    origin: Time,
+    severity: Note,
+    check: ShootError,
+    scope: Part,
+}

@@ -1,15 +1,18 @@
+//! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_volume`].
+
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
-rule!(
-    "shoot/volume-too-small",
-    Admission,
-    Error,
-    Fault,
-    "A root volume is smaller than its machine type or volume type requires.",
-    reads: Lookup { spec: &[], pool: &["machine", "volume"] }
-);
+rule! {
+    name: "shoot/volume-too-small",
+    summary: "A root volume is smaller than its machine type or volume type requires.",
+    since: "0.1.0",
+    origin: Admission,
+    severity: Error,
+    check: ShootError,
+    reads: Lookup { spec: &[], pool: &["machine", "volume"] },
+}
 
 pub(crate) fn report(
     view: &ErrorView<'_>,

@@ -1,13 +1,19 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::statics::validate_provider`]
+//! - [`crate::gardener::shoot::validation::table::FieldRequirement::check`]
+
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/workerless-setting",
-    Static,
-    Error,
-    Fault,
-    "A workerless Shoot has a setting that requires worker pools."
-);
+rule! {
+    name: "shoot/workerless-setting",
+    summary: "A workerless Shoot has a setting that requires worker pools.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
     let message = format!("`{name}` is not allowed in a Shoot without worker pools");

@@ -1,13 +1,19 @@
+//! Decided by:
+//!
+//! - [`crate::gardener::shoot::pipeline::reject_worker_removal`]
+//! - [`crate::gardener::shoot::statics::update::validate`]
+
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
 
-rule!(
-    "shoot/workers-come-or-go",
-    Static,
-    Error,
-    Fault,
-    "An update adds worker pools to a workerless Shoot, or removes all worker pools."
-);
+rule! {
+    name: "shoot/workers-come-or-go",
+    summary: "An update adds worker pools to a workerless Shoot, or removes all worker pools.",
+    since: "0.1.0",
+    origin: Static,
+    severity: Error,
+    check: ShootError,
+}
 
 pub(crate) fn report(view: &ErrorView<'_>, now: bool, mutator: bool) -> FindingBuilder {
     let mut message = if now {

@@ -4,13 +4,14 @@ use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
 
-rule!(
-    "size/client-side-apply",
-    Size,
-    Note,
-    Object(check),
-    "An object is too large for `kubectl apply` without `--server-side`."
-);
+rule! {
+    name: "size/client-side-apply",
+    summary: "An object is too large for `kubectl apply` without `--server-side`.",
+    since: "0.1.0",
+    origin: Size,
+    severity: Note,
+    check: Object(check),
+}
 
 /// The limit on the total size of an object's annotation keys and values.
 const ANNOTATIONS_LIMIT: u64 = 256 * 1024;

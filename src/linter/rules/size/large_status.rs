@@ -5,13 +5,14 @@ use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
 use super::measure::{ByteSize, LIMIT};
 
-rule!(
-    "size/large-status",
-    Size,
-    Error,
-    Admission(check),
-    "A NamespacedCloudProfile with its merged status is near or above the etcd size limit."
-);
+rule! {
+    name: "size/large-status",
+    summary: "A NamespacedCloudProfile with its merged status is near or above the etcd size limit.",
+    since: "0.1.0",
+    origin: Size,
+    severity: Error,
+    check: Admission(check),
+}
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };

@@ -2,13 +2,14 @@ use crate::linter::rules::{ObjectView, Reporter};
 
 use super::measure::{ByteSize, HELP, LIMIT, report_size, stored_size};
 
-rule!(
-    "size/near-limit",
-    Size,
-    Warning,
-    Object(check),
-    "An object uses at least 80% of the etcd size limit."
-);
+rule! {
+    name: "size/near-limit",
+    summary: "An object uses at least 80% of the etcd size limit.",
+    since: "0.1.0",
+    origin: Size,
+    severity: Warning,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some((size, included)) = stored_size(view) else {

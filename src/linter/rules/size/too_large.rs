@@ -2,13 +2,14 @@ use crate::linter::rules::{ObjectView, Reporter};
 
 use super::measure::{ByteSize, HELP, LIMIT, REQUEST_LIMIT, report_size, stored_size};
 
-rule!(
-    "size/too-large",
-    Size,
-    Error,
-    Object(check),
-    "An object exceeds the size limit of etcd or the API server."
-);
+rule! {
+    name: "size/too-large",
+    summary: "An object exceeds the size limit of etcd or the API server.",
+    since: "0.1.0",
+    origin: Size,
+    severity: Error,
+    check: Object(check),
+}
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some((size, included)) = stored_size(view).filter(|(size, _)| *size > LIMIT) else {

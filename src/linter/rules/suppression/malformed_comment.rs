@@ -1,14 +1,15 @@
 use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
 use crate::linter::suppress::{DirectiveError, SuppressionScope};
 
-rule!(
-    "suppression/malformed-comment",
-    Input,
-    Warning,
-    Silence(check),
-    "A `# cpcap:` suppression comment is malformed, or a `cpcap/ignore` annotation is empty.",
-    Part
-);
+rule! {
+    name: "suppression/malformed-comment",
+    summary: "A `# cpcap:` suppression comment is malformed, or a `cpcap/ignore` annotation is empty.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Silence(check),
+    scope: Part,
+}
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(error) = &view.silence.fault else {

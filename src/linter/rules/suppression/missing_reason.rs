@@ -1,14 +1,15 @@
 use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
 use crate::linter::suppress::SuppressionScope;
 
-rule!(
-    "suppression/missing-reason",
-    Input,
-    Note,
-    Silence(check),
-    "A suppression comment has no reason.",
-    Part
-);
+rule! {
+    name: "suppression/missing-reason",
+    summary: "A suppression comment has no reason.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Note,
+    check: Silence(check),
+    scope: Part,
+}
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let suppression = view.silence;

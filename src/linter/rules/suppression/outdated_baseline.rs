@@ -1,13 +1,14 @@
 use crate::linter::rules::{self, BaselineView, FindingBuilder, Reporter};
 
-rule!(
-    "suppression/outdated-baseline",
-    Input,
-    Warning,
-    Baseline(check),
-    "A baseline entry no longer matches a finding.",
-    Part
-);
+rule! {
+    name: "suppression/outdated-baseline",
+    summary: "A baseline entry no longer matches a finding.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Baseline(check),
+    scope: Part,
+}
 
 fn check(view: &BaselineView<'_>, reporter: &mut Reporter<'_>) {
     let entry = view.entry;

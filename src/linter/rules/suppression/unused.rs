@@ -4,14 +4,15 @@ use crate::linter::rules::suggestions::{did_you_mean, selectors};
 use crate::linter::rules::{FindingBuilder, Reporter, SuppressionView};
 use crate::linter::suppress::{SelectorState, SuppressionScope, SuppressionSelector};
 
-rule!(
-    "suppression/unused",
-    Input,
-    Warning,
-    Silence(check),
-    "A suppression matches no finding, or refers to an unknown rule.",
-    Part
-);
+rule! {
+    name: "suppression/unused",
+    summary: "A suppression matches no finding, or refers to an unknown rule.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Silence(check),
+    scope: Part,
+}
 
 fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let suppression = view.silence;

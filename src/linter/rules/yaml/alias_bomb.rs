@@ -1,14 +1,15 @@
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/alias-bomb",
-    Input,
-    Error,
-    Document(check),
-    "YAML aliases expand beyond kubectl's limit.",
-    Part
-);
+rule! {
+    name: "yaml/alias-bomb",
+    summary: "YAML aliases expand beyond kubectl's limit.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

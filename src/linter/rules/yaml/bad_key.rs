@@ -2,14 +2,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/bad-key",
-    Input,
-    Error,
-    Document(check),
-    "A key is null, a list, a map or an integer above 9223372036854775807.",
-    Part
-);
+rule! {
+    name: "yaml/bad-key",
+    summary: "A key is null, a list, a map or an integer above 9223372036854775807.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

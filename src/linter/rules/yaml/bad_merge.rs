@@ -1,14 +1,15 @@
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/bad-merge",
-    Input,
-    Error,
-    Document(check),
-    "The value of a merge key `<<` is not a map or a list of maps.",
-    Part
-);
+rule! {
+    name: "yaml/bad-merge",
+    summary: "The value of a merge key `<<` is not a map or a list of maps.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     // spiff templates contain many of these, so report only the first.

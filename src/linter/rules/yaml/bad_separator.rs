@@ -3,14 +3,15 @@ use crate::edit::layout::detect_newline;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/bad-separator",
-    Input,
-    Error,
-    Document(check),
-    "A document separator `---` is followed by text other than a comment.",
-    Part
-);
+rule! {
+    name: "yaml/bad-separator",
+    summary: "A document separator `---` is followed by text other than a comment.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

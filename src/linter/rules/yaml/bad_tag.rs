@@ -2,14 +2,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/bad-tag",
-    Input,
-    Error,
-    Document(check),
-    "An explicit tag such as `!!int` does not match its value.",
-    Part
-);
+rule! {
+    name: "yaml/bad-tag",
+    summary: "An explicit tag such as `!!int` does not match its value.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

@@ -2,14 +2,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/control-character",
-    Input,
-    Error,
-    Document(check),
-    "The file contains a control character that YAML does not allow.",
-    Part
-);
+rule! {
+    name: "yaml/control-character",
+    summary: "The file contains a control character that YAML does not allow.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

@@ -2,14 +2,15 @@ use crate::base::source::Span;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/directive",
-    Input,
-    Error,
-    Document(check),
-    "The file contains a `%YAML` or `%TAG` directive.",
-    Part
-);
+rule! {
+    name: "yaml/directive",
+    summary: "The file contains a `%YAML` or `%TAG` directive.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

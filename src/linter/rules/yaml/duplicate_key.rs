@@ -6,7 +6,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!("yaml/duplicate-key", Input, Error, Document(check), "A map contains a duplicate key.", Part);
+rule! {
+    name: "yaml/duplicate-key",
+    summary: "A map contains a duplicate key.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let manifests = separators::unseparated_manifests(view.document, view.text);

@@ -2,14 +2,15 @@ use crate::base::source::Span;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/ignored-content",
-    Input,
-    Warning,
-    Document(check),
-    "Text follows the end of a YAML document, so kubectl ignores it.",
-    Part
-);
+rule! {
+    name: "yaml/ignored-content",
+    summary: "Text follows the end of a YAML document, so kubectl ignores it.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Warning,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

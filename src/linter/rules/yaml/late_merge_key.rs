@@ -2,14 +2,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, messages};
 
-rule!(
-    "yaml/late-merge-key",
-    Input,
-    Error,
-    Document(check),
-    "A merge key `<<` comes after an explicit key, so kubectl overwrites the explicit value.",
-    Part
-);
+rule! {
+    name: "yaml/late-merge-key",
+    summary: "A merge key `<<` comes after an explicit key, so kubectl overwrites the explicit value.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 /// Maximum number of keys listed.
 const NAMED: usize = 3;

@@ -4,14 +4,15 @@ use crate::base::source::Span;
 use crate::edit::layout::detect_newline;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/missing-separator",
-    Input,
-    Error,
-    Document(check),
-    "The `---` separator between two manifests is missing.",
-    Part
-);
+rule! {
+    name: "yaml/missing-separator",
+    summary: "The `---` separator between two manifests is missing.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     if view.templated {

@@ -1,14 +1,15 @@
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/not-finite-number",
-    Input,
-    Error,
-    Document(check),
-    "A value is `.inf` or `.nan`, which JSON cannot represent.",
-    Part
-);
+rule! {
+    name: "yaml/not-finite-number",
+    summary: "A value is `.inf` or `.nan`, which JSON cannot represent.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

@@ -2,14 +2,15 @@ use crate::base::yaml::{ProblemKind, TextError};
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/not-utf8",
-    Input,
-    Error,
-    Document(check),
-    "The file contains invalid UTF-8 outside a comment, or is UTF-16 without a byte order mark.",
-    Part
-);
+rule! {
+    name: "yaml/not-utf8",
+    summary: "The file contains invalid UTF-8 outside a comment, or is UTF-16 without a byte order mark.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

@@ -2,14 +2,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/self-reference",
-    Input,
-    Error,
-    Document(check),
-    "A value contains itself through an alias.",
-    Part
-);
+rule! {
+    name: "yaml/self-reference",
+    summary: "A value contains itself through an alias.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

@@ -5,14 +5,15 @@ use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::yaml::unclosed::{self, UnclosedDelimiter};
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/syntax-error",
-    Input,
-    Error,
-    Document(check),
-    "The file is not valid YAML or JSON.",
-    Part
-);
+rule! {
+    name: "yaml/syntax-error",
+    summary: "The file is not valid YAML or JSON.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 /// The reason for giving up on a document that kubectl accepts.
 const GAVE_UP: &str = "too much of this document uses YAML that only kubectl's reader accepts";

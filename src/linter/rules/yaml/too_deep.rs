@@ -1,14 +1,15 @@
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/too-deep",
-    Input,
-    Error,
-    Document(check),
-    "Lists and maps are nested more than 100 levels deep.",
-    Part
-);
+rule! {
+    name: "yaml/too-deep",
+    summary: "Lists and maps are nested more than 100 levels deep.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {

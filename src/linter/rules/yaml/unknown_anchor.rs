@@ -6,14 +6,15 @@ use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/unknown-anchor",
-    Input,
-    Error,
-    Document(check),
-    "An alias `*name` has no anchor `&name` before it in the same document.",
-    Part
-);
+rule! {
+    name: "yaml/unknown-anchor",
+    summary: "An alias `*name` has no anchor `&name` before it in the same document.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 /// Maximum number of anchors searched for a suggestion; generated files may have thousands.
 const CANDIDATES: usize = 100;

@@ -3,14 +3,15 @@ use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::yaml::syntax_error::find_stopping_tab;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
 
-rule!(
-    "yaml/unportable-syntax",
-    Input,
-    Error,
-    Document(check),
-    "The file uses YAML syntax that newer parsers accept but kubectl rejects.",
-    Part
-);
+rule! {
+    name: "yaml/unportable-syntax",
+    summary: "The file uses YAML syntax that newer parsers accept but kubectl rejects.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let stops_at_tab = view.document.problems.iter().any(|problem| match &problem.kind {

@@ -4,14 +4,15 @@ use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
-rule!(
-    "yaml/unrendered-template",
-    Input,
-    Error,
-    Document(check),
-    "The file is an unrendered Helm, Go, Jinja, shell, Mako or ERB template.",
-    Part
-);
+rule! {
+    name: "yaml/unrendered-template",
+    summary: "The file is an unrendered Helm, Go, Jinja, shell, Mako or ERB template.",
+    since: "0.1.0",
+    origin: Input,
+    severity: Error,
+    check: Document(check),
+    scope: Part,
+}
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let Some(template) = view.template else {

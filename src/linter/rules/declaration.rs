@@ -1,0 +1,58 @@
+//! The macro with which each rule declares itself.
+
+/// Declares the file's `RULE`. The fields must be in this order.
+///
+/// | Field | Value |
+/// | --- | --- |
+/// | `name` | `group/name`, which must match the paths of the file and of its page under `docs/rules` |
+/// | `summary` | One sentence that describes the problem |
+/// | `since` | The first cpcap version that has the rule |
+/// | `origin` | An [`Origin`](crate::base::finding::Origin): who objects, such as the API server or cpcap |
+/// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
+/// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
+/// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
+/// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
+///
+/// A rule that only words an error has no function. Its `check` is `ShootError` or `ProviderError`,
+/// and its file starts with a link to the code that decides the error.
+macro_rules! rule {
+    (
+        name: $name:literal,
+        summary: $summary:literal,
+        since: $since:literal,
+        origin: $origin:ident,
+        severity: $severity:ident,
+        check: $check:expr,
+        $(scope: $scope:ident,)?
+        $(reads: $reads:expr,)?
+    ) => {
+        #[doc = $summary]
+        #[allow(unreachable_pub, reason = "released where the rule's module is public")]
+        pub static RULE: $crate::linter::rules::Rule = {
+            #[allow(unused_imports)]
+            use $crate::linter::rules::{
+                FieldDependencies::*,
+                RuleCheck::{Fault as ShootError, ProviderFault as ProviderError, *},
+                RuleScope,
+            };
+            $crate::linter::rules::Rule {
+                name: $crate::linter::rules::name::checked_name($name, module_path!()),
+                origin: $crate::base::finding::Origin::$origin,
+                severity: $crate::base::finding::Severity::$severity,
+                summary: $summary,
+                since: $since,
+                scope: first_of!($(RuleScope::$scope,)? RuleScope::Whole),
+                reads: first_of!($($reads,)? super::READS),
+                docs: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/rules/", $name, ".md")),
+                check: $check,
+            }
+        };
+    };
+}
+
+/// Expands to an optional value, or else to its default.
+macro_rules! first_of {
+    ($first:expr $(, $default:expr)?) => {
+        $first
+    };
+}
