@@ -8,7 +8,6 @@ mod verifier;
 use std::collections::{BTreeSet, HashSet};
 use std::io;
 
-use crate::analysis::landscape::InputFile;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::cli::edits::{print_diff, write_source};
@@ -21,21 +20,6 @@ use crate::ops::lint::fix::{FixJob, FixResult, fix_applied, is_drift, list_alias
 
 use rendered::{FixedManifest, TransferredFixes, transfer_fixes};
 use unfixed::{SideEffect, UnfixedField, print_unfixed};
-
-/// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
-pub(super) fn fixable_files(
-    primary: &[InputFile],
-    old: &[InputFile],
-    sources: &Sources,
-) -> BTreeSet<FileId> {
-    let stored: HashSet<&str> = old.iter().map(|input| sources.get(input.file).name()).collect();
-    primary
-        .iter()
-        .map(|input| input.file)
-        .filter(|file| !stored.contains(sources.get(*file).name()))
-        .filter(|file| sources.get(*file).embedding.is_none())
-        .collect()
-}
 
 /// Applies fixes in memory, and counts the unsafe fixes that remain.
 pub(super) fn run(

@@ -1,3 +1,68 @@
-//! The computation behind `cpcap lint`.
+//! The computation behind `cpcap lint`: validates the manifests of one landscape.
+//!
+//! `apply` merges them into the stored objects, if there are any, and `linter` runs the rules.
 
 pub mod fix;
+mod offered_fixes;
+mod scope;
+mod upgrade;
+
+use std::collections::{BTreeSet, HashSet};
+
+use crate::analysis::landscape::InputFile;
+use crate::apply::lint_applied;
+use crate::base::config::Settings;
+use crate::base::source::{FileId, Sources};
+use crate::linter::lint::LintOutcome;
+
+use fix::FixJob;
+pub(crate) use upgrade::UpgradeTarget;
+
+/// The input and options for one landscape.
+pub(crate) struct LintJob<'a> {
+    pub sources: &'a Sources,
+    /// The files to lint.
+    pub primary: &'a [InputFile],
+    /// The files that only resolve references.
+    pub context: &'a [InputFile],
+    /// The objects that the manifests update.
+    pub old: &'a [InputFile],
+    pub settings: &'a Settings,
+    /// Whether `primary` is only a part of the landscape.
+    pub is_limited: bool,
+    pub target: Option<UpgradeTarget>,
+    /// Whether to try the fixes, so that a report offers only those that work.
+    pub verifies_fixes: bool,
+}
+
+/// Lints a landscape, and periodically calls `progress(done, total)` with object counts.
+pub(crate) fn lint_landscape(
+    job: &LintJob<'_>,
+    progress: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let LintJob { sources, primary, context, old, settings, .. } = *job;
+    let mut outcome = lint_applied(sources, primary, context, old, settings, progress);
+    upgrade::add_upgrade_findings(&mut outcome, job, progress);
+    scope::remove_other_shoots(&mut outcome, job);
+    if job.verifies_fixes {
+        let files = &fixable_files(primary, old, sources);
+        let fixes = FixJob { judged: primary, context, old, files, settings, with_unsafe: false };
+        offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes);
+    }
+    outcome
+}
+
+/// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
+pub(crate) fn fixable_files(
+    primary: &[InputFile],
+    old: &[InputFile],
+    sources: &Sources,
+) -> BTreeSet<FileId> {
+    let stored: HashSet<&str> = old.iter().map(|input| sources.get(input.file).name()).collect();
+    primary
+        .iter()
+        .map(|input| input.file)
+        .filter(|file| !stored.contains(sources.get(*file).name()))
+        .filter(|file| sources.get(*file).embedding.is_none())
+        .collect()
+}

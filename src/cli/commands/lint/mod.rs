@@ -1,8 +1,6 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
-mod offered_fixes;
-mod scope;
 mod upgrade;
 mod values_files;
 
@@ -11,7 +9,6 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
-use crate::apply::lint_applied;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::source::Sources;
@@ -25,6 +22,7 @@ use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landsca
 use crate::input::{baseline, input_errors, settings};
 use crate::linter::lint::LintOutcome;
 use crate::ops::lint::fix::FixJob;
+use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 
 use args::LintArgs;
@@ -109,7 +107,7 @@ fn apply_fixes(
         judged: &loaded.primary,
         context: &loaded.context,
         old: &loaded.old,
-        files: &fixes::fixable_files(&loaded.primary, &loaded.old, sources),
+        files: &fixable_files(&loaded.primary, &loaded.old, sources),
         settings: &lint_settings(args, loaded),
         with_unsafe: args.unsafe_fixes,
     };
@@ -149,28 +147,21 @@ fn lint_landscapes(
 ) -> CliResult<LintOutcome> {
     let mut outcomes = landscapes.iter().map(|loaded| {
         let settings = lint_settings(args, loaded);
-        let outcome = lint_applied(
-            &loaded.sources,
-            &loaded.primary,
-            &loaded.context,
-            &loaded.old,
-            &settings,
-            &mut progress::set_count,
-        );
-        let mut outcome = upgrade::add_upgrade_findings(outcome, args, loaded, &settings, io)?;
-        scope::remove_other_shoots(&mut outcome, loaded);
-        if !(args.fix || args.diff || args.write_baseline) {
-            let job = FixJob {
-                judged: &loaded.primary,
-                context: &loaded.context,
-                old: &loaded.old,
-                files: &fixes::fixable_files(&loaded.primary, &loaded.old, &loaded.sources),
-                settings: &settings,
-                with_unsafe: false,
-            };
-            offered_fixes::withdraw_failing_fixes(&loaded.sources, &mut outcome, job);
-        }
-        CliResult::Ok(outcome)
+        let target = args
+            .target_gardener
+            .map(|release| upgrade::configure_target(release, args, loaded, &settings, io))
+            .transpose()?;
+        let job = LintJob {
+            sources: &loaded.sources,
+            primary: &loaded.primary,
+            context: &loaded.context,
+            old: &loaded.old,
+            settings: &settings,
+            is_limited: loaded.is_limited,
+            target,
+            verifies_fixes: !(args.fix || args.diff || args.write_baseline),
+        };
+        CliResult::Ok(lint_landscape(&job, &mut progress::set_count))
     });
     let mut merged = outcomes.next().transpose()?.unwrap_or_default();
     for outcome in outcomes {

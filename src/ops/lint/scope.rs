@@ -2,22 +2,22 @@
 
 use std::collections::HashSet;
 
+use super::LintJob;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::base::model::object::ObjectKind;
-use crate::input::runner::LoadedInputs;
 use crate::linter::lint::LintOutcome;
 
 /// Removes the findings about Shoots that are neither named nor users of a named profile.
-pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, loaded: &LoadedInputs<'_>) {
-    if !loaded.is_limited || outcome.findings.is_empty() {
+pub(super) fn remove_other_shoots(outcome: &mut LintOutcome, job: &LintJob<'_>) {
+    if !job.is_limited || outcome.findings.is_empty() {
         return;
     }
-    let sources = &loaded.sources;
-    let input = parse_files(sources, &loaded.primary);
-    let context = parse_files(sources, &loaded.context);
+    let sources = job.sources;
+    let input = parse_files(sources, job.primary);
+    let context = parse_files(sources, job.context);
     let manifests = Manifests::new(&input, &context);
-    let snapshot = manifests.snapshot(sources, &loaded.settings.provider_rules);
+    let snapshot = manifests.snapshot(sources, &job.settings.provider_rules);
     let uses = snapshot.index_references();
     let profiles = uses.profiles.iter().filter(|profile| profile.asked);
     let users = profiles.flat_map(|profile| &profile.shoots);
