@@ -1,12 +1,14 @@
 //! Runs the maintenance simulation for all Shoots or profiles in the input.
 
+use std::collections::BTreeMap;
+
 use super::DocumentLocation;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
-use crate::base::config::ProviderRules;
+use crate::base::config::{Preview, ProviderRules};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -91,26 +93,26 @@ pub fn forecast_shoots<T>(
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
     let snapshot = Snapshot::new(landscape, context, sources, rules);
-    simulate_shoots(&snapshot, snapshot.referred(), options, consume)
+    let matchers = snapshot.referred().matchers(snapshot.preview);
+    let prepared = PreparedProfile::all(&matchers, options.start);
+    consume(&simulate_shoots(&snapshot, snapshot.referred(), &prepared, options))
 }
 
-/// Like [`forecast_shoots`], with the previews of `snapshot`.
-pub(crate) fn simulate_shoots<'a, T>(
-    snapshot: &Snapshot<'a>,
-    referred: &ShootProfiles<'a>,
+/// Simulates the maintenance of all Shoots in the input. The result borrows from `prepared`, which
+/// has each of the `referred` profiles once, however many Shoots use it.
+pub(crate) fn simulate_shoots<'v>(
+    snapshot: &'v Snapshot<'_>,
+    referred: &'v ShootProfiles<'v>,
+    prepared: &'v BTreeMap<usize, PreparedProfile<'v>>,
     options: ForecastOptions,
-    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
-) -> T {
+) -> MaintenanceForecast<'v> {
     let ties = snapshot.ties();
-    let matchers = referred.matchers(snapshot.preview);
-    // Each profile is prepared once, however many Shoots it has.
-    let prepared = PreparedProfile::all(&matchers, options.start);
     let mut shoot_entries = Vec::new();
     let mut shoots = Vec::new();
     let mut unanswered = Vec::new();
     let mut simulator = FleetSimulator::new(options, snapshot.sources);
     for (item, written) in snapshot.input.shoots() {
-        match PreparedProfile::whole_of(item, (referred, ties), &prepared) {
+        match PreparedProfile::whole_of(item, (referred, ties), prepared) {
             Ok(profile) => {
                 let admitted = profile.stored(&written);
                 let mut forecast = simulator.forecast(item, &admitted.shoot, profile);
@@ -125,12 +127,12 @@ pub(crate) fn simulate_shoots<'a, T>(
             Err(reason) => unanswered.push(reason),
         }
     }
-    consume(&MaintenanceForecast {
+    MaintenanceForecast {
         report: MaintainReport { shoots: shoot_entries, ..MaintainReport::default() },
         profiles: referred.profiles().map(|(_, effective)| effective).collect(),
         shoots,
         unanswered,
-    })
+    }
 }
 
 /// Lists each profile's classification changes within the inclusive `range`, and the versions that
@@ -143,22 +145,26 @@ pub fn forecast_profiles<T>(
     (now, range): (Time, (Time, Time)),
     consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
 ) -> T {
-    simulate_profiles(&Snapshot::new(landscape, context, sources, rules), now, range, consume)
+    let snapshot = Snapshot::new(landscape, context, sources, rules);
+    let profiles = resolve_profiles(&snapshot);
+    let matchers = profiles.matchers(snapshot.preview);
+    consume(&profiles.forecast(&matchers, now, range, sources))
 }
 
-/// Like [`forecast_profiles`], with the previews of `snapshot`.
-pub(crate) fn simulate_profiles<T>(
-    snapshot: &Snapshot<'_>,
-    now: Time,
-    range: (Time, Time),
-    consume: impl FnOnce(&MaintenanceForecast<'_>) -> T,
-) -> T {
+/// The profiles in the input.
+pub(crate) struct InputProfiles<'v> {
+    effective: Vec<EffectiveProfile<'v>>,
+    unresolved: Vec<UnresolvedShoot<'v>>,
+}
+
+/// Merges each profile in the input with its parent, and sets aside those that are not fully known.
+pub(crate) fn resolve_profiles<'v>(snapshot: &'v Snapshot<'_>) -> InputProfiles<'v> {
     let sources = snapshot.sources;
     let preview = snapshot.preview;
     let parents = snapshot.parents();
     let ties = snapshot.ties();
     let mut effective = Vec::new();
-    let mut unanswered = Vec::new();
+    let mut unresolved = Vec::new();
     for resolved in
         snapshot.input.items.iter().filter_map(|item| EffectiveProfile::new(item, parents, sources))
     {
@@ -166,25 +172,41 @@ pub(crate) fn simulate_profiles<T>(
             Ok(mut profile) => {
                 profile.add(preview);
                 if let Some((item, path)) = profile.unread(SHOOT_RELEVANT_FIELDS) {
-                    unanswered.push(UnresolvedShoot::Unread(item, path));
+                    unresolved.push(UnresolvedShoot::Unread(item, path));
                 } else if let Some(tie) = ties.for_user(profile.item) {
-                    unanswered.push(UnresolvedShoot::Tied(tie));
+                    unresolved.push(UnresolvedShoot::Tied(tie));
                 } else {
                     effective.push(profile);
                 }
             }
-            Err(orphan) => unanswered.push(UnresolvedShoot::NoParent(orphan)),
+            Err(orphan) => unresolved.push(UnresolvedShoot::NoParent(orphan)),
         }
     }
-    let matchers: Vec<Matcher<'_, '_>> =
-        effective.iter().map(|effective| effective.matcher(preview)).collect();
-    let forecasts = effective.iter().zip(&matchers).map(|(effective, matcher)| {
-        profile::forecast_profile(effective, &Maintenance::new(matcher), now, range, sources)
-    });
-    consume(&MaintenanceForecast {
-        report: MaintainReport { profiles: forecasts.collect(), ..MaintainReport::default() },
-        profiles: effective.iter().collect(),
-        shoots: Vec::new(),
-        unanswered,
-    })
+    InputProfiles { effective, unresolved }
+}
+
+impl<'v> InputProfiles<'v> {
+    /// Builds the matchers that a forecast borrows from.
+    pub(crate) fn matchers(&self, preview: Preview) -> Vec<Matcher<'_, 'v>> {
+        self.effective.iter().map(|profile| profile.matcher(preview)).collect()
+    }
+
+    /// See [`forecast_profiles`].
+    pub(crate) fn forecast(
+        &'v self,
+        matchers: &'v [Matcher<'v, 'v>],
+        now: Time,
+        range: (Time, Time),
+        sources: &'v Sources,
+    ) -> MaintenanceForecast<'v> {
+        let forecasts = self.effective.iter().zip(matchers).map(|(effective, matcher)| {
+            profile::forecast_profile(effective, &Maintenance::new(matcher), now, range, sources)
+        });
+        MaintenanceForecast {
+            report: MaintainReport { profiles: forecasts.collect(), ..MaintainReport::default() },
+            profiles: self.effective.iter().collect(),
+            shoots: Vec::new(),
+            unanswered: self.unresolved.clone(),
+        }
+    }
 }

@@ -1,0 +1,98 @@
+//! Selects the view of a forecast for the requested format.
+
+use std::io;
+
+use super::MaintainCommand;
+use super::args::MaintainFormat;
+use crate::analysis::landscape::Landscape;
+use crate::analysis::projects::Projects;
+use crate::analysis::uses::collect_in_full;
+use crate::cli::commands::retire::args::GroupBy;
+use crate::host::Io;
+use crate::input::flags::DisplayArgs;
+use crate::ops::maintain::{MaintenanceForecast, build_calendar};
+use crate::output::pages::{self, MaintainPageOptions};
+use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
+
+impl MaintainCommand<'_, '_> {
+    /// Renders the HTML report, with a calendar for each profile.
+    fn render_page(&self, forecast: &MaintenanceForecast<'_>) -> String {
+        let mut uses = collect_in_full(
+            self.snapshot.input,
+            self.snapshot.context,
+            self.snapshot.sources,
+            self.now,
+        );
+        uses.mark_orphaned_users(self.snapshot.sources);
+        let profiles = &forecast.profiles;
+        for profile in &mut uses.profiles {
+            profile.asked =
+                profiles.iter().any(|effective| effective.item.is_same_object(profile.item));
+        }
+        let calendars = profiles.iter().map(|effective| {
+            build_calendar(effective, self.period.start, self.period.range, self.snapshot.sources)
+        });
+        let calendars: Vec<_> = calendars.collect();
+        let extent = MaintainPageOptions {
+            summary: &self.summary(forecast),
+            lists_shoots: !self.args.is_summary(),
+            explain: self.args.explain,
+            quiet: self.args.display.quiet,
+        };
+        let json = view::MaintainJson::new(forecast);
+        pages::render_maintain_page(
+            &json,
+            &calendars,
+            &uses,
+            self.snapshot.sources,
+            self.period.start,
+            extent,
+        )
+    }
+
+    fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
+        let mut summary = MaintenanceSummary::new(forecast);
+        summary.projects = self.args.group_by.map(|GroupBy::Project| self.projects(forecast));
+        summary
+    }
+
+    fn projects<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
+        let files =
+            [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::files);
+        ProjectUpdates::new(forecast, &Projects::new(files.copied()))
+    }
+
+    pub(super) fn print(
+        &self,
+        forecast: &MaintenanceForecast<'_>,
+        io: &mut Io<'_>,
+    ) -> io::Result<()> {
+        let args = self.args;
+        let report = &forecast.report;
+        let summary = || self.summary(forecast);
+        let DisplayArgs { color, quiet } = args.display;
+        let text = match args.format {
+            MaintainFormat::Table if args.is_summary() => {
+                io.render(summary().document(!args.explain), quiet, color)
+            }
+            MaintainFormat::Markdown if args.is_summary() => summary()
+                .document(false)
+                .in_landscape(self.snapshot.sources)
+                .quiet(quiet)
+                .markdown(),
+            MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
+            MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
+            MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
+            MaintainFormat::Html => self.render_page(forecast),
+            MaintainFormat::Markdown => {
+                report.markdown().in_landscape(self.snapshot.sources).markdown()
+            }
+            MaintainFormat::Csv if forecast.shoots.is_empty() => {
+                view::profiles_csv(&report.profiles)
+            }
+            MaintainFormat::Csv => view::shoots_csv(&report.shoots),
+            MaintainFormat::Json => return io.print_json(&view::MaintainJson::new(forecast)),
+        };
+        io.stdout.write_all(text.as_bytes())
+    }
+}
