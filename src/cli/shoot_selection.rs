@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use clap::Args;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::input::values;
 
 /// Selects Shoots by name.
 #[derive(Clone, Debug, Default, Args)]
@@ -66,7 +66,7 @@ impl ShootMatches<'_> {
     fn unmatched(&self) -> Option<CliError> {
         let index = self.is_matched.iter().position(|is_matched| !is_matched)?;
         let text = self.patterns[index].text();
-        let suggestion = values::format_suggestion(text, self.others.iter().map(String::as_str));
+        let suggestion = format_suggestion(text, self.others.iter().map(String::as_str));
         Some(CliError::input(format!("no Shoot in the input matches `{text}`{suggestion}")))
     }
 }

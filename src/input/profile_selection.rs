@@ -7,11 +7,12 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use crate::analysis::messages::suggestion::format_suggestion;
 use crate::base::source::Sources;
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::inputs;
 use crate::input::reader::InputReader;
-use crate::input::{inputs, values};
 
 /// The profiles that `--profile` selects.
 #[derive(Clone, Default)]
@@ -197,7 +198,7 @@ fn find_by_name<'a>(
         items.iter().filter(|item| has_name(item, name)).collect();
     let Some(first) = matches.first().copied() else {
         let profiles = items.iter().filter(|item| item.body.profile().is_some());
-        let hint = values::format_suggestion(name, profiles.map(|item| *item.object.meta.name));
+        let hint = format_suggestion(name, profiles.map(|item| *item.object.meta.name));
         return Err(CliError::input(format!("no file or profile named `{name}`{hint}")));
     };
     if matches.iter().all(|item| item.file == first.file) {

@@ -1,10 +1,8 @@
 //! Parsers for option values. Errors give an example or suggest the closest valid name.
 
-use std::collections::HashSet;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use crate::analysis::messages::join_truncated;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{self, ProviderRules};
 use crate::base::finding::Severity;
@@ -277,18 +275,6 @@ pub(crate) fn parse_entry<'a>(
         )));
     }
     Ok((EntryKey { what: kind, image, name }, words.map(PathBuf::from).collect()))
-}
-
-/// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
-pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
-    const MAX_LISTED: usize = 6;
-    let mut seen = HashSet::new();
-    let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
-    match spelling::near(text, names.iter().copied()) {
-        Some(name) => format!("; did you mean `{name}`?"),
-        None if names.is_empty() => String::new(),
-        None => format!(" (available: {})", join_truncated(names, MAX_LISTED / 2, MAX_LISTED)),
-    }
 }
 
 /// Parses an RBAC user name.

@@ -7,6 +7,7 @@ pub mod diff;
 pub(crate) mod editing;
 pub(crate) mod lint;
 pub mod maintain;
+pub(crate) mod match_;
 #[doc(hidden)]
 pub mod migrate;
 pub mod resolve;

@@ -5,6 +5,7 @@ pub mod bastion;
 pub(crate) mod codes;
 pub(crate) mod maintenance;
 pub(crate) mod rejections;
+pub(crate) mod suggestion;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashSet};

@@ -3,42 +3,34 @@
 pub(in crate::cli) mod args;
 mod profiles;
 
-use std::collections::BTreeSet;
 use std::io;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::messages::artifacts;
-use crate::analysis::resolution::effective_profile::{
-    EffectiveProfile, IMAGE_REFERENCE_FIELDS, first_incomplete_field,
-};
-use crate::analysis::resolution::extension;
-use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
-use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::FileId;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::{Matcher, QueriedKind, Query, ResolvedQuery, UnmatchedName};
-use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::matching::Query;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::values::TimeArg;
-use crate::input::{input_errors, values};
-use crate::output::views::match_::{
-    self as view, MatchDisplayOptions, MatchQuery, MatchView, QuietColumns,
-};
+use crate::ops::match_::{MatchError, MatchOptions, find_unreadable_field, match_profiles};
+use crate::output::views::match_::{self as view, MatchDisplayOptions, MatchView, QuietColumns};
 
 use args::{MatchArgs, MatchFormat};
 
-/// The profile fields that determine compatibility.
-const COMPATIBILITY_FIELDS: &[&str] =
-    &["spec.machineCapabilities", "spec.machineImages", "spec.machineTypes"];
-
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     let source = profiles::ProfileSource::new(args, io);
-    let requirements = parse_worker_requirements(args)?.filter(|_| !args.bastion);
+    let options = MatchOptions {
+        query: args.query(),
+        regions: &args.regions,
+        requirements: parse_worker_requirements(args)?.filter(|_| !args.bastion),
+        bastion: args.bastion,
+    };
     let gates = args.release.into();
     let request = InputRequest {
         gates: Some(&gates),
@@ -53,23 +45,21 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
-        show_matches(args, &source, requirements, loaded, snapshot, problems, io)
+        show_matches(args, &source, &options, loaded, snapshot, problems, io)
     })
 }
 
 fn show_matches(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
-    requirements: Option<WorkerRequirements>,
+    options: &MatchOptions<'_>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'_>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = snapshot.sources;
-    let parents = snapshot.parents();
     let preview = args.preview.enabled();
-    let mut selected = select_profiles(args, source, loaded, snapshot, problems, io)?;
+    let mut selected = select_profiles(args, source, options, loaded, snapshot, problems, io)?;
     if selected.is_empty() {
         return Ok(Exit::Failure);
     }
@@ -82,58 +72,20 @@ fn show_matches(
         }
     }
     selected.iter_mut().for_each(|profile| profile.add(preview));
-    let matchers: Vec<Matcher<'_, '_>> = selected
-        .iter()
-        .map(|profile| Matcher::new(&profile.profile).with_requirements(requirements))
-        .collect();
-    let query = args.query();
-    let resolve_query = |matcher| {
-        if args.bastion { ResolvedQuery::default() } else { query.look_up(matcher) }
+    let matches = match match_profiles(&selected, options, snapshot) {
+        Ok(matches) => matches,
+        Err(MatchError::UnknownRegion(message)) => return Err(CliError::input(message)),
+        Err(MatchError::UnknownNames(messages)) => {
+            for message in &messages {
+                io.complain(message);
+            }
+            return Ok(Exit::Failure);
+        }
     };
-    let resolved: Vec<ResolvedQuery> = matchers.iter().map(resolve_query).collect();
-    let missing = find_unknown_names(&resolved);
-    if !missing.is_empty() {
-        for missing in &missing {
-            io.complain(&describe_unknown_name(missing, &query, &matchers));
-        }
-        return Ok(Exit::Failure);
-    }
-
-    let catalogs: Vec<Option<Catalog<'_, '_>>> =
-        selected.iter().map(|profile| image_catalog(profile, requirements, args.bastion)).collect();
-    let regions: Vec<Vec<&str>> =
-        selected.iter().map(|profile| requested_regions(&args.regions, profile)).collect();
-    if let Some(unknown) =
-        args.regions.iter().find(|region| !regions.iter().flatten().any(|known| known == region))
-    {
-        return Err(CliError::input(describe_unknown_region(unknown, &selected)));
-    }
-    let written: Vec<CloudProfile<'_>> =
-        selected.iter().map(|profile| profile.written(parents, sources)).collect();
-    let mut views = Vec::new();
-    for (((resolved, matcher), (profile, written)), (catalog, regions)) in resolved
-        .into_iter()
-        .zip(&matchers)
-        .zip(selected.iter().zip(&written))
-        .zip(catalogs.iter().zip(&regions))
-    {
-        // Skip profiles that lack one of the requested names.
-        if !resolved.missing.is_empty() {
-            continue;
-        }
-        let match_query = MatchQuery {
-            asked: query.queried_side(),
-            version: query.version(),
-            regions,
-            in_regions: !args.regions.is_empty(),
-            bastion: args.bastion,
-            now: loaded.settings.now,
-        };
-        let lookup = (matcher, catalog.as_ref());
-        let file = sources.get(profile.item.file).name();
-        let profile = (profile, written);
-        views.push(MatchView::new(profile, lookup, resolved, match_query, file));
-    }
+    let views: Vec<_> = matches
+        .iter()
+        .map(|matched| MatchView::from_match(matched, options, loaded.settings.now))
+        .collect();
     if views.is_empty() {
         io.complain(
             "no single profile has all of the requested machine types, images and versions",
@@ -142,47 +94,9 @@ fn show_matches(
             return Ok(Exit::Failure);
         }
     }
-    print_matches(args, &query, &views, selected.len() > 1, io)?;
+    print_matches(args, &options.query, &views, selected.len() > 1, io)?;
     let is_compatible = views.iter().any(MatchView::any_compatible);
     Ok(Exit::from_findings(!is_compatible))
-}
-
-/// Returns the provider's image references as a bastion or a worker pool sees them.
-fn image_catalog<'p, 'a>(
-    profile: &'p EffectiveProfile<'a>,
-    requirements: Option<WorkerRequirements>,
-    bastion: bool,
-) -> Option<Catalog<'p, 'a>> {
-    let catalog = profile.catalog()?;
-    Some(match requirements {
-        _ if bastion => catalog.for_bastion(),
-        Some(requirements) => catalog.for_worker(requirements),
-        None => catalog,
-    })
-}
-
-/// Finds the first unreadable field that the result depends on.
-fn find_unreadable_field<'a>(
-    profile: &EffectiveProfile<'a>,
-    args: &MatchArgs,
-    parents: &ParentIndex<'a>,
-    sources: &Sources,
-) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
-    let unreadable_in = |item: &'a DecodedObject<'a>| {
-        let provided = parents.provided(item, sources);
-        let unread = extension::unreadable_profile_fields(item, provided.as_ref());
-        Some((item, first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS)?))
-    };
-    // Even without image references, `spec.regions` determines machine type availability.
-    let in_regions = || {
-        let by_artifact = artifacts::unreadable_lookup_field(profile).is_some();
-        profile.unsettled(if by_artifact { IMAGE_REFERENCE_FIELDS } else { &["spec.regions"] })
-    };
-    std::iter::once(profile.item)
-        .chain(profile.parent)
-        .find_map(unreadable_in)
-        .or_else(|| (args.bastion || !args.regions.is_empty()).then(in_regions).flatten())
-        .or_else(|| args.bastion.then(|| profile.unsettled(&["spec.bastion"])).flatten())
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
@@ -241,75 +155,11 @@ fn print_matches(
     io.stdout.write_all(text.as_bytes())
 }
 
-/// Returns the profile's regions that match `--region`.
-fn requested_regions<'p>(requested: &[String], profile: &'p EffectiveProfile<'_>) -> Vec<&'p str> {
-    let mut regions = profile.regions();
-    regions.retain(|region| requested.is_empty() || requested.iter().any(|name| name == region));
-    regions
-}
-
-fn describe_unknown_region(region: &str, profiles: &[EffectiveProfile<'_>]) -> String {
-    let mut names: Vec<&str> = profiles
-        .iter()
-        .flat_map(|profile| profile.profile.regions.iter().map(|region| *region.name))
-        .collect();
-    names.sort_unstable();
-
-    format!("unknown region `{region}`{}", values::format_suggestion(region, names.into_iter()))
-}
-
-/// Returns the requested names that none of the profiles has.
-fn find_unknown_names(resolved: &[ResolvedQuery]) -> BTreeSet<UnmatchedName> {
-    let mut sets = resolved.iter().map(|resolved| resolved.missing.clone());
-    let first = sets.next().unwrap_or_default();
-    sets.fold(first, |common, next| common.intersection(&next).cloned().collect())
-}
-
-fn describe_unknown_name(
-    missing: &UnmatchedName,
-    query: &Query,
-    matchers: &[Matcher<'_, '_>],
-) -> String {
-    let UnmatchedName { what: kind, text } = missing;
-    let label = match kind {
-        QueriedKind::MachineType => "machine type",
-        QueriedKind::Image => "image",
-        QueriedKind::Version => "version",
-    };
-    let mut names: Vec<&str> = Vec::new();
-    for matcher in matchers {
-        if *kind != QueriedKind::Version {
-            names.extend(matcher.names(*kind));
-            continue;
-        }
-        for image in matcher.profile().machine_images.iter() {
-            let versions: Vec<&str> =
-                image.versions.iter().map(|version| *version.version()).collect();
-            let is_requested = query.images.is_empty()
-                || query.images.iter().any(|pattern| pattern.matches(*image.name));
-            let lacks_version = query.versions.iter().any(|pattern| {
-                pattern.text() == text
-                    && pattern.applies_to(*image.name)
-                    && pattern.among(&versions).is_empty()
-            });
-            if is_requested && lacks_version {
-                names.extend(versions);
-            }
-        }
-    }
-
-    let lead = if text.contains(['*', '?', '[']) {
-        format!("no {label} matches `{text}`")
-    } else {
-        format!("unknown {label} `{text}`")
-    };
-    lead + &values::format_suggestion(text, names.into_iter())
-}
-
 /// Selects the profiles to query, and reports those that cannot be queried.
 fn select_profiles<'a>(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
+    options: &MatchOptions<'_>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
@@ -340,7 +190,7 @@ fn select_profiles<'a>(
     let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
     // A profile with a syntax error is still usable if the relevant lists end before the error.
     selected.retain(|profile| {
-        let result = match find_unreadable_field(profile, args, parents, sources) {
+        let result = match find_unreadable_field(profile, options, parents, sources) {
             Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
             None => snapshot.require_unambiguous(profile.item),
         };

@@ -9,11 +9,11 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::cli::commands::match_::COMPATIBILITY_FIELDS;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::profile_selection::ProfileSelection;
+use crate::ops::match_::COMPATIBILITY_FIELDS;
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";

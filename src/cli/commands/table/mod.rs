@@ -7,6 +7,7 @@ use std::io;
 
 use crate::analysis::Snapshot;
 use crate::analysis::messages::quoted;
+use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -14,8 +15,8 @@ use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
+use crate::input::input_errors;
 use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::input::{input_errors, values};
 use crate::ops::table::{
     self, ProfileTable, TableFilters, TableRegion, TableRequest, TableStyle, TableSubject,
 };
@@ -211,7 +212,7 @@ fn describe_unknown_regions(
         .iter()
         .filter(|pattern| !profiles.is_empty() && !names.iter().any(|name| pattern.matches(name)))
         .map(|pattern| {
-            let suggestion = values::format_suggestion(pattern.text(), names.iter().copied());
+            let suggestion = format_suggestion(pattern.text(), names.iter().copied());
             format!("no region matches `{}`{suggestion}", pattern.text())
         })
         .collect()

@@ -1,4 +1,4 @@
-//! Renders the results of `cpcap match` as text, `--quiet` lines and JSON. `gardener::matching`
+//! Renders the results of `cpcap match` as text, `--quiet` lines and JSON. `ops::match_`
 //! computes them.
 
 mod artifacts;

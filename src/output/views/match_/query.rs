@@ -8,6 +8,7 @@ use crate::gardener::matching::{
     MatchRequest, Matcher, QueriedSide, ResolvedQuery, ValueOrigins, ask, select_bastion,
 };
 use crate::gardener::provider::lookup::Catalog;
+use crate::ops::match_::{MatchOptions, ProfileMatch};
 
 /// The parameters of a query.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +28,32 @@ pub struct MatchQuery<'q> {
 }
 
 impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
+    /// Prepares a result of `ops::match_` for display, with the classifications at `now`.
+    pub(crate) fn from_match(
+        matched: &'m ProfileMatch<'a, 't>,
+        options: &'m MatchOptions<'_>,
+        now: Time,
+    ) -> Self
+    where
+        'm: 'a,
+    {
+        let query = MatchQuery {
+            asked: options.query.queried_side(),
+            version: options.query.version(),
+            regions: &matched.regions,
+            in_regions: !options.regions.is_empty(),
+            bastion: options.bastion,
+            now,
+        };
+        Self::new(
+            (matched.profile, &matched.written),
+            (&matched.matcher, matched.catalog.as_ref()),
+            matched.entries.clone(),
+            query,
+            matched.profile.item.source.name(),
+        )
+    }
+
     /// Runs the query. `written` is the profile before defaulting, and `entries` holds the entries
     /// that match the requested names.
     #[must_use]

@@ -1,0 +1,18 @@
+//! Helps with a name that does not exist.
+
+use std::collections::HashSet;
+
+use super::join_truncated;
+use crate::base::model::spelling;
+
+/// Returns the end of an "unknown name" message: the closest of `names`, or a short list of them.
+pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a str>) -> String {
+    const MAX_LISTED: usize = 6;
+    let mut seen = HashSet::new();
+    let names: Vec<&str> = names.filter(|name| seen.insert(*name)).collect();
+    match spelling::near(text, names.iter().copied()) {
+        Some(name) => format!("; did you mean `{name}`?"),
+        None if names.is_empty() => String::new(),
+        None => format!(" (available: {})", join_truncated(names, MAX_LISTED / 2, MAX_LISTED)),
+    }
+}
