@@ -1,8 +1,20 @@
 //! Validates Gardener `CloudProfile`, `NamespacedCloudProfile` and `Shoot` manifests offline.
 //!
-//! The `cpcap` binary is also a pre-merge gate. `cpcap check` renders two revisions of a repository,
-//! simulates the apply, forecasts each Shoot before and after, and passes only what it has seen.
-//! It is not part of the library; [`diff::diff`] is the comparison that it builds on.
+//! # Lint a profile
+//!
+//! ```
+#![doc = include_str!("../examples/lint.rs")]
+//! ```
+//!
+//! # Select a flavor and a provider image
+//!
+//! ```
+#![doc = include_str!("../examples/select_flavor.rs")]
+//! ```
+//!
+//! In a checkout, run them with `cargo run --example lint` and `cargo run --example select_flavor`.
+//!
+//! # Other tasks
 //!
 //! These entry points take manifest text, settings and a reference time. They do not read files, the
 //! clock or the environment, do not print, and do not panic on invalid input.
@@ -14,12 +26,15 @@
 //! | Compare two revisions | [`diff::diff`] |
 //! | Match images to machine types | [`matching::ask`] |
 //! | Default and admit Shoots | [`resolve::resolve`] |
-//! | Simulate maintenance | [`maintain::shoots`], [`maintain::profiles`] |
+//! | Simulate maintenance | [`maintain::forecast_shoots`], [`maintain::forecast_profiles`] |
 //! | Find the Shoots that use each profile entry | [`uses::collect`] |
 //! | Plan the removal of an entry | [`retire::retire`] |
 //! | Merge a `NamespacedCloudProfile` with its parent | [`resolution::rendered::render`] |
 //!
-//! These functions and the types in their signatures are the stable API. Modules hidden from this
+//! `cpcap check` reads git and runs renderers, so it is not part of the library; it builds on
+//! [`diff::diff`].
+//!
+//! [`ManifestSet`], these functions and the types in their signatures are the stable API. Modules hidden from this
 //! documentation exist for the binary and the tests. `docs/development/architecture.md` describes
 //! the layers.
 
@@ -37,6 +52,7 @@ mod edit;
 pub mod gardener;
 mod host;
 mod input;
+mod library;
 mod linter;
 #[doc(hidden)]
 pub mod lsp;
@@ -50,6 +66,7 @@ pub use analysis::{resolution, uses};
 pub use base::{config, finding, model, source};
 pub use compat::*;
 pub use gardener::{effective, maintenance, matching};
+pub use library::{ImageError, ImageQuery, ManifestSet, SelectedImage};
 pub use linter::lint;
 pub use ops::lint::fix;
 pub use ops::{diff, maintain, resolve, retire};

@@ -8,6 +8,7 @@ mod compatibility;
 mod conformance;
 mod gardener_server;
 mod input;
+mod library;
 mod lsp;
 mod output;
 mod properties;

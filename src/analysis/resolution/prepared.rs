@@ -24,13 +24,13 @@ use crate::gardener::shoot::{
 ///
 /// ```
 /// use cpcap::config::ProviderRules;
-/// use cpcap::landscape::{Body, Input, Landscape, read};
+/// use cpcap::landscape::{InputFile, Landscape, parse_files};
 /// use cpcap::maintenance::Cluster;
 /// use cpcap::matching::Matcher;
 /// use cpcap::model::time::Time;
-/// use cpcap::resolution::parents::Parents;
-/// use cpcap::resolution::prepared::Prepared;
-/// use cpcap::resolution::usable::Usable;
+/// use cpcap::resolution::parents::ParentIndex;
+/// use cpcap::resolution::prepared::PreparedProfile;
+/// use cpcap::resolution::effective_profile::EffectiveProfile;
 /// use cpcap::source::{Source, Sources};
 ///
 /// let text = "\
@@ -48,14 +48,14 @@ use crate::gardener::shoot::{
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
 /// let landscape = Landscape::new(&files);
-/// let nothing = Landscape::default();
-/// let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
-/// let usable = Usable::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
-/// let matcher = Matcher::new(&usable.profile);
+/// let context = Landscape::default();
+/// let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
+/// let effective = EffectiveProfile::new(&landscape.items[0], &parents, &sources).unwrap().unwrap();
+/// let matcher = Matcher::new(&effective.profile);
 /// let now = Time::parse("2027-01-31T00:00:00Z").unwrap();
-/// let profile = Prepared::new(&usable, &matcher, now);
+/// let profile = PreparedProfile::new(&effective, &matcher, now);
 ///
 /// // What `cpcap resolve` asks: what the server fills in.
 /// let shoot = landscape.items[1].shoot().unwrap();

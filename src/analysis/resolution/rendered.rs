@@ -48,10 +48,10 @@ pub enum RenderError {
 ///
 /// ```
 /// use cpcap::config::{ProviderRules, Settings};
-/// use cpcap::landscape::{Input, Landscape, read};
+/// use cpcap::landscape::{InputFile, Landscape, parse_files};
 /// use cpcap::model::time::Time;
-/// use cpcap::resolution::parents::{Parents, namespaced};
-/// use cpcap::resolution::rendered::{Shape, render};
+/// use cpcap::resolution::parents::{ParentIndex, as_namespaced};
+/// use cpcap::resolution::rendered::{RenderShape, render};
 /// use cpcap::source::{Source, Sources};
 ///
 /// let text = "\
@@ -69,15 +69,15 @@ pub enum RenderError {
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("profiles.yaml", text));
-/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
 /// let landscape = Landscape::new(&files);
-/// let nothing = Landscape::default();
-/// let parents = Parents::new(&landscape, &nothing, &ProviderRules::default());
+/// let context = Landscape::default();
+/// let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
 /// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
 ///
 /// let item = &landscape.items[1];
-/// let rendered = render(item, namespaced(item).unwrap(), None, &parents, &sources, &settings).unwrap();
-/// let profile = rendered.value(Shape::CloudProfile);
+/// let rendered = render(item, as_namespaced(item).unwrap(), None, &parents, &sources, &settings).unwrap();
+/// let profile = rendered.value(RenderShape::CloudProfile);
 /// assert_eq!(profile["spec"]["regions"][0]["name"], "europe-west1");
 /// assert_eq!(profile["spec"]["machineTypes"][0]["name"], "large");
 /// ```

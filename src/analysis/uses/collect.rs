@@ -27,7 +27,7 @@ use crate::gardener::merge::says_more_than_a_date;
 /// Collects the users of each profile entry. `context` supplies additional profiles and users.
 ///
 /// ```
-/// use cpcap::landscape::{Input, Landscape, read};
+/// use cpcap::landscape::{InputFile, Landscape, parse_files};
 /// use cpcap::source::{Source, Sources};
 /// use cpcap::uses::collect;
 ///
@@ -44,10 +44,10 @@ use crate::gardener::merge::says_more_than_a_date;
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
 /// let landscape = Landscape::new(&files);
-/// let nothing = Landscape::default();
-/// let uses = collect(&landscape, &nothing, &sources);
+/// let context = Landscape::default();
+/// let uses = collect(&landscape, &context, &sources);
 /// assert_eq!((uses.profiles.len(), uses.profiles[0].shoots.len()), (1, 1));
 /// ```
 #[must_use]

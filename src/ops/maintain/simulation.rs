@@ -49,8 +49,8 @@ pub fn forecast_shoot<'v>(
 ///
 /// ```
 /// use cpcap::config::ProviderRules;
-/// use cpcap::landscape::{Input, Landscape, read};
-/// use cpcap::maintain::{Asked, shoots};
+/// use cpcap::landscape::{InputFile, Landscape, parse_files};
+/// use cpcap::maintain::{ForecastOptions, forecast_shoots};
 /// use cpcap::model::time::Time;
 /// use cpcap::source::{Source, Sources};
 ///
@@ -73,14 +73,14 @@ pub fn forecast_shoot<'v>(
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
 /// let landscape = Landscape::new(&files);
-/// let nothing = Landscape::default();
+/// let context = Landscape::default();
 /// let start = Time::parse("2027-01-31T00:00:00Z").unwrap();
-/// let asked = Asked { start, until: None, settle: false, explain: false };
+/// let options = ForecastOptions { start, until: None, settle: false, explain: false };
 ///
-/// shoots(&landscape, &nothing, &sources, &ProviderRules::default(), asked, |answer| {
-///     let window = &answer.report.shoots[0].windows[0];
+/// forecast_shoots(&landscape, &context, &sources, &ProviderRules::default(), options, |forecast| {
+///     let window = &forecast.report.shoots[0].windows[0];
 ///     assert_eq!(window.versions[0].after.as_ref().unwrap().version, "1.34.2");
 /// });
 /// ```

@@ -33,8 +33,8 @@ const MAX_LISTED_ERRORS: usize = 3;
 ///
 /// ```
 /// use cpcap::config::Settings;
-/// use cpcap::landscape::Input;
-/// use cpcap::migrate::{Request, Texts, plan};
+/// use cpcap::landscape::InputFile;
+/// use cpcap::migrate::{MigrationRequest, MigrationInputs, plan_migration};
 /// use cpcap::model::time::Time;
 /// use cpcap::source::{Source, Sources};
 ///
@@ -53,10 +53,10 @@ const MAX_LISTED_ERRORS: usize = 3;
 ///     machineImages: [{name: linux, versions: [{version: 1.0.0, image: a}]}]
 /// ";
 /// let mut sources = Sources::default();
-/// let inputs = [Input { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
-/// let texts = Texts { sources: &sources, inputs: &inputs, context: &[] };
+/// let inputs = [InputFile { file: sources.add(Source::new("profile.yaml", text)), fault: None }];
+/// let texts = MigrationInputs { sources: &sources, inputs: &inputs, context: &[] };
 /// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
-/// let plan = plan(texts, Request::default(), &settings).unwrap();
+/// let plan = plan_migration(texts, MigrationRequest::default(), &settings).unwrap();
 /// assert!(plan.texts[0].contains("machineCapabilities:"));
 /// assert!(plan.profiles[0].proof.is_some() && plan.profiles[0].holds());
 /// ```

@@ -40,7 +40,7 @@ pub struct ResolvedShoots<'v> {
 ///
 /// ```
 /// use cpcap::config::Settings;
-/// use cpcap::landscape::{Input, read};
+/// use cpcap::landscape::{InputFile, parse_files};
 /// use cpcap::model::time::Time;
 /// use cpcap::resolve::resolve;
 /// use cpcap::source::{Source, Sources};
@@ -60,7 +60,7 @@ pub struct ResolvedShoots<'v> {
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
-/// let files = read(&sources, &[Input { file, fault: None }]);
+/// let files = parse_files(&sources, &[InputFile { file, fault: None }]);
 /// let settings = Settings::at(Time::parse("2027-01-31T00:00:00Z").unwrap());
 ///
 /// resolve(&sources, [&files, &[]], &settings, |resolved| {

@@ -196,11 +196,11 @@ pub type EditErrorMessage = String;
 ///
 /// ```
 /// use cpcap::config::Settings;
-/// use cpcap::landscape::Input;
+/// use cpcap::landscape::InputFile;
 /// use cpcap::model::time::Time;
-/// use cpcap::retire::{Request, State, Texts, retire};
+/// use cpcap::retire::{RetireRequest, RetirementState, EditInputs, retire};
 /// use cpcap::source::{Source, Sources};
-/// use cpcap::uses::{Key, What};
+/// use cpcap::uses::{EntryKey, EntryKind};
 ///
 /// let text = "\
 /// apiVersion: core.gardener.cloud/v1beta1
@@ -217,14 +217,14 @@ pub type EditErrorMessage = String;
 /// ";
 /// let mut sources = Sources::default();
 /// let file = sources.add(Source::new("landscape.yaml", text));
-/// let texts = Texts { sources: &sources, inputs: &[Input { file, fault: None }], asked: 1 };
+/// let texts = EditInputs { sources: &sources, inputs: &[InputFile { file, fault: None }], asked: 1 };
 /// let [now, notice] = ["2027-01-31T00:00:00Z", "2027-05-01T00:00:00Z"].map(|at| Time::parse(at).unwrap());
-/// let entry = Key { what: What::KubernetesVersion, image: "", name: "1.34.0" };
-/// let request = Request { entry, profile: None, notice, replaces: false };
+/// let entry = EntryKey { what: EntryKind::KubernetesVersion, image: "", name: "1.34.0" };
+/// let request = RetireRequest { entry, profile: None, notice, replaces: false };
 ///
-/// retire(texts, request, &Settings::at(now), |way| {
-///     assert_eq!((way.state, way.shoots.len()), (State::Announce, 1));
-///     assert!(way.text.as_ref().unwrap().contains("expirationDate"));
+/// retire(texts, request, &Settings::at(now), |plan| {
+///     assert_eq!((plan.state, plan.shoots.len()), (RetirementState::Announce, 1));
+///     assert!(plan.text.as_ref().unwrap().contains("expirationDate"));
 /// })
 /// .unwrap();
 /// ```

@@ -30,8 +30,8 @@ fn modules() -> BTreeMap<String, String> {
 
 /// Each layer may import only those before it.
 const LAYERS: &[&str] = &[
-    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "output", "host",
-    "input", "lsp", "cli",
+    "base", "gardener", "analysis", "edit", "linter", "apply", "compare", "ops", "library",
+    "output", "host", "input", "lsp", "cli",
 ];
 
 /// The source of a module without comments, unit tests and the released paths of moved modules.

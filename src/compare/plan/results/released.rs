@@ -47,9 +47,9 @@ impl<'s> Revisions<'s> {
 ///
 /// ```
 /// use cpcap::config::Settings;
-/// use cpcap::diff::{Revisions, State, diff};
-/// use cpcap::impact::{Impact, Kind};
-/// use cpcap::landscape::{Input, read};
+/// use cpcap::diff::{Revisions, ChangeState, diff};
+/// use cpcap::impact::{Impact, ImpactKind};
+/// use cpcap::landscape::{InputFile, parse_files};
 /// use cpcap::model::time::Time;
 /// use cpcap::source::{Source, Sources};
 ///
@@ -57,13 +57,13 @@ impl<'s> Revisions<'s> {
 ///     format!("apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: gcp}}\nspec: {{regions: [{{name: a, zones: {zones}}}]}}\n")
 /// };
 /// let mut sources = Sources::default();
-/// let mut add = |name: &str, text: String| Input { file: sources.add(Source::new(name, text)), fault: None };
+/// let mut add = |name: &str, text: String| InputFile { file: sources.add(Source::new(name, text)), fault: None };
 /// let (old, new) = (add("old.yaml", profile("[{name: a1}, {name: a2}]")), add("new.yaml", profile("[{name: a1}]")));
 ///
 /// let revisions = Revisions {
 ///     sources: &sources,
-///     old: read(&sources, &[old]),
-///     new: read(&sources, &[new]),
+///     old: parse_files(&sources, &[old]),
+///     new: parse_files(&sources, &[new]),
 ///     context: Vec::new(),
 ///     are_files: true,
 ///     asked: None,
@@ -73,7 +73,7 @@ impl<'s> Revisions<'s> {
 ///     let object = &diff.objects[0];
 ///     (object.state, object.impacts.iter().map(Impact::kind).collect::<Vec<_>>())
 /// });
-/// assert_eq!(summary, (State::Changed, vec![Kind::Removed]));
+/// assert_eq!(summary, (ChangeState::Changed, vec![ImpactKind::Removed]));
 /// ```
 pub fn diff<T>(
     revisions: Revisions<'_>,
