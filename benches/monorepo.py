@@ -15,7 +15,7 @@ from pathlib import Path
 SIZES = (50, 500, 5000)
 RUNS = 3
 MAX_GROWTH = 13
-FIXTURES = Path(__file__).resolve().parent.parent / "testdata" / "check"
+FIXTURES = Path(__file__).resolve().parent.parent / "testdata/cases/rendered/check"
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
 # Nothing installs this chart. It has a `repoURL` without being an Argo CD Application, and reads a
 # value that every other chart sets.

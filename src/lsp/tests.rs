@@ -16,8 +16,8 @@ use crate::base::model::time::Time;
 use crate::host::io::system_time;
 use crate::lsp::features::READINGS;
 
-const PROFILE: &str = include_str!("../../testdata/maintain/profile.yaml");
-const SHOOTS: &str = include_str!("../../testdata/maintain/shoots.yaml");
+const PROFILE: &str = include_str!("../../testdata/fixtures/maintain/profile.yaml");
+const SHOOTS: &str = include_str!("../../testdata/fixtures/maintain/shoots.yaml");
 
 #[derive(clap::Parser)]
 struct TestCommandLine {

@@ -7,8 +7,8 @@ use cpcap::{ImageQuery, ManifestSet};
 
 use crate::common::{golden, root};
 
-const AWS: &str = "testdata/regions/aws.yaml";
-const CHILD: &str = "testdata/regions/child.yaml";
+const AWS: &str = "testdata/fixtures/regions/aws.yaml";
+const CHILD: &str = "testdata/fixtures/regions/child.yaml";
 
 fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap()

@@ -20,7 +20,7 @@ use support::{files_below, root};
 const MANUAL: [&str; 3] = ["docs/commands", "docs/guide", "docs/reference"];
 
 /// Pages that need `helm` or `kustomize`, and therefore run only with `--ignored`.
-const RENDERED: [&str; 2] = ["testdata/check", "testdata/sources"];
+const RENDERED: &str = "testdata/cases/rendered";
 
 fn main() -> ExitCode {
     let cases = find_transcripts(&["testdata/cases"]).filter(|path| path.ends_with("case.md"));
@@ -31,7 +31,7 @@ fn main() -> ExitCode {
     let rule_pages = files_below("docs/rules").into_iter();
     trials.extend(rule_pages.map(|page| new_trial(page, rule_pages::run_rule_page)));
     trials.extend(
-        find_transcripts(&RENDERED)
+        find_transcripts(&[RENDERED])
             .map(|page| new_trial(page, replay::run_page).with_ignored_flag(true)),
     );
     libtest_mimic::run(&Arguments::from_args(), trials).exit_code()

@@ -158,7 +158,7 @@ fn decode_base64(text: &[u8]) -> Option<Vec<u8>> {
 mod tests {
     use super::*;
 
-    const ED25519: &str = include_str!("../../../testdata/pem/ed25519.pem");
+    const ED25519: &str = include_str!("../../../testdata/fixtures/pem/ed25519.pem");
 
     fn verdict(text: &str) -> String {
         match first_certificate(text) {
@@ -216,7 +216,7 @@ mod tests {
     fn agrees_with_go_on_certificates() {
         macro_rules! pem {
             ($name:literal) => {
-                include_str!(concat!("../../../testdata/pem/", $name, ".pem"))
+                include_str!(concat!("../../../testdata/fixtures/pem/", $name, ".pem"))
             };
         }
         let table = [

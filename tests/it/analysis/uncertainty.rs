@@ -40,7 +40,7 @@ struct Scenario {
 }
 
 fn fixture(name: &str) -> String {
-    fs::read_to_string(root().join("testdata/uncertainty").join(name)).unwrap()
+    fs::read_to_string(root().join("testdata/fixtures/uncertainty").join(name)).unwrap()
 }
 
 fn scenarios() -> Vec<Scenario> {

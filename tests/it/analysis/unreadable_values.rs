@@ -116,8 +116,8 @@ fn examples() -> Vec<Example> {
         |name: &str| fs::read_to_string(crate::common::root().join("testdata").join(name)).unwrap();
     let profile = read("examples/valid.yaml");
     let child = read("examples/namespaced.yaml");
-    let aws = read("artifacts/profile.yaml");
-    let shoot = read("artifacts/shoot.yaml");
+    let aws = read("fixtures/artifacts/profile.yaml");
+    let shoot = read("fixtures/artifacts/shoot.yaml");
     let mut all = vec![
         Example::new("profile", &[("a.yaml", &profile)], "lint a.yaml"),
         Example::new("profile, create", &[("a.yaml", &profile)], "lint a.yaml --operation create"),

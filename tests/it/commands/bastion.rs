@@ -5,8 +5,8 @@ use cpcap::cli::Exit;
 use serde_json::{Value, json};
 
 /// The base profile. The smaller machine type is arm64, and the image is amd64.
-const AWS: &str = include_str!("../../../testdata/match/bastion.yaml");
-const CHILD: &str = include_str!("../../../testdata/match/bastion-child.yaml");
+const AWS: &str = include_str!("../../../testdata/fixtures/match/bastion.yaml");
+const CHILD: &str = include_str!("../../../testdata/fixtures/match/bastion-child.yaml");
 const NOW: &str = "2026-11-27T00:00:00Z";
 
 /// The profile with the given replacements applied.

@@ -12,8 +12,8 @@ fn fixture(path: &str) -> String {
 fn edits_preserve_every_kind_of_line_ending() {
     // More than 65,535 bytes without an LF exceed the largest formatting width.
     let padding = "# padding\n".repeat(7000);
-    let legacy = fixture("migrate/legacy.yaml");
-    let profile = fixture("version-rollout/profile.yaml");
+    let legacy = fixture("fixtures/migrate/legacy.yaml");
+    let profile = fixture("fixtures/version-rollout/profile.yaml");
     for (text, command) in [
         (padding + &legacy, "migrate --write"),
         (legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"), "lint --fix"),
@@ -24,7 +24,7 @@ fn edits_preserve_every_kind_of_line_ending() {
         let edit = |ending: &str| {
             let dir = Dir::new();
             dir.write("p.yaml", text.replace('\n', ending));
-            dir.write("web.yaml", fixture("version-rollout/web.yaml"));
+            dir.write("web.yaml", fixture("fixtures/version-rollout/web.yaml"));
             let ran = dir.run(&command.split(' ').chain(["p.yaml"]).collect::<Vec<_>>());
             assert_eq!(ran.exit.code(), 0, "{command} {ending:?}: {}", ran.stderr);
             fs::read_to_string(dir.path().join("p.yaml")).unwrap()
@@ -42,7 +42,7 @@ fn a_large_diff_applies_to_the_original() {
     let versions = |fields: &dyn Fn(usize) -> String| (1..300).map(fields).collect::<String>();
     let core = versions(&|n| format!("    - version: 1.{n}.0\n"));
     let provider = versions(&|n| format!("      - version: 1.{n}.0\n        image: linux-{n}\n"));
-    let text = fixture("migrate/legacy.yaml")
+    let text = fixture("fixtures/migrate/legacy.yaml")
         .replace("  providerConfig:", &(core + "  providerConfig:"))
         + provider.trim_end();
     let dir = Dir::new();
@@ -67,7 +67,7 @@ fn a_large_diff_applies_to_the_original() {
 #[test]
 fn a_failed_write_restores_the_other_profiles() {
     let dir = Dir::new();
-    let profile = fixture("version-rollout/profile.yaml");
+    let profile = fixture("fixtures/version-rollout/profile.yaml");
     dir.write("a.yaml", &profile);
     dir.write("b.yaml", profile.replace("name: aws", "name: other"));
     let path = dir.path().join("b.yaml");
@@ -95,12 +95,13 @@ fn the_size_budget_counts_only_unused_versions() {
     let dir = Dir::new();
     dir.write(
         "p.yaml",
-        fixture("migrate/legacy.yaml").replace("  providerConfig:", &(core + "  providerConfig:"))
+        fixture("fixtures/migrate/legacy.yaml")
+            .replace("  providerConfig:", &(core + "  providerConfig:"))
             + &provider,
     );
     dir.write(
         "s.yaml",
-        fixture("version-rollout/web.yaml")
+        fixture("fixtures/version-rollout/web.yaml")
             .replace("name: aws", "name: local")
             .replace("gardenlinux, version: 1877.2.0", "linux, version: 1.2.0"),
     );

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::common::{Dir, formats, formats_but, golden};
 use serde_json::Value;
 
-const AWKWARD: &str = include_str!("../../../testdata/report/awkward.yaml");
+const AWKWARD: &str = include_str!("../../../testdata/fixtures/report/awkward.yaml");
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const PROFILE: &str = include_str!("../../../testdata/examples/profile.yaml");
 
@@ -29,9 +29,10 @@ fn printed(format: &str) -> String {
 
 #[track_caller]
 fn assert_valid(schema: &str, printed: &Value) {
-    let schema =
-        std::fs::read_to_string(crate::common::root().join("testdata/schemas").join(schema))
-            .unwrap();
+    let schema = std::fs::read_to_string(
+        crate::common::root().join("testdata/fixtures/schemas").join(schema),
+    )
+    .unwrap();
     // The official schema's language pattern has a stray bracket, which strict regex engines
     // reject.
     let schema = json(&schema.replace("[a-zA-Z]{2}]?$", "[a-zA-Z]{2}?$"));
@@ -128,7 +129,7 @@ fn junit_is_valid() {
 
 /// Checks elements, their attributes and their children against `junit-10.xsd`.
 fn check_xml(text: &str) {
-    let path = crate::common::root().join("testdata/schemas/junit-10.xsd");
+    let path = crate::common::root().join("testdata/fixtures/schemas/junit-10.xsd");
     let xsd = std::fs::read_to_string(&path).unwrap();
     let schema = roxmltree::Document::parse(&xsd).unwrap();
     let elements: BTreeMap<&str, roxmltree::Node<'_, '_>> = schema
@@ -180,7 +181,7 @@ fn check_xml(text: &str) {
 #[test]
 #[ignore = "requires xmllint"]
 fn junit_passes_xmllint() {
-    let path = crate::common::root().join("testdata/schemas/junit-10.xsd");
+    let path = crate::common::root().join("testdata/fixtures/schemas/junit-10.xsd");
     let dir = Dir::with(&[("report.xml", &printed("junit"))]);
     let output = std::process::Command::new("xmllint")
         .args(["--noout", "--schema"])

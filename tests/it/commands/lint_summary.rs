@@ -17,9 +17,10 @@ fn shoot(name: &str) -> String {
 }
 
 fn lint(args: &[&str]) -> Ran {
-    let profile =
-        std::fs::read_to_string(crate::common::root().join("testdata/maintain/profile.yaml"))
-            .unwrap();
+    let profile = std::fs::read_to_string(
+        crate::common::root().join("testdata/fixtures/maintain/profile.yaml"),
+    )
+    .unwrap();
     let one = shoot("one");
     let two = shoot("two");
     let three = shoot("three").replace("lost", "gone");
@@ -57,7 +58,7 @@ fn json_includes_counts_and_all_findings() {
 }
 
 /// A profile with one safe fix and three unsafe fixes.
-const FIXABLE: &str = include_str!("../../../testdata/report/fixable.yaml");
+const FIXABLE: &str = include_str!("../../../testdata/fixtures/report/fixable.yaml");
 
 #[test]
 fn statistics_count_findings_and_fixes_by_rule() {

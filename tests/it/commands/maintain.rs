@@ -13,8 +13,8 @@ fn maintain(args: &[&str]) -> Ran {
 
 #[test]
 fn golden_files() {
-    let shoots: &[&str] = &["testdata/maintain"];
-    let profile = &["--profile", "testdata/maintain/profile.yaml"][..];
+    let shoots: &[&str] = &["testdata/fixtures/maintain"];
+    let profile = &["--profile", "testdata/fixtures/maintain/profile.yaml"][..];
     for (name, input, args) in [
         ("next.txt", shoots, &[][..]),
         ("explain.txt", shoots, &["--explain"]),
@@ -40,7 +40,7 @@ fn golden_files() {
         assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/maintain/{name}"), &ran.stdout);
     }
-    let narrow = run_at(&root(), &["maintain", "testdata/maintain"], "", &[], Some(72));
+    let narrow = run_at(&root(), &["maintain", "testdata/fixtures/maintain"], "", &[], Some(72));
     assert!(narrow.stdout.lines().all(|line| line.chars().count() <= 72), "{}", narrow.stdout);
     golden("testdata/golden/maintain/narrow.txt", &narrow.stdout);
 }
@@ -52,11 +52,11 @@ fn json_keeps_its_contract() {
     };
     let validator = jsonschema::validator_for(&json(&["schema", "maintain"])).unwrap();
     for args in [
-        &["testdata/maintain"][..],
-        &["testdata/maintain", "--settle", "--until", LATER],
-        &["testdata/uses"],
-        &["--profile", "testdata/maintain/profile.yaml"],
-        &["--profile", "testdata/uses"],
+        &["testdata/fixtures/maintain"][..],
+        &["testdata/fixtures/maintain", "--settle", "--until", LATER],
+        &["testdata/fixtures/uses"],
+        &["--profile", "testdata/fixtures/maintain/profile.yaml"],
+        &["--profile", "testdata/fixtures/uses"],
     ] {
         let printed = json(&[&["maintain", "-f", "json"], args].concat());
         let errors: Vec<String> = validator
@@ -126,7 +126,7 @@ fn a_namespaced_cloud_profile_is_merged_into_its_parent() {
 /// it, but no machine starts.
 #[test]
 fn reports_a_target_without_a_regional_image() {
-    let ran = maintain(&["testdata/artifacts", "-f", "json"]);
+    let ran = maintain(&["testdata/fixtures/artifacts", "-f", "json"]);
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
     let image = &json["shoots"][0]["windows"][0]["versions"][1];
     assert_eq!(image["before"]["artifact"], "ami ami-1");
@@ -136,9 +136,9 @@ fn reports_a_target_without_a_regional_image() {
         reason.ends_with("`providerConfig` lists the version only for other regions"),
         "{reason}"
     );
-    let ran = maintain(&["testdata/artifacts"]);
+    let ran = maintain(&["testdata/fixtures/artifacts"]);
     assert_eq!(ran.exit.code(), 1, "the webhook rejects the window");
-    let without_provider = maintain(&["testdata/artifacts", "--provider-rules", "off"]);
+    let without_provider = maintain(&["testdata/fixtures/artifacts", "--provider-rules", "off"]);
     assert!(
         !without_provider.stdout.contains("ami") && without_provider.exit.code() == 0,
         "{}",

@@ -4,8 +4,8 @@ use crate::common::{Dir, Ran, golden, root, run_at, run_in};
 use serde_json::Value;
 
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
-const TIE_BREAK: &str = include_str!("../../../testdata/match/tie-break.yaml");
-const LIFECYCLE: &str = include_str!("../../../testdata/match/lifecycle.yaml");
+const TIE_BREAK: &str = include_str!("../../../testdata/fixtures/match/tie-break.yaml");
+const LIFECYCLE: &str = include_str!("../../../testdata/fixtures/match/lifecycle.yaml");
 
 fn matched(args: &[&str], width: Option<usize>) -> Ran {
     run_at(&root(), &[&["match"], args].concat(), "", &[], width)
@@ -62,7 +62,7 @@ fn the_tie_breaking_example_of_the_guide() {
             "ubuntu",
             "--explain",
             "-p",
-            "testdata/match/tie-break.yaml",
+            "testdata/fixtures/match/tie-break.yaml",
         ],
     );
     assert!(
@@ -74,7 +74,7 @@ fn the_tie_breaking_example_of_the_guide() {
 
 #[test]
 fn selection_where_the_operator_guide_differs() {
-    let rules = "testdata/match/rules.yaml";
+    let rules = "testdata/fixtures/match/rules.yaml";
     let text = assert_golden("breadth", &["-m", "any", "-i", "breadth", "--explain", "-p", rules]);
     assert!(text.contains("flavor 1 also lists SCSI"), "{text}");
     assert!(text.contains("According to the operator guide, flavor 0 would be selected"), "{text}");
@@ -88,31 +88,38 @@ fn selection_where_the_operator_guide_differs() {
 
 #[test]
 fn queries_with_only_machine_types_or_only_images() {
-    let rules = "testdata/match/rules.yaml";
+    let rules = "testdata/fixtures/match/rules.yaml";
     assert_golden("machine-types-alone", &["-m", "*", "-p", rules]);
     assert_golden("images-alone", &["-i", "*", "-p", rules]);
     assert_golden(
         "lifecycle-machine-type",
-        &["-m", "m5.large", "-p", "testdata/match/lifecycle.yaml"],
+        &["-m", "m5.large", "-p", "testdata/fixtures/match/lifecycle.yaml"],
     );
-    assert_golden("lifecycle-image", &["-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"]);
+    assert_golden(
+        "lifecycle-image",
+        &["-i", "gardenlinux", "-p", "testdata/fixtures/match/lifecycle.yaml"],
+    );
 }
 
 #[test]
 fn legacy_profiles_match_by_architecture() {
-    assert_golden("legacy", &["-m", "*", "-i", "gardenlinux", "-p", "testdata/match/legacy.yaml"]);
-    assert_golden("legacy-image", &["-i", "*", "-p", "testdata/match/legacy.yaml"]);
+    assert_golden(
+        "legacy",
+        &["-m", "*", "-i", "gardenlinux", "-p", "testdata/fixtures/match/legacy.yaml"],
+    );
+    assert_golden("legacy-image", &["-i", "*", "-p", "testdata/fixtures/match/legacy.yaml"]);
     // In a newly converted profile, values derived from legacy architectures are marked.
     let text = assert_golden(
         "converted",
-        &["-m", "arm-medium", "-i", "*", "-p", "testdata/match/converted.yaml"],
+        &["-m", "arm-medium", "-i", "*", "-p", "testdata/fixtures/match/converted.yaml"],
     );
     assert!(text.contains("[amd64]† ✗"), "{text}");
 }
 
 #[test]
 fn versions_are_collapsed_unless_expanded() {
-    let args = ["-m", "m5.large", "-i", "gardenlinux", "-p", "testdata/match/lifecycle.yaml"];
+    let args =
+        ["-m", "m5.large", "-i", "gardenlinux", "-p", "testdata/fixtures/match/lifecycle.yaml"];
     let folded = assert_golden("lifecycle", &args);
     assert!(folded.contains("… and 3 more, same flavors"), "{folded}");
     let expanded = assert_golden("lifecycle-expanded", &[&args[..], &["--expand"]].concat());
@@ -128,7 +135,7 @@ fn quiet_output_for_scripts() {
         assert_eq!(ran.stderr, "");
         (ran.exit.code(), ran.stdout)
     };
-    let lifecycle = ["-p", "testdata/match/lifecycle.yaml"];
+    let lifecycle = ["-p", "testdata/fixtures/match/lifecycle.yaml"];
     let with = |args: &[&str]| quiet(&[args, &lifecycle].concat());
     assert_eq!(
         with(&["-m", "m6g.large", "-i", "gardenlinux", "--version", "1*.9.0"]),
@@ -149,7 +156,10 @@ fn quiet_output_for_scripts() {
         )
     );
     assert_eq!(with(&["-i", "expired-only"]), (1, String::new()));
-    assert_eq!(quiet(&["-m", "retired", "-p", "testdata/match/rules.yaml"]), (1, String::new()));
+    assert_eq!(
+        quiet(&["-m", "retired", "-p", "testdata/fixtures/match/rules.yaml"]),
+        (1, String::new())
+    );
     let ran = run_in(
         &root(),
         &[
@@ -162,7 +172,7 @@ fn quiet_output_for_scripts() {
             "--version",
             "1592.8.0",
             "-p",
-            "testdata/match/l*.yaml",
+            "testdata/fixtures/match/l*.yaml",
         ],
         "",
         &[],
@@ -254,7 +264,7 @@ fn json_keeps_its_contract() {
     for name in ["rules", "legacy", "tie-break"] {
         dir.write(
             &format!("{name}.yaml"),
-            std::fs::read(root().join(format!("testdata/match/{name}.yaml"))).unwrap(),
+            std::fs::read(root().join(format!("testdata/fixtures/match/{name}.yaml"))).unwrap(),
         );
     }
     let validator =
@@ -343,9 +353,9 @@ fn colour_follows_flags_and_environment() {
 fn output_fits_any_terminal_width() {
     for width in [40, 60, 80, 120, 200] {
         for profile in [
-            "testdata/match/rules.yaml",
-            "testdata/match/legacy.yaml",
-            "testdata/small/capability.yaml",
+            "testdata/fixtures/match/rules.yaml",
+            "testdata/fixtures/match/legacy.yaml",
+            "testdata/fixtures/small/capability.yaml",
         ] {
             for more in [&[][..], &["--explain"], &["--expand"]] {
                 let ran =
@@ -359,8 +369,8 @@ fn output_fits_any_terminal_width() {
 
 #[test]
 fn a_child_is_merged_with_its_parent() {
-    let child = "testdata/uses/projects/child.yaml";
-    let parent = "testdata/uses/profile.yaml";
+    let child = "testdata/fixtures/uses/projects/child.yaml";
+    let parent = "testdata/fixtures/uses/profile.yaml";
     let query = |args: &[&str]| {
         run_in(
             &root(),
@@ -374,7 +384,7 @@ fn a_child_is_merged_with_its_parent() {
     assert!(
         ran.stdout.starts_with(
             "NamespacedCloudProfile garden-x/mine (parent example) \
-            (testdata/uses/projects/child.yaml)"
+            (testdata/fixtures/uses/projects/child.yaml)"
         ),
         "{}",
         ran.stdout
@@ -412,7 +422,7 @@ fn a_child_is_merged_with_its_parent() {
     );
 }
 
-const AWS: &str = "testdata/regions/aws.yaml";
+const AWS: &str = "testdata/fixtures/regions/aws.yaml";
 
 #[test]
 fn provider_images_per_region() {
@@ -461,7 +471,7 @@ fn provider_images_per_region() {
             "--version",
             "1.1.0",
             "-p",
-            "testdata/regions/openstack.yaml",
+            "testdata/fixtures/regions/openstack.yaml",
         ],
     );
     assert!(
@@ -593,7 +603,7 @@ fn provider_images_in_json() {
                 "-i",
                 "gardenlinux",
                 "-p",
-                "testdata/match/lifecycle.yaml",
+                "testdata/fixtures/match/lifecycle.yaml",
             ],
             None,
         )
@@ -618,7 +628,7 @@ fn a_child_has_its_own_and_inherited_provider_images() {
             "-r",
             region,
             "-p",
-            "testdata/regions/child.yaml",
+            "testdata/fixtures/regions/child.yaml",
             "--with",
             AWS,
         ];

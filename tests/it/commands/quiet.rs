@@ -12,7 +12,7 @@ pub const MORE: &[&str] = &[
     "lint testdata/examples/valid.yaml",
     "lint testdata/examples --format json --verbose",
     "lint testdata/examples --format compact",
-    "lint testdata/maintain --statistics",
+    "lint testdata/fixtures/maintain --statistics",
     "lint no-such-file.yaml",
     "lint testdata/examples --diff",
     "match -m * --profile testdata/examples/valid.yaml --format json",
@@ -21,20 +21,20 @@ pub const MORE: &[&str] = &[
     "table testdata/examples/valid.yaml --by image --format markdown",
     "table testdata/examples/valid.yaml --availability --ascii",
     "table testdata/examples/valid.yaml --format csv",
-    "render testdata/render/child.yaml --with testdata/render/parent.yaml",
-    "render testdata/render/child.yaml",
-    "render testdata/render/child.yaml --with testdata/render/parent.yaml --operation create --now 2031-01-01",
+    "render testdata/fixtures/render/child.yaml --with testdata/fixtures/render/parent.yaml",
+    "render testdata/fixtures/render/child.yaml",
+    "render testdata/fixtures/render/child.yaml --with testdata/fixtures/render/parent.yaml --operation create --now 2031-01-01",
     "verbs testdata/examples/namespaced.yaml --rbac --user somebody",
-    "uses testdata/uses --format markdown",
-    "uses testdata/maintain/shoots.yaml",
-    "diff testdata/diff/old.yaml testdata/diff/new.yaml --format markdown",
-    "diff testdata/diff/old.yaml testdata/diff/new.yaml --format html",
-    "maintain testdata/maintain --format html",
-    "resolve testdata/resolve/shoots.yaml --profile testdata/examples/valid.yaml --write",
-    "resolve testdata/artifacts --format markdown",
-    "maintain testdata/maintain --format csv",
-    "maintain testdata/maintain --settle",
-    "migrate testdata/small/legacy.yaml --diff",
+    "uses testdata/fixtures/uses --format markdown",
+    "uses testdata/fixtures/maintain/shoots.yaml",
+    "diff testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --format markdown",
+    "diff testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --format html",
+    "maintain testdata/fixtures/maintain --format html",
+    "resolve testdata/fixtures/resolve/shoots.yaml --profile testdata/examples/valid.yaml --write",
+    "resolve testdata/fixtures/artifacts --format markdown",
+    "maintain testdata/fixtures/maintain --format csv",
+    "maintain testdata/fixtures/maintain --settle",
+    "migrate testdata/fixtures/small/legacy.yaml --diff",
     "migrate testdata/examples/valid.yaml",
     "add image local 1.1.0 --like 1.0.0 -p testdata/examples/valid.yaml --diff",
     "add image local 1.1.0 --like 1.0.0 -p testdata/examples/valid.yaml --format json",
@@ -119,7 +119,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
 #[test]
 fn the_last_of_quiet_and_verbose_wins() {
     let run = |flags: &[&str]| {
-        let args = [&["lint", "testdata/small"], flags].concat();
+        let args = [&["lint", "testdata/fixtures/small"], flags].concat();
         run_in(&root(), &args, "", &[]).stderr
     };
     assert_eq!(run(&["-v", "-q"]), run(&["-q"]));

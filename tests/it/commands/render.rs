@@ -4,16 +4,16 @@ use crate::common::{Dir, Ran, golden, root, run_in};
 use cpcap::base::yaml;
 use serde_json::{Value, json};
 
-const PARENT: &str = include_str!("../../../testdata/render/parent.yaml");
-const CHILD: &str = include_str!("../../../testdata/render/child.yaml");
+const PARENT: &str = include_str!("../../../testdata/fixtures/render/parent.yaml");
+const CHILD: &str = include_str!("../../../testdata/fixtures/render/child.yaml");
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const MINE: &str = include_str!("../../../testdata/examples/namespaced.yaml");
 
 fn here(args: &[&str]) -> Ran {
-    run_in(&root().join("testdata/render"), args, "", &[])
+    run_in(&root().join("testdata/fixtures/render"), args, "", &[])
 }
 
-/// Runs in `testdata/render` and compares the output with the named golden file.
+/// Runs in `testdata/fixtures/render` and compares the output with the named golden file.
 #[track_caller]
 fn assert_golden(name: &str, args: &[&str]) -> String {
     let ran = here(args);

@@ -3,7 +3,7 @@
 use crate::common::{Dir, Ran, formats_but, golden, root, run_in};
 use serde_json::Value;
 
-const PROFILE: &str = "testdata/maintain/profile.yaml";
+const PROFILE: &str = "testdata/fixtures/maintain/profile.yaml";
 
 fn resolve(args: &[&str]) -> Ran {
     run_in(&root(), &[&["resolve", "-p", PROFILE], args].concat(), "", &[])
@@ -17,11 +17,11 @@ fn golden_files() {
         ("all.csv", &["--format", "csv"]),
         ("all.json", &["--format", "json"]),
     ] {
-        let ran = resolve(&[&["testdata/resolve"], args].concat());
+        let ran = resolve(&[&["testdata/fixtures/resolve"], args].concat());
         assert_eq!((ran.exit.code(), ran.stderr.as_str()), (1, ""), "{name}");
         golden(format!("testdata/golden/resolve/{name}"), &ran.stdout);
     }
-    let ran = resolve(&["testdata/resolve", "--write"]);
+    let ran = resolve(&["testdata/fixtures/resolve", "--write"]);
     assert_eq!(ran.exit.code(), 1);
     assert!(
         ran.stderr.contains("the API server would reject spec.provider.workers[2].machine.image"),
@@ -37,7 +37,10 @@ fn json_keeps_its_contract() {
         serde_json::from_str::<Value>(&run_in(&root(), args, "", &[]).stdout).unwrap()
     };
     let validator = jsonschema::validator_for(&json(&["schema", "resolve"])).unwrap();
-    for args in [&["testdata/resolve", "testdata/maintain"][..], &["testdata/uses"]] {
+    for args in [
+        &["testdata/fixtures/resolve", "testdata/fixtures/maintain"][..],
+        &["testdata/fixtures/uses"],
+    ] {
         let printed = json(&[&["resolve", "-f", "json"], args].concat());
         let errors: Vec<String> = validator
             .iter_errors(&printed)
@@ -54,7 +57,7 @@ fn json_keeps_its_contract() {
 /// The written Shoot needs no further defaulting, and is equivalent for maintenance and admission.
 #[test]
 fn written_out_values_are_complete() {
-    let written = resolve(&["testdata/resolve", "--write"]).stdout;
+    let written = resolve(&["testdata/fixtures/resolve", "--write"]).stdout;
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
     let dir = Dir::with(&[("profile.yaml", &profile), ("shoots.yaml", &written)]);
     assert_eq!(
@@ -74,8 +77,8 @@ fn written_out_values_are_complete() {
         filled(&dir.run(&["resolve", "shoots.yaml", "-p", "profile.yaml", "-f", "json"])),
         [0, 0]
     );
-    assert_eq!(filled(&resolve(&["testdata/resolve", "-f", "json"])), [22, 0]);
-    for line in std::fs::read_to_string(root().join("testdata/resolve/shoots.yaml"))
+    assert_eq!(filled(&resolve(&["testdata/fixtures/resolve", "-f", "json"])), [22, 0]);
+    for line in std::fs::read_to_string(root().join("testdata/fixtures/resolve/shoots.yaml"))
         .unwrap()
         .lines()
         .filter(|line| line.contains('#'))
@@ -120,7 +123,7 @@ fn write_reports_values_that_it_cannot_edit() {
 #[test]
 fn pools_get_the_artifact_of_their_region() {
     let resolve = |args: &[&str]| {
-        run_in(&root(), &[&["resolve", "testdata/artifacts"], args].concat(), "", &[])
+        run_in(&root(), &[&["resolve", "testdata/fixtures/artifacts"], args].concat(), "", &[])
     };
     assert!(resolve(&[]).stdout.contains("  1592.1.0  ami-1     yes\n"), "{}", resolve(&[]).stdout);
     let json: Value = serde_json::from_str(&resolve(&["-f", "json"]).stdout).unwrap();
@@ -130,7 +133,8 @@ fn pools_get_the_artifact_of_their_region() {
 
 #[test]
 fn exit_codes_reflect_admission() {
-    let shoots = std::fs::read_to_string(root().join("testdata/resolve/shoots.yaml")).unwrap();
+    let shoots =
+        std::fs::read_to_string(root().join("testdata/fixtures/resolve/shoots.yaml")).unwrap();
     let (short, whole) = shoots.split_once("---\n").unwrap();
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
     let dir =
@@ -206,8 +210,9 @@ fn image_references_are_never_wrapped() {
 /// slashes.
 #[test]
 fn short_words_are_never_broken() {
-    let read =
-        |name: &str| std::fs::read_to_string(root().join("testdata/artifacts").join(name)).unwrap();
+    let read = |name: &str| {
+        std::fs::read_to_string(root().join("testdata/fixtures/artifacts").join(name)).unwrap()
+    };
     let long = "projects/a-rather-long-project-of-gardener/global/images/gardenlinux-gcp-8ad-amd64-1592-1-0-0ab1c2d3";
     let dir = Dir::with(&[
         ("profile.yaml", &read("profile.yaml").replace("ami-1", long)),

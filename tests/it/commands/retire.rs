@@ -668,8 +668,8 @@ fn maintained() -> Dir {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/testdata");
     let file = |name: &str| fs::read_to_string(format!("{root}/{name}")).unwrap();
     Dir::with(&[
-        ("profile.yaml", &*file("maintain/profile.yaml")),
-        ("shoots.yaml", &file("maintain/shoots.yaml")),
+        ("profile.yaml", &*file("fixtures/maintain/profile.yaml")),
+        ("shoots.yaml", &file("fixtures/maintain/shoots.yaml")),
         ("alone.yaml", &file("examples/valid.yaml")),
     ])
 }

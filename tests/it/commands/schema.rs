@@ -256,8 +256,10 @@ fn mutated_objects() {
         "../examples/namespaced.yaml",
         "../artifacts/profile.yaml",
     ] {
-        let text = std::fs::read_to_string(crate::common::root().join("testdata/small").join(file))
-            .unwrap();
+        let text = std::fs::read_to_string(
+            crate::common::root().join("testdata/fixtures/small").join(file),
+        )
+        .unwrap();
         let mut sources = Sources::default();
         let inputs = [InputFile { file: sources.add(Source::new(file, text)), fault: None }];
         let files = parse_files(&sources, &inputs);

@@ -11,7 +11,7 @@ use crate::common::{Dir, git, root};
 const SIGTERM: i32 = 15;
 
 fn fixture(name: &str) -> String {
-    fs::read_to_string(root().join("testdata/version-rollout").join(name)).unwrap()
+    fs::read_to_string(root().join("testdata/fixtures/version-rollout").join(name)).unwrap()
 }
 
 fn read(dir: &Dir, name: &str) -> String {

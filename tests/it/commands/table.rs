@@ -4,14 +4,14 @@ use crate::common::{Dir, Ran, golden, root, run_at};
 use serde_json::Value;
 
 const VALID: &str = "testdata/examples/valid.yaml";
-const FLAVORS: &str = "testdata/table/flavors.yaml";
-const LEGACY: &str = "testdata/table/legacy.yaml";
-const MANY: &str = "testdata/table/many.yaml";
-const NAMES: &str = "testdata/table/long-names.yaml";
-const AWS: &str = "testdata/regions/aws.yaml";
-const OPENSTACK: &str = "testdata/regions/openstack.yaml";
-const GCP: &str = "testdata/regions/gcp.yaml";
-const CHILD: &str = "testdata/regions/child.yaml";
+const FLAVORS: &str = "testdata/fixtures/table/flavors.yaml";
+const LEGACY: &str = "testdata/fixtures/table/legacy.yaml";
+const MANY: &str = "testdata/fixtures/table/many.yaml";
+const NAMES: &str = "testdata/fixtures/table/long-names.yaml";
+const AWS: &str = "testdata/fixtures/regions/aws.yaml";
+const OPENSTACK: &str = "testdata/fixtures/regions/openstack.yaml";
+const GCP: &str = "testdata/fixtures/regions/gcp.yaml";
+const CHILD: &str = "testdata/fixtures/regions/child.yaml";
 
 /// The golden file name, profile and arguments of each case.
 const FORMS: &[(&str, &str, &[&str])] = &[
@@ -116,7 +116,9 @@ fn document_and_machine_readable_formats() {
 fn json_keeps_its_contract() {
     let schema = json(&run_at(&root(), &["schema", "table"], "", &[], None).stdout);
     let validator = jsonschema::validator_for(&schema).unwrap();
-    for path in [VALID, FLAVORS, LEGACY, MANY, NAMES, AWS, OPENSTACK, GCP, "testdata/small"] {
+    for path in
+        [VALID, FLAVORS, LEGACY, MANY, NAMES, AWS, OPENSTACK, GCP, "testdata/fixtures/small"]
+    {
         let kinds: [&[&str]; 8] = [
             &[],
             &["--expand"],
@@ -291,9 +293,13 @@ fn symbols_need_neither_colour_nor_unicode() {
 /// Very narrow terminals and unusual names must not cause a failure.
 #[test]
 fn narrow_terminals() {
-    for path in
-        ["testdata/small", "testdata/examples", "testdata/table", "testdata/regions", "docs/rules"]
-    {
+    for path in [
+        "testdata/fixtures/small",
+        "testdata/examples",
+        "testdata/fixtures/table",
+        "testdata/fixtures/regions",
+        "docs/rules",
+    ] {
         let kinds: [&[&str]; 6] = [
             &[],
             &["--by=flavor"],
@@ -318,14 +324,14 @@ fn narrow_terminals() {
 /// A NamespacedCloudProfile is shown as merged into its parent.
 #[test]
 fn a_child_is_shown_merged() {
-    let child = "testdata/uses/projects/child.yaml";
-    let parent = "testdata/uses/profile.yaml";
+    let child = "testdata/fixtures/uses/projects/child.yaml";
+    let parent = "testdata/fixtures/uses/profile.yaml";
     let ran = run_at(&root(), &["table", child, "--with", parent], "", &[], None);
     assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""));
     assert!(
         ran.stdout.starts_with(
             "NamespacedCloudProfile garden-x/mine (parent example) \
-             (testdata/uses/projects/child.yaml)\n4 machine types × 5 image versions"
+             (testdata/fixtures/uses/projects/child.yaml)\n4 machine types × 5 image versions"
         ),
         "{}",
         ran.stdout

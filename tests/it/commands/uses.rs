@@ -8,7 +8,7 @@ fn uses(args: &[&str]) -> Ran {
 
 #[test]
 fn golden_files() {
-    let all = ["testdata/uses"];
+    let all = ["testdata/fixtures/uses"];
     for (name, args) in [
         ("all.txt", &[][..]),
         ("used.txt", &["--used"]),
@@ -24,7 +24,7 @@ fn golden_files() {
         assert!(["", coverage].contains(&ran.stderr.as_str()), "{name}: {}", ran.stderr);
         golden(format!("testdata/golden/uses/{name}"), &ran.stdout);
     }
-    let narrow = run_at(&root(), &["uses", "testdata/uses"], "", &[], Some(60));
+    let narrow = run_at(&root(), &["uses", "testdata/fixtures/uses"], "", &[], Some(60));
     golden("testdata/golden/uses/narrow.txt", &narrow.stdout);
 }
 
@@ -35,8 +35,10 @@ fn json_keeps_its_contract() {
     };
     let validator = jsonschema::validator_for(&json(&["schema", "uses"])).unwrap();
     for args in [&[][..], &["--used"], &["--unused"]] {
-        let printed =
-            json(&[&["uses", "-f", "json", "testdata/uses", "testdata/small"], args].concat());
+        let printed = json(
+            &[&["uses", "-f", "json", "testdata/fixtures/uses", "testdata/fixtures/small"], args]
+                .concat(),
+        );
         let errors: Vec<String> = validator
             .iter_errors(&printed)
             .map(|error| format!("{}: {error}", error.instance_path()))
@@ -47,7 +49,7 @@ fn json_keeps_its_contract() {
         !validator.is_valid(&serde_json::json!({"schemaVersion": 1})),
         "the schema accepts an invalid document"
     );
-    let printed = json(&["uses", "-f", "json", "testdata/uses"]);
+    let printed = json(&["uses", "-f", "json", "testdata/fixtures/uses"]);
     let entry = |profile: usize, what: &str, name: &str| {
         let entries = printed["profiles"][profile]["entries"].as_array().unwrap();
         entries
@@ -71,7 +73,8 @@ fn json_keeps_its_contract() {
 
 #[test]
 fn shoots_use_the_nearest_profile() {
-    let profile = std::fs::read_to_string(root().join("testdata/uses/profile.yaml")).unwrap();
+    let profile =
+        std::fs::read_to_string(root().join("testdata/fixtures/uses/profile.yaml")).unwrap();
     let shoot = |name: &str| {
         format!(
             "apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot\nmetadata: {{name: {name}, \
@@ -171,7 +174,7 @@ fn a_closed_pipe_is_success() {
         }
     }
     for format in formats("uses") {
-        let args = ["uses", "testdata/uses", "--format", &format];
+        let args = ["uses", "testdata/fixtures/uses", "--format", &format];
         let now = cpcap::base::model::time::Time::from_unix(0);
         let (exit, stderr) = run_to(&root(), &args, &mut Closed, now);
         let (_, usual_stderr) = run_to(&root(), &args, &mut Vec::new(), now);

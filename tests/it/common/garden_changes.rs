@@ -1,4 +1,4 @@
-//! Reads the changes in `testdata/garden`. The README there describes their format.
+//! Reads the changes in `testdata/conformance/garden`. The README there describes their format.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -79,7 +79,7 @@ impl GardenChange {
 }
 
 pub fn read_file(name: &str) -> Value {
-    let text = fs::read_to_string(root().join("testdata/garden").join(name)).unwrap();
+    let text = fs::read_to_string(root().join("testdata/conformance/garden").join(name)).unwrap();
     let document = yaml::read(&text).remove(0);
     assert!(document.readable(), "{name}");
     document.tree.to_json(document.tree.root().unwrap())

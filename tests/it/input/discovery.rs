@@ -12,10 +12,10 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// A directory with the files of `testdata/strangers`, and some more.
+/// A directory with the files of `testdata/fixtures/foreign-files`, and some more.
 fn mixed_directory(more: &[(&str, &str)]) -> Dir {
     let dir = Dir::with(more);
-    copy(&crate::common::root().join("testdata/strangers"), dir.path());
+    copy(&crate::common::root().join("testdata/fixtures/foreign-files"), dir.path());
     dir
 }
 

@@ -12,10 +12,10 @@ use crate::common::git;
 use crate::common::{Dir, root};
 
 fn fixture(name: &str) -> String {
-    fs::read_to_string(root().join("testdata/check").join(name)).unwrap()
+    fs::read_to_string(root().join("testdata/cases/rendered/check").join(name)).unwrap()
 }
 
-/// A Shoot for the profile in `testdata/check`, which blocks the upgrade to Kubernetes 1.34.
+/// A Shoot for the profile in `testdata/cases/rendered/check`, which blocks the upgrade to Kubernetes 1.34.
 pub(super) fn shoot(namespace: &str, name: &str, version: &str) -> Value {
     let text = fixture("shoot.yaml").replace("credentialsBindingName", "secretBindingName");
     let tree = &cpcap::base::yaml::read(&text)[0].tree;

@@ -255,7 +255,7 @@ fn parsers_agree_on_corrupted_files() {
 #[ignore = "slow sweep"]
 fn parsers_agree_on_mutated_files() {
     let mut corpus = texts(&real());
-    corpus.extend(texts(&files_below("testdata/small")));
+    corpus.extend(texts(&files_below("testdata/fixtures/small")));
     corpus.extend(texts(&files_below("testdata/examples")));
     let count = if recorded::all_cases() { 200_000 } else { 4_000 };
     let seeds: Vec<u64> = (0..4).collect();

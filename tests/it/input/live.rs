@@ -19,7 +19,7 @@ const EMPTY_LIST: &str = r#"{"apiVersion": "v1", "items": [], "kind": "List"}"#;
 const HUGE: &str = "  - {name: huge, cpu: '8', gpu: '0', memory: 32Gi}";
 
 fn profile() -> String {
-    fs::read_to_string(root().join("testdata/check/profile.yaml")).unwrap()
+    fs::read_to_string(root().join("testdata/cases/rendered/check/profile.yaml")).unwrap()
 }
 
 /// Returns a directory whose `kubectl` is a shell script that logs its calls.

@@ -1,5 +1,5 @@
 //! Corrupted files cause neither panics nor hangs. Lints every truncation and single-byte flip of
-//! the files in `testdata/small`, and runs the other commands on a sample. Pathological inputs are
+//! the files in `testdata/fixtures/small`, and runs the other commands on a sample. Pathological inputs are
 //! in `tests/it/input/hostile.rs`, and `fuzz/main.rs` generates random ones.
 
 use cpcap::analysis::landscape::InputFile;
@@ -47,7 +47,7 @@ fn lint_bytes(bytes: &[u8]) {
 }
 
 fn small_files() -> Vec<Vec<u8>> {
-    let files = crate::common::files_below("testdata/small");
+    let files = crate::common::files_below("testdata/fixtures/small");
     assert!(files.len() >= 5);
     files.iter().map(|path| std::fs::read(path).unwrap()).collect()
 }

@@ -70,18 +70,18 @@ fn unknown_commands_are_rejected() {
 /// Profiles of several providers in both formats. `cpcap migrate` rejects some of them.
 fn profiles() -> Vec<String> {
     let own = |name: &str| std::fs::read_to_string(root().join("testdata").join(name)).unwrap();
-    let gcp = own("regions/gcp.yaml");
-    let openstack = own("regions/openstack.yaml");
+    let gcp = own("fixtures/regions/gcp.yaml");
+    let openstack = own("fixtures/regions/openstack.yaml");
     let both = "architectures: [amd64, arm64]";
     vec![
         gcp.replace(&format!("{{version: 1.0.0, {both}}}"), "{version: 1.0.0}"),
         openstack.replace(&format!(", {both}"), ""),
-        own("artifacts/profile.yaml"),
+        own("fixtures/artifacts/profile.yaml"),
         gcp,
         openstack,
-        own("regions/aws.yaml"),
+        own("fixtures/regions/aws.yaml"),
         own("examples/valid.yaml"),
-        own("match/legacy.yaml"),
+        own("fixtures/match/legacy.yaml"),
     ]
 }
 
@@ -116,7 +116,7 @@ fn the_migration_action_matches_the_command() {
 
 #[test]
 fn migration_is_offered_only_when_applicable() {
-    let gcp = std::fs::read_to_string(root().join("testdata/regions/gcp.yaml")).unwrap();
+    let gcp = std::fs::read_to_string(root().join("testdata/fixtures/regions/gcp.yaml")).unwrap();
     for (text, mark) in [
         // Already migrated.
         (PROFILE.to_owned(), "machineTypes"),
@@ -203,7 +203,7 @@ fn the_expiration_action_matches_retire() {
 fn unsafe_fixes_are_marked() {
     let text =
         PROFILE.replace("      clasification: supported\n", "") + "      - architecture: [amd64]\n";
-    let path = root().join("testdata/report/fixable.yaml");
+    let path = root().join("testdata/fixtures/report/fixable.yaml");
     let fixable = std::fs::read_to_string(path).unwrap();
     let mut unsafe_fixes = 0;
     for text in [&text, &fixable] {

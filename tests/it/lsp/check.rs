@@ -81,5 +81,5 @@ fn check_reports_what_a_folder_lacks() {
             }
         }
     }
-    golden(root().join("testdata/lsp/check.txt"), &page);
+    golden(root().join("testdata/golden/lsp/check.txt"), &page);
 }

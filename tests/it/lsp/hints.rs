@@ -65,7 +65,7 @@ fn inlay_hints_show_defaulted_values() {
                 writeln!(page, "{} «{label}»", before.trim_start()).unwrap();
             }
         }
-        golden(root().join("testdata/lsp/hints.txt"), &page);
+        golden(root().join("testdata/golden/lsp/hints.txt"), &page);
     }
 }
 

@@ -30,7 +30,7 @@ fn hovered(client: &mut Client, uri: &str, text: &str, mark: &str, bytes: bool) 
     }
 }
 
-/// The providers of `testdata/regions`, each with a Shoot of its profile.
+/// The providers of `testdata/fixtures/regions`, each with a Shoot of its profile.
 pub const PROVIDERS: [(&str, &str, &str); 3] = [
     ("aws", "eu-west-1", "m7i.large"),
     ("gcp", "europe-west1", "n2-standard-2"),
@@ -40,7 +40,7 @@ pub const PROVIDERS: [(&str, &str, &str); 3] = [
 pub fn landscape() -> Dir {
     let dir = Dir::new();
     for (provider, region, machine) in PROVIDERS {
-        let name = format!("testdata/regions/{provider}.yaml");
+        let name = format!("testdata/fixtures/regions/{provider}.yaml");
         let profile = std::fs::read_to_string(root().join(name)).unwrap();
         let zoned = format!("- {{name: {region}, zones: [{{name: a}}]}}");
         let profile = profile.replacen(&format!("- {{name: {region}}}"), &zoned, 1)
@@ -92,7 +92,7 @@ fn entries_are_explained_for_every_provider() {
         }
         show("gcp.yaml", &["{version: 2.0", "{version: 1.0.0, im"]);
         show("openstack.yaml", &["{version: 2.0", "{version: 1.1"]);
-        golden(root().join("testdata/lsp/hover.txt"), &page);
+        golden(root().join("testdata/golden/lsp/hover.txt"), &page);
     }
 }
 

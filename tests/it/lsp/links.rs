@@ -55,5 +55,5 @@ fn profiles_and_rules_are_linked() {
             }
         }
     }
-    golden(root().join("testdata/lsp/links.txt"), &page);
+    golden(root().join("testdata/golden/lsp/links.txt"), &page);
 }

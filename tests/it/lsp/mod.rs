@@ -219,7 +219,7 @@ fn every_request_is_answered() {
         "textDocument/diagnostic",
         &client.call("textDocument/diagnostic", &whole(&shoot))["result"],
     );
-    golden(root().join("testdata/lsp/requests.txt"), &page);
+    golden(root().join("testdata/golden/lsp/requests.txt"), &page);
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn shown(value: &Value, found: &mut Vec<String>) {
 
 #[test]
 fn responses_contain_no_control_characters() {
-    let path = root().join("testdata/report/awkward.yaml");
+    let path = root().join("testdata/fixtures/report/awkward.yaml");
     let text = std::fs::read_to_string(&path).unwrap();
     let dir = Dir::with(&[("awkward.yaml", &text)]);
     let mut client = Client::new(dir.path(), &json!({}));

@@ -49,16 +49,16 @@ const PLACES: [(&str, &str, usize); 13] = [
     ("examples/valid.yaml", "    versions:\n", 4),
     ("examples/valid.yaml", "  machineTypes:\n", 2),
     ("examples/valid.yaml", "      capabilityFlavors:\n", 6),
-    ("regions/aws.yaml", "  machineTypes:\n", 2),
-    ("regions/aws.yaml", "  - name: gardenlinux\n    versions:\n", 4),
-    ("regions/aws.yaml", "      capabilityFlavors:\n", 6),
-    ("regions/aws.yaml", "    - name: gardenlinux\n      versions:\n", 6),
-    ("regions/aws.yaml", "        capabilityFlavors:\n", 8),
-    ("regions/gcp.yaml", "  - name: gardenlinux\n    versions:\n", 4),
-    ("regions/gcp.yaml", "    - name: gardenlinux\n      versions:\n", 6),
-    ("regions/openstack.yaml", "    versions:\n", 4),
-    ("regions/openstack.yaml", "    - name: gardenlinux\n      versions:\n", 6),
-    ("regions/openstack.yaml", "  machineTypes:\n", 2),
+    ("fixtures/regions/aws.yaml", "  machineTypes:\n", 2),
+    ("fixtures/regions/aws.yaml", "  - name: gardenlinux\n    versions:\n", 4),
+    ("fixtures/regions/aws.yaml", "      capabilityFlavors:\n", 6),
+    ("fixtures/regions/aws.yaml", "    - name: gardenlinux\n      versions:\n", 6),
+    ("fixtures/regions/aws.yaml", "        capabilityFlavors:\n", 8),
+    ("fixtures/regions/gcp.yaml", "  - name: gardenlinux\n    versions:\n", 4),
+    ("fixtures/regions/gcp.yaml", "    - name: gardenlinux\n      versions:\n", 6),
+    ("fixtures/regions/openstack.yaml", "    versions:\n", 4),
+    ("fixtures/regions/openstack.yaml", "    - name: gardenlinux\n      versions:\n", 6),
+    ("fixtures/regions/openstack.yaml", "  machineTypes:\n", 2),
 ];
 
 #[test]
@@ -117,7 +117,7 @@ fn new_entries_are_laid_out_as_their_neighbours() {
             }
         }
     }
-    golden(root().join("testdata/lsp/snippets.txt"), &page);
+    golden(root().join("testdata/golden/lsp/snippets.txt"), &page);
 }
 
 #[test]

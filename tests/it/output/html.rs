@@ -132,13 +132,13 @@ fn read_back(kind: &str, text: &str) -> Value {
 fn cells_match_the_json() {
     let dir = Dir::new();
     let files = [
-        "testdata/table/flavors.yaml",
-        "testdata/table/legacy.yaml",
-        "testdata/table/long-names.yaml",
-        "testdata/table/many.yaml",
-        "testdata/match/rules.yaml",
-        "testdata/match/lifecycle.yaml",
-        "testdata/regions/aws.yaml",
+        "testdata/fixtures/table/flavors.yaml",
+        "testdata/fixtures/table/legacy.yaml",
+        "testdata/fixtures/table/long-names.yaml",
+        "testdata/fixtures/table/many.yaml",
+        "testdata/fixtures/match/rules.yaml",
+        "testdata/fixtures/match/lifecycle.yaml",
+        "testdata/fixtures/regions/aws.yaml",
         "testdata/examples/valid.yaml",
     ];
     let mut seen = BTreeSet::new();
@@ -610,7 +610,7 @@ fn calendars_of_large_changes_stay_small() {
 #[test]
 fn explanations_agree_with_match() {
     let dir = Dir::new();
-    let profile = root().join("testdata/match/rules.yaml");
+    let profile = root().join("testdata/fixtures/match/rules.yaml");
     let profile = profile.to_str().unwrap();
     let (page, json) = both(&dir, &[profile]);
     let data = data(&page);
@@ -742,8 +742,8 @@ fn a_report_has_a_page_for_each_profile() {
 #[test]
 fn a_report_includes_every_lint_finding() {
     let dir = Dir::new();
-    let inputs =
-        ["testdata/examples", "testdata/maintain", "testdata/small"].map(|path| root().join(path));
+    let inputs = ["testdata/examples", "testdata/fixtures/maintain", "testdata/fixtures/small"]
+        .map(|path| root().join(path));
     let inputs: Vec<&str> = inputs.iter().map(|path| path.to_str().unwrap()).collect();
     let flags = ["--level", "note"];
     let lint = dir.run(&[&["lint", "--format", "json"], &inputs[..], &flags].concat());

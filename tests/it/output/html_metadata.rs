@@ -16,7 +16,7 @@ fn run(line: &str) -> String {
 
 #[test]
 fn a_calendar_ends_with_its_range_and_states_its_start() {
-    let line = "maintain --format html -p testdata/maintain/profile.yaml";
+    let line = "maintain --format html -p testdata/fixtures/maintain/profile.yaml";
     let whole = run(line);
     assert!(whole.contains(" now: "), "{}", text(&whole));
     let cut = run(&format!("{line} --from 2027-01-01 --until 2027-02-15"));
@@ -29,12 +29,13 @@ fn a_calendar_ends_with_its_range_and_states_its_start() {
 
 #[test]
 fn a_diff_page_shows_what_it_compares() {
-    let line = "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml";
-    let page =
-        text(&run(&format!("{line} --with testdata/diff/shoot.yaml --against-now 2027-01-01")));
+    let line = "diff --format html testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml";
+    let page = text(&run(&format!(
+        "{line} --with testdata/fixtures/diff/shoot.yaml --against-now 2027-01-01"
+    )));
     assert!(
         page.contains(
-            "Compares testdata/diff/old.yaml with testdata/diff/new.yaml as of \
+            "Compares testdata/fixtures/diff/old.yaml with testdata/fixtures/diff/new.yaml as of \
              2027-01-01T00:00:00Z (--now)."
         ),
         "{page}"
@@ -105,7 +106,8 @@ fn a_report_shows_its_reference_time_and_output_errors() {
 #[test]
 fn shoots_are_sorted_by_severity() {
     let dir = Dir::new();
-    let profile = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
+    let profile =
+        std::fs::read_to_string(root().join("testdata/fixtures/maintain/profile.yaml")).unwrap();
     dir.write("profile.yaml", profile);
     // With automatic updates off, only expired versions are updated.
     for (name, version) in [("a-10", "1.33.6"), ("a-9", "1.33.6"), ("old", "1.31.13")] {

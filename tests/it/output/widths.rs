@@ -12,39 +12,48 @@ const WIDTHS: [usize; 4] = [60, 80, 100, 160];
 /// An example for each command with text output, by golden file name.
 pub const COMMANDS: &[(&str, &str)] = &[
     ("lint", "lint testdata/examples --level note"),
-    ("lint-shoots", "lint testdata/maintain --level note"),
-    ("lint-summary", "lint testdata/maintain --level note --summary"),
+    ("lint-shoots", "lint testdata/fixtures/maintain --level note"),
+    ("lint-summary", "lint testdata/fixtures/maintain --level note --summary"),
     (
         "match-machine-type",
         "match -m general-medium --profile testdata/examples/valid.yaml --explain",
     ),
-    ("match-image", "match -i gardenlinux --profile testdata/match/lifecycle.yaml"),
-    ("match-bastion", "match --bastion --profile testdata/match/bastion.yaml"),
+    ("match-image", "match -i gardenlinux --profile testdata/fixtures/match/lifecycle.yaml"),
+    ("match-bastion", "match --bastion --profile testdata/fixtures/match/bastion.yaml"),
     ("table", "table testdata/examples/valid.yaml"),
-    ("table-flavors", "table testdata/table/flavors.yaml --by flavor"),
-    ("table-regions", "table testdata/regions/aws.yaml --regions"),
-    ("render", "render testdata/render/child.yaml --with testdata/render/parent.yaml --diff"),
+    ("table-flavors", "table testdata/fixtures/table/flavors.yaml --by flavor"),
+    ("table-regions", "table testdata/fixtures/regions/aws.yaml --regions"),
+    (
+        "render",
+        "render testdata/fixtures/render/child.yaml --with testdata/fixtures/render/parent.yaml --diff",
+    ),
     ("verbs", "verbs testdata/examples/namespaced.yaml"),
-    ("uses", "uses testdata/uses"),
-    ("diff", "diff testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml"),
-    ("resolve", "resolve testdata/resolve/shoots.yaml --profile testdata/examples/valid.yaml"),
-    ("resolve-artifacts", "resolve testdata/artifacts"),
-    ("maintain", "maintain testdata/maintain"),
+    ("uses", "uses testdata/fixtures/uses"),
+    (
+        "diff",
+        "diff testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --with testdata/fixtures/diff/shoot.yaml",
+    ),
+    (
+        "resolve",
+        "resolve testdata/fixtures/resolve/shoots.yaml --profile testdata/examples/valid.yaml",
+    ),
+    ("resolve-artifacts", "resolve testdata/fixtures/artifacts"),
+    ("maintain", "maintain testdata/fixtures/maintain"),
     (
         "retire",
-        "retire kubernetes 1.32.9 --profile testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml",
+        "retire kubernetes 1.32.9 --profile testdata/fixtures/maintain/profile.yaml --with testdata/fixtures/maintain/shoots.yaml",
     ),
     (
         "retire-image",
-        "retire image gardenlinux 1592.3.0 -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml",
+        "retire image gardenlinux 1592.3.0 -p testdata/fixtures/maintain/profile.yaml --with testdata/fixtures/maintain/shoots.yaml",
     ),
     ("add", "add image local 1.1.0 --like 1.0.0 -p testdata/examples/valid.yaml --now 2026-12-01"),
     (
         "add-kubernetes",
-        "add kubernetes 1.34.3 --like 1.32.9 -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml --now 2026-12-01",
+        "add kubernetes 1.34.3 --like 1.32.9 -p testdata/fixtures/maintain/profile.yaml --with testdata/fixtures/maintain/shoots.yaml --now 2026-12-01",
     ),
-    ("maintain-explain", "maintain testdata/maintain --explain"),
-    ("maintain-profile", "maintain --profile testdata/maintain/profile.yaml"),
+    ("maintain-explain", "maintain testdata/fixtures/maintain --explain"),
+    ("maintain-profile", "maintain --profile testdata/fixtures/maintain/profile.yaml"),
     ("rules", "rules namespaced yaml"),
     ("explain", "explain namespaced/missing-cri"),
 ];
@@ -84,7 +93,7 @@ fn every_command_at_every_width() {
         for (name, args) in COMMANDS {
             let text = run(args, width);
             assert!(!text.is_empty(), "{name}");
-            golden(format!("testdata/widths/{width}/{name}.txt"), &text);
+            golden(format!("testdata/golden/widths/{width}/{name}.txt"), &text);
             for line in too_long(&text, width) {
                 writeln!(wrong, "{name} {width}: {line}").unwrap();
             }

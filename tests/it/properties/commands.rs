@@ -59,9 +59,9 @@ fn objects(seed: u64) -> Vec<Value> {
 
 /// The example files, and the public manifests if they are available.
 fn written() -> Vec<(String, String)> {
-    let mut paths = Vec::new();
-    for folder in ["examples", "small", "render", "maintain", "resolve", "uses", "table"] {
-        paths.extend(files_below(&format!("testdata/{folder}")));
+    let mut paths = files_below("testdata/examples");
+    for folder in ["small", "render", "maintain", "resolve", "uses", "table"] {
+        paths.extend(files_below(&format!("testdata/fixtures/{folder}")));
     }
     let examples = paths.len();
     assert!(examples > 15, "{examples} examples");

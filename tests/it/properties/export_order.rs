@@ -19,7 +19,7 @@ const COMMANDS: [&str; 5] = [
 ];
 
 fn read_fixture(name: &str) -> Value {
-    let text = fs::read_to_string(root().join("testdata/check").join(name)).unwrap();
+    let text = fs::read_to_string(root().join("testdata/cases/rendered/check").join(name)).unwrap();
     let tree = &cpcap::base::yaml::read(&text)[0].tree;
     tree.to_json(tree.root().unwrap())
 }

@@ -1,4 +1,4 @@
-//! Argo CD Applications and ApplicationSets. The reports are in `testdata/check/argo-cd.md`.
+//! Argo CD Applications and ApplicationSets. The reports are in `testdata/cases/rendered/check/argo-cd.md`.
 
 use serde_json::Value;
 

@@ -12,7 +12,7 @@ use crate::common::{Dir, files_below, root};
 pub(super) type Edit<'a> = (&'a str, &'a str, &'a str);
 
 pub(super) fn sample(layout: &str) -> Dir {
-    let sample = root().join("testdata/mutation").join(layout);
+    let sample = root().join("testdata/fixtures/mutation").join(layout);
     let dir = Dir::new();
     for file in files_below(sample.to_str().unwrap()) {
         let name = file.strip_prefix(&sample).unwrap();

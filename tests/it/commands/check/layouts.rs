@@ -1,4 +1,4 @@
-//! Applies the changes in `testdata/check/changes.yaml` to one repository in several layouts.
+//! Applies the changes in `testdata/cases/rendered/check/changes.yaml` to one repository in several layouts.
 
 use std::collections::BTreeSet;
 

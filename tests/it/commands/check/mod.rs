@@ -12,6 +12,7 @@ mod flux_recording;
 mod formats;
 #[cfg(unix)]
 mod git_trees;
+mod helm_fleet;
 mod layouts;
 mod missing_profile;
 mod moved_values;
@@ -19,7 +20,6 @@ mod mutation;
 mod other_tools;
 #[cfg(unix)]
 mod path_spellings;
-mod quarter;
 mod reference_mutation;
 mod removals;
 mod render_counts;
@@ -40,7 +40,7 @@ use serde_json::Value;
 use crate::common::{Dir, root};
 
 fn fixture(name: &str) -> String {
-    std::fs::read_to_string(root().join("testdata/check").join(name)).unwrap()
+    std::fs::read_to_string(root().join("testdata/cases/rendered/check").join(name)).unwrap()
 }
 
 fn git(dir: &Dir, args: &[&str]) {

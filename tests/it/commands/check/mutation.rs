@@ -1,4 +1,4 @@
-//! Changes each value of the sample repositories in `testdata/mutation`, and compares the report
+//! Changes each value of the sample repositories in `testdata/fixtures/mutation`, and compares the report
 //! with what Helm and Kustomize render. The values are sampled unless `CPCAP_ALL_CASES=1` is set.
 //!
 //! A line that ends in `# harmless` feeds no Gardener object, so changing it must keep the tick.
@@ -278,7 +278,7 @@ fn each_changed_value_of_a_chart_of_applications_is_accounted_for() {
 fn check_mutations(layouts: &[(&str, &[Deployment])]) {
     let mut mistakes = Vec::new();
     for &(layout, deployments) in layouts {
-        let sample = root().join("testdata/mutation").join(layout);
+        let sample = root().join("testdata/fixtures/mutation").join(layout);
         let dir = Dir::new();
         let mut files = Vec::new();
         for file in files_below(sample.to_str().unwrap()) {

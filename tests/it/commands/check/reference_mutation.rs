@@ -1,4 +1,4 @@
-//! Edits, renames and deletes the objects that the Shoot in `testdata/mutation/references` refers to.
+//! Edits, renames and deletes the objects that the Shoot in `testdata/fixtures/mutation/references` refers to.
 //! They have deployment units of their own. Helm and Kustomize tell what becomes of them.
 
 use std::collections::BTreeMap;
@@ -54,7 +54,7 @@ fn is_correct(old: &Objects, new: Option<&Objects>, report: &Report) -> bool {
 
 /// `deployer` is the directory with the units.
 fn check_mutations(deployer: &str) {
-    let sample = root().join("testdata/mutation/references");
+    let sample = root().join("testdata/fixtures/mutation/references");
     let dir = Dir::new();
     let mut mutations = Vec::new();
     for directory in [deployer, "garden", "plain", "generated", "chart"] {
@@ -111,7 +111,7 @@ fn each_change_to_a_referenced_object_is_reported_under_argo_cd() {
 #[test]
 #[ignore = "requires helm"]
 fn a_unit_that_cannot_be_rendered_matters_only_if_it_changes() {
-    let sample = root().join("testdata/mutation/references");
+    let sample = root().join("testdata/fixtures/mutation/references");
     let dir = Dir::new();
     for name in ["garden/profile.yaml", "garden/web.yaml", "chart/templates/registry.yaml"] {
         dir.write(name, fs::read(sample.join(name)).unwrap());

@@ -25,7 +25,7 @@ fn mutate_value(line: &str) -> Option<String> {
 fn assert_no_edit_is_missed(layout: &str) {
     let dir = sample(layout);
     let old = render(&dir).expect(layout);
-    let source = root().join("testdata/mutation").join(layout);
+    let source = root().join("testdata/fixtures/mutation").join(layout);
     for file in files_below(source.to_str().unwrap()) {
         let name = file.strip_prefix(&source).unwrap().to_str().unwrap();
         // The other mutation test covers plain manifests.

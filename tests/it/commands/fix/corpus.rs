@@ -105,11 +105,11 @@ fn all_recorded() -> Vec<Case> {
 #[test]
 fn fix_properties_hold_for_small_files() {
     let cases: Vec<Case> = [
-        "testdata/small",
+        "testdata/fixtures/small",
         "testdata/examples",
-        "testdata/report",
-        "testdata/match",
-        "testdata/diff",
+        "testdata/fixtures/report",
+        "testdata/fixtures/match",
+        "testdata/fixtures/diff",
     ]
     .iter()
     .flat_map(|directory| files(&common::root().join(directory)))

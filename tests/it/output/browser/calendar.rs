@@ -8,8 +8,8 @@ use crate::common::{Dir, root, run_in};
 use crate::output::browser::page::page;
 use crate::output::browser::{Tab, in_tab};
 
-const LINE: &str = "maintain --format html -p testdata/maintain/profile.yaml --with \
-                    testdata/maintain/shoots.yaml";
+const LINE: &str = "maintain --format html -p testdata/fixtures/maintain/profile.yaml --with \
+                    testdata/fixtures/maintain/shoots.yaml";
 
 /// The rows of the table below a heading.
 fn rows(tab: &mut Tab<'_>, heading: &str) -> Value {
@@ -173,7 +173,7 @@ fn the_url_stores_zoom_and_upgrade_paths() {
     let dir = Dir::new();
     let out = Dir::new();
     let site = out.path().join("site");
-    let args = ["report", "-o", site.to_str().unwrap(), "testdata/maintain/profile.yaml"];
+    let args = ["report", "-o", site.to_str().unwrap(), "testdata/fixtures/maintain/profile.yaml"];
     run_in(&root(), &args, "", &[]);
     let pages = [page(&dir, LINE), site.join("example.html")];
     let state = "[document.querySelector('.cal-moves').checked, \
@@ -222,7 +222,7 @@ fn a_filter_finds_shoots_by_a_part_of_their_names() {
     let dir = Dir::new();
     let path = page(
         &dir,
-        "maintain testdata/maintain/shoots.yaml -p testdata/maintain/profile.yaml --format html",
+        "maintain testdata/fixtures/maintain/shoots.yaml -p testdata/fixtures/maintain/profile.yaml --format html",
     );
     let shown = "[...document.querySelectorAll('.shoot')].filter(s => s.checkVisibility()).map(s \
                  => s.querySelector('h3').textContent)";

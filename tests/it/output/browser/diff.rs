@@ -8,8 +8,8 @@ use crate::output::browser::page::{page, page_of};
 
 /// Changes with rejections, different flavors and artifacts, and removed entries.
 const CHANGES: &[&str] = &[
-    "testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml",
-    "testdata/maintain/profile.yaml testdata/examples/valid.yaml --with testdata/maintain/shoots.yaml",
+    "testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --with testdata/fixtures/diff/shoot.yaml",
+    "testdata/fixtures/maintain/profile.yaml testdata/examples/valid.yaml --with testdata/fixtures/maintain/shoots.yaml",
 ];
 
 fn answer(change: &str, format: &str) -> String {
@@ -96,7 +96,8 @@ fn the_change_table_matches_the_json() {
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn calendars_show_both_revisions_and_mark_what_differs() {
-    let old = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
+    let old =
+        std::fs::read_to_string(root().join("testdata/fixtures/maintain/profile.yaml")).unwrap();
     let first = "    - version: 1.34.2\n";
     let last = "    - version: 1.31.13\n      classification: deprecated\n      expirationDate: \
                 \"2026-09-30T23:59:59Z\"\n";
@@ -184,7 +185,8 @@ fn calendars_show_both_revisions_and_mark_what_differs() {
 #[test]
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn only_profiles_whose_versions_differ_have_a_calendar() {
-    let old = std::fs::read_to_string(root().join("testdata/maintain/profile.yaml")).unwrap();
+    let old =
+        std::fs::read_to_string(root().join("testdata/fixtures/maintain/profile.yaml")).unwrap();
     let image = "  - name: suse-chost\n";
     let with = "  - name: other\n    versions:\n    - version: 1.0.0\n      capabilityFlavors:\n      - \
                 architecture: [amd64]\n";

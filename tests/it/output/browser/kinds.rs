@@ -6,13 +6,13 @@ use crate::output::browser::{Tab, in_tab};
 
 /// A command line for each kind of page.
 const KINDS: &[&str] = &[
-    "table --format html testdata/examples/valid.yaml testdata/maintain/profile.yaml",
-    "table --format html testdata/artifacts testdata/regions --regions",
-    "maintain --format html -p testdata/maintain/profile.yaml --with testdata/maintain/shoots.yaml",
-    "maintain --format html testdata/maintain --until 2028-01-01",
+    "table --format html testdata/examples/valid.yaml testdata/fixtures/maintain/profile.yaml",
+    "table --format html testdata/fixtures/artifacts testdata/fixtures/regions --regions",
+    "maintain --format html -p testdata/fixtures/maintain/profile.yaml --with testdata/fixtures/maintain/shoots.yaml",
+    "maintain --format html testdata/fixtures/maintain --until 2028-01-01",
     "check --format html",
-    "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml --with testdata/diff/shoot.yaml",
-    "diff --format html testdata/maintain/profile.yaml testdata/examples/valid.yaml",
+    "diff --format html testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --with testdata/fixtures/diff/shoot.yaml",
+    "diff --format html testdata/fixtures/maintain/profile.yaml testdata/examples/valid.yaml",
 ];
 
 /// `KINDS` must cover every command with `--format html`.
@@ -95,7 +95,7 @@ fn report(out: &Dir, cwd: &std::path::Path, paths: &[&str]) -> Vec<std::path::Pa
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn report_pages_are_accessible_and_linked_from_the_index() {
     let out = Dir::new();
-    let pages = report(&out, &root(), &["testdata/examples", "testdata/maintain"]);
+    let pages = report(&out, &root(), &["testdata/examples", "testdata/fixtures/maintain"]);
     assert_eq!(pages.len(), 5, "{pages:?}");
     in_tab(|tab| {
         for path in &pages {

@@ -12,14 +12,14 @@ type Picture = (&'static str, &'static str, u32, fn(&mut Tab<'_>));
 
 const WIDTH: u32 = 900;
 const PICTURES: &[Picture] = &[
-    ("table", "table --format html testdata/maintain/profile.yaml", 620, |_| {}),
-    ("reasons", "table --format html testdata/maintain/profile.yaml", 560, |tab| {
+    ("table", "table --format html testdata/fixtures/maintain/profile.yaml", 620, |_| {}),
+    ("reasons", "table --format html testdata/fixtures/maintain/profile.yaml", 560, |tab| {
         tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)");
     }),
     (
         "calendar",
-        "maintain --format html -p testdata/maintain/profile.yaml --with \
-         testdata/maintain/shoots.yaml",
+        "maintain --format html -p testdata/fixtures/maintain/profile.yaml --with \
+         testdata/fixtures/maintain/shoots.yaml",
         640,
         |tab| {
             tab.click(".cal-moves");
@@ -34,8 +34,8 @@ const PICTURES: &[Picture] = &[
     ),
     (
         "change",
-        "diff --format html testdata/diff/old.yaml testdata/diff/new.yaml --with \
-         testdata/diff/shoot.yaml",
+        "diff --format html testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml --with \
+         testdata/fixtures/diff/shoot.yaml",
         640,
         |_| {},
     ),

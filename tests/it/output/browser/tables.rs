@@ -84,9 +84,9 @@ fn cells_match_the_json() {
     in_tab(|tab| {
         for file in [
             "testdata/examples/valid.yaml",
-            "testdata/maintain/profile.yaml",
-            "testdata/artifacts",
-            "testdata/regions",
+            "testdata/fixtures/maintain/profile.yaml",
+            "testdata/fixtures/artifacts",
+            "testdata/fixtures/regions",
         ] {
             assert!(assert_shows_json(tab, &root(), file) > 2, "{file}");
         }
@@ -167,7 +167,7 @@ fn cells_of_public_files_match_the_json() {
     });
 }
 
-const EXAMPLE: &str = "table --format html testdata/maintain/profile.yaml";
+const EXAMPLE: &str = "table --format html testdata/fixtures/maintain/profile.yaml";
 
 /// The names of the rows and columns of the first table.
 fn names(tab: &mut Tab<'_>) -> Value {
@@ -220,7 +220,7 @@ fn filters_apply_and_are_stored_in_the_url() {
 fn regions_filter_versions_and_zones() {
     let dir = Dir::new();
     in_tab(|tab| {
-        tab.open_file(&page(&dir, "table --format html testdata/regions/aws.yaml"));
+        tab.open_file(&page(&dir, "table --format html testdata/fixtures/regions/aws.yaml"));
         let regions = tab
             .eval("[...document.querySelector('[name=region]')?.options ?? []].map(o => o.value)");
         let regions: Vec<String> = serde_json::from_value(regions).unwrap();
@@ -271,7 +271,7 @@ fn the_keyboard_opens_cell_explanations() {
                 &[
                     "match",
                     "-p",
-                    "testdata/maintain/profile.yaml",
+                    "testdata/fixtures/maintain/profile.yaml",
                     "-m",
                     "m6g.large",
                     "-i",
@@ -302,7 +302,7 @@ fn the_keyboard_opens_cell_explanations() {
 #[ignore = "requires Chromium and npm ci --prefix tests/browser"]
 fn filters_match_names_as_displayed() {
     let dir = Dir::new();
-    let text = std::fs::read_to_string(root().join("testdata/regions/aws.yaml")).unwrap();
+    let text = std::fs::read_to_string(root().join("testdata/fixtures/regions/aws.yaml")).unwrap();
     assert!(text.contains("eu-central-1"), "{text}");
     let text = text.replace("eu-central-1", "\"eu\\u200bcentral\"");
     dir.write("odd.yaml", text);

@@ -3,7 +3,7 @@
 use super::{CONSTRAINTS, IMAGES, KEYSTONE, all, validator, with};
 
 /// A certificate that is well-formed.
-const CERTIFICATE: &str = include_str!("../../../../testdata/pem/ed25519.pem");
+const CERTIFICATE: &str = include_str!("../../../../testdata/fixtures/pem/ed25519.pem");
 
 #[test]
 fn no_keystone() {

@@ -229,7 +229,7 @@ fn legacy_alicloud_images_are_amd64_only() {
 /// AWS rejects such a Shoot, so it never gets stuck creating machines.
 #[test]
 fn machine_creation_fails_only_for_providers_without_a_shoot_webhook() {
-    let aws = include_str!("../../../../testdata/artifacts/profile.yaml");
+    let aws = include_str!("../../../../testdata/fixtures/artifacts/profile.yaml");
     let openstack = aws
         .replace("type: aws", "type: openstack")
         .replace("aws.provider", "openstack.provider")

@@ -312,7 +312,7 @@ fn the_documented_drift_workflow_fails_until_the_versions_are_recorded() {
     let verify = &steps[4];
     let dir = Dir::new();
     for name in [".cpcap.yaml", "live.yaml", "clusters/web.yaml"] {
-        dir.write(name, file(&format!("testdata/shoot-owners/{name}")));
+        dir.write(name, file(&format!("testdata/fixtures/shoot-owners/{name}")));
     }
     for (step, exit_code) in [(verify, 1), (fix, 0), (verify, 0)] {
         let mut with: BTreeMap<String, String> =

@@ -59,7 +59,7 @@ fn example_files(page: &str) -> BTreeMap<String, String> {
 
 /// A profile whose only mistake is the classification `suported`.
 fn misspelled_profile() -> String {
-    file("testdata/ci/misspelled.yaml")
+    file("testdata/fixtures/ci/misspelled.yaml")
 }
 
 /// Creates the files of a page, and a landscape with a mistake for them to find.
@@ -248,10 +248,10 @@ fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
         ("garden-dev", false, "size: 80Gi}\n      minimum: 2", ""),
     ] {
         let (dir, env) = pull_request();
-        let shoot = file("testdata/diff/shoot.yaml").replace("garden-shop", namespace)
+        let shoot = file("testdata/fixtures/diff/shoot.yaml").replace("garden-shop", namespace)
             + "  maintenance:\n    confineSpecUpdateRollout: "
             + if is_confined { "true\n" } else { "false\n" };
-        dir.write("landscape/profile.yaml", file("testdata/diff/old.yaml"));
+        dir.write("landscape/profile.yaml", file("testdata/fixtures/diff/old.yaml"));
         dir.write("landscape/web.yaml", &shoot);
         let merge = "git add landscape && git commit -qm shoot && \
             git update-ref refs/remotes/origin/main HEAD";

@@ -25,10 +25,10 @@ fn readers() -> Vec<String> {
     for (command, rest) in [
         ("lint", "testdata/examples"),
         ("table", "testdata/examples/valid.yaml"),
-        ("uses", "testdata/uses"),
-        ("maintain", "testdata/maintain"),
-        ("resolve", "testdata/artifacts"),
-        ("diff", "testdata/diff/old.yaml testdata/diff/new.yaml"),
+        ("uses", "testdata/fixtures/uses"),
+        ("maintain", "testdata/fixtures/maintain"),
+        ("resolve", "testdata/fixtures/artifacts"),
+        ("diff", "testdata/fixtures/diff/old.yaml testdata/fixtures/diff/new.yaml"),
     ] {
         for format in formats(command) {
             lines.push(format!("{command} {rest} --format {format}"));

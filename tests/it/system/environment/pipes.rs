@@ -98,7 +98,7 @@ fn the_pipe_may_close_at_any_byte() {
 #[ignore = "slow sweep"]
 fn the_pipe_may_close_at_any_byte_of_lint_output() {
     for format in ["human", "compact", "json", "github", "markdown"] {
-        let args = ["lint", "testdata/small/legacy.yaml", "--format", format];
+        let args = ["lint", "testdata/fixtures/small/legacy.yaml", "--format", format];
         let (code, length, _) = run(&args, usize::MAX, BROKEN_PIPE);
         for left in (0..length).step_by(if recorded::all_cases() { 1 } else { 7 }) {
             let (stopped, _, message) = run(&args, left, BROKEN_PIPE);

@@ -17,7 +17,7 @@ fn texts(value: &Value) -> Vec<&str> {
 
 /// Loads the CycloneDX schema or one of the two schemas that it references.
 fn schema(name: &str) -> Value {
-    let path = root().join(format!("testdata/cyclonedx/{name}.SNAPSHOT.schema.json.zst"));
+    let path = root().join(format!("testdata/fixtures/cyclonedx/{name}.SNAPSHOT.schema.json.zst"));
     let file = std::fs::File::open(path).unwrap();
     serde_json::from_reader(ruzstd::decoding::StreamingDecoder::new(file).unwrap()).unwrap()
 }
