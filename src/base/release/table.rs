@@ -210,7 +210,7 @@ pub const CHANGES: &[ReleaseChange] = &[
     row(154, Introduces(SelfHostedPrimaryProvider,
         "A self-hosted Shoot with a binding may have a primary DNS provider on a default domain.")),
     stricter(154, Introduces(StricterProviderNetworks,
-        "The extensions built on this release require a range in each alicloud zone, and check an OpenStack Shoot's `subnetID` and IPv6 `podCIDR`.")),
+        "The extensions built on this release require a range in each alicloud zone, and check OpenStack's `subnetID` and IPv6 `podCIDR`.")),
     row(155, AddsField(SHOOT, "spec.provider.workersSettings.sysctls")),
     row(155, AddsField(SHOOT, "status.lastMaintenance.lastUpdateTime")),
     stricter(155, Introduces(NginxIngressGateLocked,

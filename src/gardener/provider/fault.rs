@@ -7,6 +7,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 
 /// A provider validation error.
@@ -366,9 +367,15 @@ impl WebhookErrorKind<'_> {
 pub struct WebhookErrors<'t> {
     found: Vec<WebhookError<'t>>,
     printed: HashSet<(FieldPath, String)>,
+    /// The Gardener release that the extension is built on.
+    pub(super) release: GardenerRelease,
 }
 
 impl<'t> WebhookErrors<'t> {
+    pub(super) fn for_release(release: GardenerRelease) -> Self {
+        Self { release, ..Self::default() }
+    }
+
     pub fn add(&mut self, path: &Path<'_>, span: Span, what: WebhookErrorKind<'t>) {
         let field = FieldPath::from(path);
         if self.printed.insert((field.clone(), format!("{what:?}"))) {

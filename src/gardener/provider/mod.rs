@@ -49,6 +49,7 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
 use crate::base::model::schema::{Type, extensions as schema};
+use crate::base::release::GardenerRelease;
 use crate::gardener::capability::Vocabulary;
 use checks::{ProviderChecks, ValidatingComponent};
 use child::NamespacedProfileConfig;
@@ -185,7 +186,18 @@ impl Provider {
         vocabulary: &Vocabulary<'t>,
         section: Option<&ProviderConfigSection<'t>>,
     ) -> Vec<WebhookError<'t>> {
-        let mut errors = WebhookErrors::default();
+        self.faults_in(GardenerRelease::default(), core, vocabulary, section)
+    }
+
+    /// Like [`Self::faults`], for the extension that is built on `release`.
+    pub(crate) fn faults_in<'t>(
+        &self,
+        release: GardenerRelease,
+        core: &CloudProfile<'t>,
+        vocabulary: &Vocabulary<'t>,
+        section: Option<&ProviderConfigSection<'t>>,
+    ) -> Vec<WebhookError<'t>> {
+        let mut errors = WebhookErrors::for_release(release);
         if section.is_none() && self.checks.needs_config {
             errors.add_missing(&PROVIDER_CONFIG, core.at, MissingProviderField::Config);
             return errors.into_found();

@@ -75,7 +75,7 @@ pub(super) fn validate_profile_config<'a>(
         } else {
             with_architectures(view.profile, matcher.profile())
         };
-        problems = provider.faults(&core, view.vocabulary, part);
+        problems = provider.faults_in(view.item.release(), &core, view.vocabulary, part);
         if let Some(old) = view.old.filter(|_| view.settings.operation == Operation::Update) {
             let stored = ProfileExtension::new(
                 old.item,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::Path;
+use crate::base::release::Behavior;
 use crate::gardener::provider::PROVIDER_CONFIG;
 use crate::gardener::provider::fault::{
     MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
@@ -125,7 +126,9 @@ fn validate_class<'t>(
     let by_id = present("floatingSubnetID");
     let by_name = present("floatingSubnetName");
     let by_tags = present("floatingSubnetTags");
-    for (field, id) in present("floatingNetworkID").into_iter().chain(by_id) {
+    let subnet =
+        present("subnetID").filter(|_| errors.release.has(Behavior::StricterProviderNetworks));
+    for (field, id) in present("floatingNetworkID").into_iter().chain(by_id).chain(subnet) {
         if !is_uuid(*id) {
             errors.add_malformed(&path.field(field), id, ValueFormat::Uuid);
         }
