@@ -37,7 +37,7 @@ impl Store<'_> {
             let content = updated.content();
             let manifest = content.cursor();
             let deployment = self.sources.deployment();
-            overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment));
+            overlay.extend(plan_cleanup(manifest, &Shoot::read(manifest), deployment, None));
             updated.overlay = Some(Arc::new(overlay));
             requests.push(MergedRequest::new(id, updated, Some(stored.content())));
         });

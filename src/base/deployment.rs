@@ -44,7 +44,13 @@ pub struct Deployment {
     pub(crate) field_evidence: FieldEvidence,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
     pub(crate) previous_release: Option<GardenerRelease>,
+    /// The gates of the base revision, if they differ.
+    pub(crate) previous_gates: Option<ShootGates>,
 }
+
+/// Whether each of the [`SHOOT_FEATURE_GATES`] is on.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ShootGates([bool; SHOOT_FEATURE_GATES.len()]);
 
 /// The identity of an object within a landscape.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -110,6 +116,28 @@ impl Deployment {
         } else {
             self.other_gates.remove(name);
         }
+    }
+
+    fn has_gate(&self, name: &str) -> bool {
+        let [nginx_ingress, live_migration] = SHOOT_GATES;
+        name == nginx_ingress && self.disable_nginx_ingress
+            || name == live_migration && self.live_migration
+            || self.other_gates.contains(name)
+    }
+
+    pub(crate) fn shoot_gates(&self) -> ShootGates {
+        ShootGates(std::array::from_fn(|index| self.has_gate(SHOOT_FEATURE_GATES[index].name)))
+    }
+
+    pub(crate) fn set_shoot_gates(&mut self, gates: ShootGates) {
+        for (gate, enabled) in SHOOT_FEATURE_GATES.iter().zip(gates.0) {
+            self.set_gate(gate.name, enabled);
+        }
+    }
+
+    /// Whether the change that is being checked selects another release or other gates for Shoots.
+    pub(crate) fn changes_server(&self) -> bool {
+        self.previous_release.is_some() || self.previous_gates.is_some()
     }
 }
 

@@ -75,7 +75,7 @@ impl<'s, 'a> UpdateSimulator<'s, 'a> {
         let old = with_versions(self.subject.shoot, &window.cluster);
         let new = with_versions(self.subject.shoot, &window.cluster.after(&window.plan));
         let mut cleanup = FieldOverlay::default();
-        cleanup.extend(plan_cleanup(item.cursor(), &new, &forecaster.deployment));
+        cleanup.extend(plan_cleanup(item.cursor(), &new, &forecaster.deployment, None));
         let cleaned = (!cleanup.is_empty())
             .then(|| cleanup.apply_to(item.document, item.text, item.object.node));
         let manifest = cleaned

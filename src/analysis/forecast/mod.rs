@@ -138,7 +138,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             profile,
             maintenance,
             catalog,
-            deployment: Deployment { release: profile.item.release(), ..Deployment::default() },
+            deployment: profile.item.source.server_settings(),
             start,
             until,
             shared_lookup: None,

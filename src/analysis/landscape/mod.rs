@@ -109,8 +109,11 @@ pub struct DecodedObject<'t> {
     pub body: ObjectSpec<'t>,
     /// Set if the object is a Kustomize patch.
     pub patch: Option<PatchEvidence>,
+    /// The existing CredentialsBinding that can replace a Shoot's SecretBinding. Set by
+    /// `link_reused_bindings`.
+    pub(crate) reused_binding: OnceLock<Box<str>>,
     subject: OnceLock<Arc<Subject>>,
-    sizes: OnceLock<JsonSizes>,
+    sizes: OnceLock<Box<JsonSizes>>,
 }
 
 /// Keep objects small: a landscape can have tens of thousands.
@@ -296,7 +299,7 @@ impl<'t> DecodedObject<'t> {
     }
 
     fn sizes(&self) -> &JsonSizes {
-        self.sizes.get_or_init(|| self.document.tree.json_sizes(self.object.node))
+        self.sizes.get_or_init(|| Box::new(self.document.tree.json_sizes(self.object.node)))
     }
 }
 
@@ -684,6 +687,7 @@ fn decode_object<'t>(
         unread,
         body,
         patch,
+        reused_binding: OnceLock::new(),
         subject: OnceLock::new(),
         sizes: OnceLock::new(),
     }

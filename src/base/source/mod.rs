@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, OnceLock};
 
 use crate::base::coverage::GapCode;
-use crate::base::deployment::{Deployment, OwnedObjectKey};
+use crate::base::deployment::{Deployment, OwnedObjectKey, ShootGates};
 use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
 use crate::base::release::GardenerRelease;
@@ -124,6 +124,7 @@ pub struct Source {
     root: Option<String>,
     text: Arc<String>,
     release: GardenerRelease,
+    shoot_gates: ShootGates,
     pub(crate) field_evidence: FieldEvidence,
     encoding: FileEncoding,
     searched: bool,
@@ -187,6 +188,13 @@ impl Source {
     /// The Gardener release that the manifests in this file are validated against.
     pub(crate) fn release(&self) -> GardenerRelease {
         self.release
+    }
+
+    /// The release and the feature gates of the garden that this file belongs to.
+    pub(crate) fn server_settings(&self) -> Deployment {
+        let mut deployment = Deployment { release: self.release, ..Deployment::default() };
+        deployment.set_shoot_gates(self.shoot_gates);
+        deployment
     }
 
     /// Creates the source `NAME#label` for a manifest that was extracted from this one.
@@ -308,6 +316,7 @@ impl Source {
             is_confidential: self.is_confidential,
             substitution: self.substitution,
             release: self.release,
+            shoot_gates: self.shoot_gates,
             field_evidence: self.field_evidence.clone(),
             stored: self.stored.clone(),
             superseded: self.superseded.clone(),
@@ -574,18 +583,29 @@ impl Sources {
         &mut self.deployment
     }
 
-    /// Selects the Gardener release for all files, including those that are added later.
+    /// Selects the Gardener release for all files, including those that are added later. The files
+    /// also get the feature gates of the deployment, so set those first.
     pub fn set_release(&mut self, release: GardenerRelease) {
         self.deployment.release = release;
-        for file in self.files.iter_mut().filter(|file| file.release != release) {
-            Arc::make_mut(file).release = release;
+        let gates = self.deployment.shoot_gates();
+        for file in &mut self.files {
+            if file.release != release || file.shoot_gates != gates {
+                let file = Arc::make_mut(file);
+                file.release = release;
+                file.shoot_gates = gates;
+            }
         }
     }
 
-    /// Applies the selected release and evidence. Without them, a copy of another run's file keeps its own.
+    /// Applies the selected release, gates and evidence. Without them, a copy of another run's file
+    /// keeps its own.
     fn adopt(&self, mut source: Source) -> Source {
         if self.deployment.release != GardenerRelease::default() {
             source.release = self.deployment.release;
+        }
+        let gates = self.deployment.shoot_gates();
+        if gates != ShootGates::default() {
+            source.shoot_gates = gates;
         }
         if !self.deployment.field_evidence.is_empty() {
             source.field_evidence = self.deployment.field_evidence.clone();

@@ -73,7 +73,6 @@ pub(crate) fn configure_server(
     }
     let gates =
         Gates::chosen(Some(release.minor()), chosen.iter().copied()).map_err(CliError::Config)?;
-    sources.set_release(release);
     for (name, enabled) in SHOOT_FEATURE_GATES
         .iter()
         .map(|gate| (gate.name, gate.is_on_by_default(release)))
@@ -81,6 +80,7 @@ pub(crate) fn configure_server(
     {
         sources.deployment_mut().set_gate(name, enabled);
     }
+    sources.set_release(release);
     Ok((gates, warnings))
 }
 

@@ -55,7 +55,7 @@ pub(crate) fn find_stored_release_findings(
 ) -> Vec<Finding> {
     let [existing, mut findings] =
         [before, after].map(|(sources, settings)| lint_stored_shoots(sources, files, settings));
-    take_upgrade_findings(&existing, &mut findings, after.0.deployment().release)
+    take_upgrade_findings(&existing, &mut findings, after.0.deployment())
 }
 
 /// Adds findings about stored Shoots, except those that their manifests have too.

@@ -75,7 +75,7 @@ fn select_context<'a>(
     request: CheckRequest<'_>,
     files: &ChangeFiles<'a>,
 ) -> Vec<&'a ParsedFile<'a>> {
-    let is_upgrade = request.sources.deployment().previous_release.is_some();
+    let is_upgrade = request.sources.deployment().changes_server();
     files
         .context
         .iter()
@@ -112,25 +112,29 @@ fn lint_base(
     lint.run().findings
 }
 
-/// Removes and returns the findings that a change of `gardener-version` causes, in any file.
+/// Removes and returns the findings that a change of `gardener-version` or of a gate for Shoots
+/// causes, in any file.
 fn take_release_findings(
     request: CheckRequest<'_>,
     decisions: DecisionLookup<'_>,
     findings: &mut Vec<Finding>,
 ) -> Vec<Finding> {
     let deployment = request.sources.deployment();
-    let Some(previous) = deployment.previous_release else {
+    if !deployment.changes_server() {
         return Vec::new();
-    };
+    }
     let mut sources = request.sources.clone();
-    sources.set_release(previous);
+    if let Some(gates) = deployment.previous_gates {
+        sources.deployment_mut().set_shoot_gates(gates);
+    }
+    sources.set_release(deployment.previous_release.unwrap_or(deployment.release));
     let settings = Settings { gates: request.base_gates, ..request.settings.clone() };
     let input = parse_files(&sources, request.new);
     let context = parse_files(&sources, request.context);
     let (before, _) =
         LintRequest::new(&sources, &Vec::from_iter(&input), &Vec::from_iter(&context), &settings)
             .run_with_decisions(decisions);
-    let mut caused = take_upgrade_findings(&before.findings, findings, deployment.release);
+    let mut caused = take_upgrade_findings(&before.findings, findings, deployment);
     let files = [request.new, request.context].concat();
     let after = (request.sources, request.settings);
     let stored = find_stored_release_findings((&sources, &settings), after, &files);

@@ -3,7 +3,6 @@
 use super::LintJob;
 use crate::apply::lint_applied;
 use crate::base::config::Settings;
-use crate::base::release::GardenerRelease;
 use crate::base::source::Sources;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
@@ -12,7 +11,6 @@ use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
 
 /// A landscape after its upgrade to another Gardener release.
 pub(crate) struct UpgradeTarget {
-    pub release: GardenerRelease,
     pub sources: Sources,
     pub settings: Settings,
 }
@@ -25,10 +23,10 @@ pub(super) fn add_upgrade_findings(
 ) {
     let inputs = [job.primary, job.context].concat();
     let mut stored = find_stored_upgrade_blockers(job.sources, &inputs, job.settings);
-    if let Some(UpgradeTarget { release, sources, settings }) = &job.target {
+    if let Some(UpgradeTarget { sources, settings }) = &job.target {
         let mut findings =
             lint_applied(sources, job.primary, job.context, job.old, settings, progress).findings;
-        let caused = take_upgrade_findings(&outcome.findings, &mut findings, *release);
+        let caused = take_upgrade_findings(&outcome.findings, &mut findings, sources.deployment());
         outcome.findings.extend(caused);
         let before = (job.sources, job.settings);
         stored.extend(find_stored_release_findings(before, (sources, settings), &inputs));

@@ -1,4 +1,4 @@
-//! Lists the settings that maintenance removes or rewrites together with an update.
+//! Lists the settings that maintenance removes or rewrites.
 
 use std::fmt;
 
@@ -9,17 +9,16 @@ use serde_json::Value as Json;
 use super::{ShootForecast, UPDATE_REJECTED, VersionComponent, VersionForecast, WindowForecast};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::join_with_and;
-use crate::base::config::Deployment;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::normalised;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shoot::Shoot;
-use crate::gardener::shoot::validation::plan_cleanup;
+use crate::gardener::shoot::validation::{plan_cleanup, plan_routine_cleanup};
 
 const ADDONS: [(&str, &str); 2] =
     [("nginxIngress", "nginx-ingress"), ("kubernetesDashboard", "kubernetes-dashboard")];
 
-/// A setting that an update removes or rewrites.
+/// A setting that maintenance removes or rewrites.
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(crate) struct SettingChange {
     /// The field.
@@ -46,8 +45,10 @@ impl SettingChange {
             .and_then(|item| *item.field("name").optional_string());
         let addons = shoot.field("spec").field("addons");
         let addons_path = FieldPath::from("spec.addons");
-        let is_uninstalled = |(key, _): &(&str, &str)| {
-            *path == addons_path && *addons.field(key).field("enabled").boolean() == Some(true)
+        let is_uninstalled = |&(key, _): &(&'static str, &str)| {
+            let is_affected =
+                *path == addons_path || *path == addons_path.clone().field(key).field("enabled");
+            is_affected && *addons.field(key).field("enabled").boolean() == Some(true)
         };
         Self {
             field: path.to_string(),
@@ -82,18 +83,24 @@ pub(crate) struct WindowCleanup {
     pub window: usize,
     /// Whether the API server rejects the window, so that nothing changes until that is resolved.
     pub is_blocked: bool,
+    /// Whether the controller also asks for a new version.
+    has_update: bool,
     pub changes: Vec<SettingChange>,
 }
 
 impl fmt::Display for WindowCleanup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let changes: Vec<_> = self.changes.iter().map(ToString::to_string).collect();
+        if !self.has_update {
+            return write!(f, "maintenance will {}", join_with_and(&changes));
+        }
         let verb = if self.is_blocked { "would" } else { "will" };
         write!(f, "the update {verb} also {}", join_with_and(&changes))
     }
 }
 
-/// Lists each setting with the first window that changes it.
+/// Lists each setting with the first window that changes it. If that window is rejected, the
+/// setting is listed again with the first admitted one.
 pub(crate) fn list_cleanups(
     forecast: &ShootForecast<'_>,
     item: &DecodedObject<'_>,
@@ -101,14 +108,20 @@ pub(crate) fn list_cleanups(
     let mut cleanups: Vec<WindowCleanup> = Vec::new();
     for (index, window) in forecast.windows.iter().enumerate() {
         let mut changes = plan_changes(window, item);
-        changes.retain(|change| cleanups.iter().all(|earlier| !earlier.changes.contains(change)));
+        let is_blocked =
+            window.versions.iter().any(|version| version.fault == Some(UPDATE_REJECTED));
+        let earlier = cleanups.iter().filter(|earlier| is_blocked || !earlier.is_blocked);
+        for listed in earlier.flat_map(|earlier| &earlier.changes) {
+            changes.retain(|change| change.field != listed.field);
+            for change in &mut changes {
+                change.uninstalls.retain(|addon| !listed.uninstalls.contains(addon));
+            }
+        }
         if !changes.is_empty() {
             cleanups.push(WindowCleanup {
                 window: index,
-                is_blocked: window
-                    .versions
-                    .iter()
-                    .any(|version| version.fault == Some(UPDATE_REJECTED)),
+                is_blocked,
+                has_update: has_update(window),
                 changes,
             });
         }
@@ -121,10 +134,11 @@ fn planned_target<'v>(version: &VersionForecast<'v>) -> Option<&'v str> {
     Some(version.becomes.as_ref().ok()?.moves()?.to)
 }
 
+fn has_update(window: &WindowForecast<'_>) -> bool {
+    window.versions.iter().any(|version| planned_target(version).is_some())
+}
+
 fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<SettingChange> {
-    if window.versions.iter().all(|version| planned_target(version).is_none()) {
-        return Vec::new();
-    }
     let manifest = item.cursor();
     let mut drops_profile_name = false;
     let mut updated = Shoot::read(manifest);
@@ -143,8 +157,12 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
             kubernetes.version.value = Some(target);
         }
     }
-    let deployment = Deployment { release: item.release(), ..Deployment::default() };
-    let mut edits = plan_cleanup(manifest, &updated, &deployment);
+    let deployment = item.source.server_settings();
+    let mut edits = if has_update(window) {
+        plan_cleanup(manifest, &updated, &deployment, item.reused_binding.get().map(AsRef::as_ref))
+    } else {
+        plan_routine_cleanup(manifest, &updated, &deployment)
+    };
     // The API server drops this field, and then rejects a manifest that still has it.
     if drops_profile_name && updated.cloud_profile_name.is_some() {
         edits.push(("spec.cloudProfileName".into(), None));
@@ -157,14 +175,13 @@ fn allows_profile_name(version: &str) -> bool {
     normalised::number(version).is_none_or(|version| (version.major, version.minor) < (1, 34))
 }
 
-/// Adds the changed settings to the reason of their window's first update.
+/// Adds the changed settings to the reason of their window's first update, or else to that of the
+/// control plane.
 pub(super) fn explain_cleanups(forecast: &mut ShootForecast<'_>, item: &DecodedObject<'_>) {
     for cleanup in list_cleanups(forecast, item) {
-        if let Some(version) = forecast.windows[cleanup.window]
-            .versions
-            .iter_mut()
-            .find(|version| planned_target(version).is_some())
-        {
+        let versions = &mut forecast.windows[cleanup.window].versions;
+        let updated = versions.iter().position(|version| planned_target(version).is_some());
+        if let Some(version) = versions.get_mut(updated.unwrap_or(0)) {
             version.reason += &format!("; {cleanup}");
         }
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::DocumentLocation;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::neighbors::reused_bindings::link_reused_bindings;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
@@ -106,6 +107,7 @@ pub(crate) fn simulate_shoots<'v>(
     prepared: &'v BTreeMap<usize, PreparedProfile<'v>>,
     options: ForecastOptions,
 ) -> MaintenanceForecast<'v> {
+    link_reused_bindings(snapshot);
     let ties = snapshot.ties();
     let mut shoot_entries = Vec::new();
     let mut shoots = Vec::new();

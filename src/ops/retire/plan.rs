@@ -13,6 +13,7 @@ use super::{
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::neighbors::reused_bindings::link_reused_bindings;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -79,6 +80,7 @@ pub(crate) fn plan_retirement<T>(
         .with_shoot_form(ShootForm::Stored);
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
+    link_reused_bindings(&new_snapshot);
     let old_referred = snapshot.referred_including(snapshot.input.other_forms());
     let new_referred = new_snapshot.referred_including(new_snapshot.input.other_forms());
     let old_matchers = old_referred.matchers(Preview::default());

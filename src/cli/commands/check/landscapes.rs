@@ -145,7 +145,8 @@ impl LandscapeCheck<'_> {
     }
 }
 
-/// Returns the feature gates of the base revision, and records its release if that differs.
+/// Returns the feature gates of the base revision, and records its release and its gates for
+/// Shoots if they differ.
 fn configure_base(
     args: &CheckArgs,
     reader: &InputReader<'_>,
@@ -164,6 +165,8 @@ fn configure_base(
     };
     let deployment = loaded.sources.deployment_mut();
     deployment.previous_release = (release != deployment.release).then_some(release);
+    let shoot_gates = sources.deployment().shoot_gates();
+    deployment.previous_gates = (shoot_gates != deployment.shoot_gates()).then_some(shoot_gates);
     base.map_or(loaded.settings.gates, |(gates, _)| gates)
 }
 

@@ -32,5 +32,5 @@ pub(super) fn configure_target(
         gates: reader.configure_server(&flags, &inputs, &mut sources, io)?,
         ..settings.clone()
     };
-    Ok(UpgradeTarget { release: target, sources, settings })
+    Ok(UpgradeTarget { sources, settings })
 }

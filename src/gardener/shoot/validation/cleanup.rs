@@ -17,7 +17,6 @@ use crate::base::release::Behavior;
 const REMOVED_FIELDS: &[(u64, &str)] = &[
     (33, "spec.kubernetes.kubeControllerManager.podEvictionTimeout"),
     (33, "spec.kubernetes.clusterAutoscaler.maxEmptyBulkDelete"),
-    (34, "spec.secretBindingName"),
     (35, "spec.addons"),
     (35, "spec.kubernetes.kubeScheduler.kubeMaxPDVols"),
     (35, "spec.kubernetes.kubeAPIServer.enableAnonymousAuthentication"),
@@ -35,17 +34,20 @@ const POOL_GATES: &str = "kubernetes.kubelet.featureGates";
 const PLUGINS: &str = "spec.kubernetes.kubeAPIServer.admissionPlugins";
 const DNS_PROVIDERS: &str = "spec.dns.providers";
 const NGINX_ENABLED: &str = "spec.addons.nginxIngress.enabled";
+const SECRET_BINDING: &str = "spec.secretBindingName";
 const CREDENTIALS_BINDING: &str = "spec.credentialsBindingName";
 
 /// A field and its new value, or `None` to remove it.
 pub(crate) type CleanupEdit = (FieldPath, Option<Json>);
 
 /// Lists the edits to `manifest` for a window that results in the versions of `updated`. Locked
-/// feature gates, `runtimeConfig` and provider configuration are left alone.
+/// feature gates, `runtimeConfig` and provider configuration are left alone. `reused_binding` is
+/// an existing CredentialsBinding that can replace the SecretBinding.
 pub(crate) fn plan_cleanup(
     manifest: Cursor<'_>,
     updated: &Shoot<'_>,
     deployment: &Deployment,
+    reused_binding: Option<&str>,
 ) -> Vec<CleanupEdit> {
     let mut edits = Vec::new();
     let Some(minor) = parse_minor(*updated.kubernetes_version) else {
@@ -57,19 +59,33 @@ pub(crate) fn plan_cleanup(
             edits.push((path.into(), None));
         }
     }
-    if minor >= 34
-        && let Some(name) = *field("spec.secretBindingName").optional_string()
-        && !field(CREDENTIALS_BINDING).is_set()
-    {
-        let binding = format!("force-migrated-{name}");
-        edits.push((CREDENTIALS_BINDING.into(), Some(binding.into())));
+    let name = *field(SECRET_BINDING).string();
+    if minor >= 34 && !name.is_empty() {
+        edits.push((SECRET_BINDING.into(), None));
+        if !field(CREDENTIALS_BINDING).is_set() {
+            let binding = reused_binding.map_or_else(|| name_migrated_binding(name), str::to_owned);
+            edits.push((CREDENTIALS_BINDING.into(), Some(binding.into())));
+        }
     }
     if minor >= 35 {
         replace_dns_secrets(field(DNS_PROVIDERS), &mut edits);
-    } else if deployment.disable_nginx_ingress
-        && deployment.release.has(Behavior::NginxIngressGate)
-        && *field(NGINX_ENABLED).boolean() == Some(true)
-    {
+    }
+    edits.extend(plan_routine_cleanup(manifest, updated, deployment));
+    edits
+}
+
+/// The part of [`plan_cleanup`] that every window performs, even if it updates no version.
+pub(crate) fn plan_routine_cleanup(
+    manifest: Cursor<'_>,
+    updated: &Shoot<'_>,
+    deployment: &Deployment,
+) -> Vec<CleanupEdit> {
+    let mut edits = Vec::new();
+    let Some(minor) = parse_minor(*updated.kubernetes_version) else {
+        return edits;
+    };
+    let field = |path| follow_path(manifest, path);
+    if minor < 35 && disallows_nginx(deployment) && *field(NGINX_ENABLED).boolean() == Some(true) {
         edits.push((NGINX_ENABLED.into(), Some(false.into())));
     }
     for path in COMPONENT_GATES {
@@ -91,6 +107,16 @@ pub(crate) fn plan_cleanup(
         }
     }
     edits
+}
+
+/// Whether the nginx addon cannot be enabled, and is turned off in the Shoots that have it.
+pub(super) fn disallows_nginx(deployment: &Deployment) -> bool {
+    deployment.disable_nginx_ingress && deployment.release.has(Behavior::NginxIngressGate)
+}
+
+/// The name of the CredentialsBinding that maintenance creates for a SecretBinding.
+pub(crate) fn name_migrated_binding(secret_binding: &str) -> String {
+    format!("force-migrated-{secret_binding}")
 }
 
 /// A stored Shoot has a `credentialsRef` for each `secretName`, which a manifest may omit.

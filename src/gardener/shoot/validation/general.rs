@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use super::cleanup::disallows_nginx;
 use super::context::{ShootCheck, ValidationContext};
 use super::field::{SeenValues, ShootField};
 use super::formats::{
@@ -17,7 +18,6 @@ use super::table::{CheckRow, check_rows, check_section, row};
 use super::violation::ViolationKind::{Conflict, Disallowed, Malformed, Missing, OutOfRange};
 use crate::base::finding::ErrorType::{Invalid, TooLong};
 use crate::base::model::shoot::SHOOT_PURPOSES;
-use crate::base::release::Behavior;
 
 pub(super) const CHECKS: &[ShootCheck] = &[
     validate_sections,
@@ -283,16 +283,16 @@ fn validate_addons(context: &ValidationContext<'_, '_>) {
             .related(purpose, "the purpose");
     }
     let nginx = addons.get("nginxIngress.enabled");
-    let is_new = context.old.as_ref().map_or(context.request.is_create, |old| {
-        !old.spec.get("addons.nginxIngress.enabled").is_true()
-    });
-    if context.request.deployment.disable_nginx_ingress
-        && context.has_behavior(Behavior::NginxIngressGate)
-        && nginx.is_true()
-        && is_new
-    {
+    if disallows_nginx(context.request.deployment) && nginx.is_true() && is_nginx_new(context) {
         nginx.forbidden(Disallowed, "is forbidden by the feature gate DisableNginxIngressInShoot");
     }
+}
+
+/// Whether the Shoot is known not to have had the nginx addon before this request.
+pub(super) fn is_nginx_new(context: &ValidationContext<'_, '_>) -> bool {
+    context.old.as_ref().map_or(context.request.is_create, |old| {
+        !old.spec.get("addons.nginxIngress.enabled").is_true()
+    })
 }
 
 fn validate_nginx_config(config: ShootField<'_>) {

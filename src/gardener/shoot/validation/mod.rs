@@ -41,7 +41,7 @@ use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
 pub(crate) use cidr::{Cidr, CidrSet};
-pub(crate) use cleanup::plan_cleanup;
+pub(crate) use cleanup::{name_migrated_binding, plan_cleanup, plan_routine_cleanup};
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub use context::{ShootRevision, ValidationRequest};
 pub(crate) use extensions::{ConfigSection, Extension};

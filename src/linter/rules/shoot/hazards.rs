@@ -1,6 +1,8 @@
 //! The rules about harmful settings that the API server accepts.
 
-use super::{failing_nodes, failing_reconciliation, skipped_rotation, unusable_network_range};
+use super::{
+    disabled_addon, failing_nodes, failing_reconciliation, skipped_rotation, unusable_network_range,
+};
 use crate::gardener::shoot::validation::HazardKind;
 use crate::linter::rules::Rule;
 
@@ -8,6 +10,7 @@ pub(crate) fn hazard_rule(kind: HazardKind) -> &'static Rule {
     match kind {
         HazardKind::FailingNodes => &failing_nodes::RULE,
         HazardKind::FailingReconciliation => &failing_reconciliation::RULE,
+        HazardKind::DisabledAddon => &disabled_addon::RULE,
         HazardKind::UnusableRange => &unusable_network_range::RULE,
         HazardKind::SkippedRotation => &skipped_rotation::RULE,
     }

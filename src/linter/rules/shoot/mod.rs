@@ -17,6 +17,7 @@ pub(crate) mod conflicting_settings;
 mod contradicting_profile_name;
 mod deprecated_default_image;
 mod deprecated_setting;
+mod disabled_addon;
 pub(super) mod disabled_in_place_updates;
 pub(crate) mod domain_in_use;
 pub(super) mod duplicate_name;
@@ -113,6 +114,7 @@ pub static RULES: &[&Rule] = &[
     &duplicate_name::RULE,
     &workerless_setting::RULE,
     &unsupported_value::RULE,
+    &disabled_addon::RULE,
     &disabled_in_place_updates::RULE,
     &bad_node_count::RULE,
     &bad_rollout_budget::RULE,

@@ -60,6 +60,9 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
         Harm::Setting(HazardKind::FailingReconciliation) => {
             format!("every reconciliation of {shoots} fails")
         }
+        Harm::Setting(HazardKind::DisabledAddon) => {
+            format!("maintenance uninstalls nginx-ingress from {shoots}")
+        }
         Harm::Setting(HazardKind::UnusableRange) => {
             format!("a network range of {shoots} is unusable")
         }

@@ -19,7 +19,7 @@ pub(crate) struct MaintainJson<'a> {
     /// What each window does to the nodes of each pool. Hibernated Shoots have none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     nodes: Vec<JsonPoolUpdate<'a>>,
-    /// The settings that the updates remove or rewrite, by date.
+    /// The settings that maintenance removes or rewrites, by date.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     settings: Vec<ChangedSetting>,
 }

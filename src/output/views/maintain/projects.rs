@@ -44,7 +44,7 @@ struct UpdatedShoot<'a> {
     created_by: Option<String>,
     /// Its updates, in the order in which they happen.
     updates: Vec<ShootUpdate<'a>>,
-    /// What they do to its settings. JSON has this in `settings`.
+    /// What maintenance does to its settings. JSON has this in `settings`.
     #[serde(skip)]
     changes: Vec<String>,
 }
@@ -54,7 +54,8 @@ impl<'a> ProjectUpdates<'a> {
         let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
         for (shoot, (item, _)) in forecast.report.shoots.iter().zip(&forecast.shoots) {
             let updates = list_updates(shoot);
-            if updates.is_empty() {
+            let changes = describe_changed_settings(shoot, item);
+            if updates.is_empty() && changes.is_empty() {
                 continue;
             }
             let ownership = projects.ownership(item);
@@ -65,7 +66,7 @@ impl<'a> ProjectUpdates<'a> {
                 profile: shoot.profile.qualified(),
                 created_by: ownership.created_by,
                 updates,
-                changes: describe_changed_settings(shoot, item),
+                changes,
             });
         }
         let projects = by_project.into_iter().map(|((name, owner), mut shoots)| {
@@ -90,7 +91,9 @@ impl<'a> ProjectUpdates<'a> {
             if let Some(owner) = &project.owner {
                 out.wrapped(0, format!("Owner: {owner}"));
             }
-            out.push(DocumentBlock::Table(table));
+            if project.updates().next().is_some() {
+                out.push(DocumentBlock::Table(table));
+            }
             if let Some(creators) = project.list_creators() {
                 out.wrapped(0, format!("Created by: {creators}"));
             }

@@ -33,10 +33,10 @@ pub(crate) struct MaintenanceSummary<'a> {
     groups: Vec<UpdateGroup<'a>>,
     /// The nodes that the updates drain, by date.
     nodes: Vec<NodesOnDate>,
-    /// The settings that the updates remove or rewrite, by date.
+    /// The settings that maintenance removes or rewrites, by date.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     settings: Vec<ChangedSetting>,
-    /// With `--group-by project`: the projects that have updates or failures, by name.
+    /// With `--group-by project`: the projects that have updates, failures or changed settings, by name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub projects: Option<ProjectUpdates<'a>>,
 }

@@ -1,5 +1,6 @@
 //! Settings that the API server accepts, but that break nodes or reconciliation later.
 
+mod addons;
 mod control_plane;
 mod nodes;
 mod ranges;
@@ -7,21 +8,24 @@ mod rotation;
 
 use super::context::{ShootCheck, ValidationContext};
 use super::violation::{ValidationPhase, Violation};
-use HazardKind::{FailingNodes, FailingReconciliation, SkippedRotation, UnusableRange};
+use HazardKind::{
+    DisabledAddon, FailingNodes, FailingReconciliation, SkippedRotation, UnusableRange,
+};
 
 /// What goes wrong. Each kind is reported by one lint rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum HazardKind {
     FailingNodes,
     FailingReconciliation,
+    DisabledAddon,
     UnusableRange,
     SkippedRotation,
 }
 
 impl HazardKind {
     /// Most harmful first.
-    pub(crate) const ALL: [Self; 4] =
-        [FailingNodes, FailingReconciliation, UnusableRange, SkippedRotation];
+    pub(crate) const ALL: [Self; 5] =
+        [FailingNodes, FailingReconciliation, DisabledAddon, UnusableRange, SkippedRotation];
 }
 
 /// A harmful setting. It never affects admission.
@@ -40,6 +44,7 @@ const CHECKS: &[(HazardKind, ShootCheck)] = &[
     (FailingNodes, nodes::check_volume_throughput),
     (FailingReconciliation, control_plane::check_minimums),
     (FailingReconciliation, control_plane::check_pod_security),
+    (DisabledAddon, addons::check_nginx_ingress),
     (UnusableRange, ranges::check_node_capacity),
     (UnusableRange, ranges::check_reserved_ranges),
     (SkippedRotation, rotation::check_etcd_key_rotation),

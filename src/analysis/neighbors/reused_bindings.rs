@@ -1,0 +1,77 @@
+//! Finds the existing CredentialsBinding with which maintenance replaces a Shoot's SecretBinding.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeSet, HashMap};
+
+use super::Neighbors;
+use super::object::{CREDENTIALS_BINDING, InputObject, SECRET, literal};
+use super::references::ShootReference;
+use crate::analysis::Snapshot;
+use crate::base::model::cursor::Cursor;
+use crate::gardener::shoot::validation::name_migrated_binding;
+
+/// The namespace and name of a Secret or a Quota.
+type BoundObject<'a> = (&'a str, &'a str);
+
+/// What two bindings must have in common to be interchangeable.
+#[derive(PartialEq, Eq, Hash)]
+struct BindingKey<'a> {
+    namespace: &'a str,
+    secret: BoundObject<'a>,
+    quotas: BTreeSet<BoundObject<'a>>,
+}
+
+impl<'a> BindingKey<'a> {
+    /// Returns `None` if a placeholder hides a name.
+    fn read(binding: InputObject<'a>, secret_field: &str) -> Option<Self> {
+        let read_reference = |reference: Cursor<'a>| {
+            let namespace = *reference.field("namespace").string();
+            let namespace = if namespace.is_empty() { binding.namespace } else { namespace };
+            Some((namespace, literal(reference.field("name"))?))
+        };
+        let quotas = binding.get("quotas").list(read_reference);
+        Some(Self {
+            namespace: binding.namespace,
+            secret: read_reference(binding.get(secret_field))?,
+            quotas: quotas.iter().copied().collect::<Option<_>>()?,
+        })
+    }
+}
+
+/// Sets `reused_binding` for each Shoot whose SecretBinding has an equivalent in the snapshot.
+pub(crate) fn link_reused_bindings(snapshot: &Snapshot<'_>) {
+    let neighbors = LazyCell::new(|| {
+        let files = [snapshot.input.files(), snapshot.context.files()].concat();
+        Neighbors::new(snapshot.sources, &files, None)
+    });
+    let equivalents = LazyCell::new(|| group_credentials_bindings(&neighbors));
+    let reference = ShootReference::SECRET_BINDING;
+    for item in snapshot.objects().iter().copied().chain(snapshot.other_forms()) {
+        let shoot = InputObject::from(item);
+        if shoot.get(reference.path).is_set()
+            && let Some(binding) = neighbors.resolve(shoot, reference)
+            && let Some(key) = BindingKey::read(binding, "secretRef")
+            && let Some(names) = equivalents.get(&key)
+            && let Some(name) =
+                names.get(name_migrated_binding(binding.name).as_str()).or_else(|| names.first())
+        {
+            item.reused_binding.get_or_init(|| (*name).into());
+        }
+    }
+}
+
+fn group_credentials_bindings<'a>(
+    neighbors: &Neighbors<'a>,
+) -> HashMap<BindingKey<'a>, BTreeSet<&'a str>> {
+    let mut groups: HashMap<_, BTreeSet<_>> = HashMap::new();
+    for index in [&neighbors.manifests, &neighbors.stored] {
+        for binding in index.of_kind(CREDENTIALS_BINDING) {
+            if literal(binding.get("credentialsRef.kind")) == Some(SECRET)
+                && let Some(key) = BindingKey::read(*binding, "credentialsRef")
+            {
+                groups.entry(key).or_default().insert(binding.name);
+            }
+        }
+    }
+    groups
+}

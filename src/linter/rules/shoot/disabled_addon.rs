@@ -1,0 +1,11 @@
+//! Decided by [`crate::gardener::shoot::validation::hazards::find_hazards`].
+
+rule! {
+    name: "shoot/disabled-addon",
+    summary: "The next maintenance window turns off the nginx addon.",
+    since: "0.1.0",
+    origin: Documented,
+    severity: Warning,
+    check: ShootError,
+    scope: Part,
+}
