@@ -11,6 +11,7 @@ pub(crate) mod namesakes;
 pub(crate) mod neighbors;
 pub(crate) mod projects;
 pub mod resolution;
+pub(crate) mod reused_bindings;
 mod snapshot;
 pub(crate) mod source_map;
 mod uncertainty;

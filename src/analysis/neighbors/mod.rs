@@ -5,7 +5,6 @@
 
 pub(crate) mod object;
 pub(crate) mod references;
-pub(crate) mod reused_bindings;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::sort::StableSort as _;

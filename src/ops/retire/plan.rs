@@ -13,12 +13,12 @@ use super::{
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, parse_files};
-use crate::analysis::neighbors::reused_bindings::link_reused_bindings;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::resolution::references::shoots_near;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
+use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::CloudProfile;

@@ -3,10 +3,10 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap};
 
-use super::Neighbors;
-use super::object::{CREDENTIALS_BINDING, InputObject, SECRET, literal};
-use super::references::ShootReference;
 use crate::analysis::Snapshot;
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, SECRET, literal};
+use crate::analysis::neighbors::references::ShootReference;
 use crate::base::model::cursor::Cursor;
 use crate::gardener::shoot::validation::name_migrated_binding;
 
