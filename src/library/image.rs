@@ -13,6 +13,7 @@ use crate::base::config::ProviderRules;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::matching::{Query, ValueOrigins, regions_without_machine_type};
+use crate::gardener::provider::lookup::{MissingArtifact, NoArtifact};
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::match_::{MatchOptions, ProfileMatch, find_unreadable_field, match_profiles};
 
@@ -55,7 +56,7 @@ impl SelectedImage {
     }
 
     /// The fields of `providerConfig` that identify the image, such as `ami` or `urn`. `None` if
-    /// cpcap does not know the provider.
+    /// cpcap does not know the provider, or if the provider looks for the image outside the profile.
     #[must_use]
     pub fn provider_image(&self) -> Option<&BTreeMap<String, String>> {
         self.provider_image.as_ref()
@@ -165,10 +166,11 @@ fn select_in_profile(
     if !selected.is_compatible {
         return Err(fail("they are incompatible"));
     }
-    let artifact = selected
-        .artifact
-        .transpose()
-        .map_err(|missing| fail(&describe_lookup_failure(&missing.why)))?;
+    let artifact = match selected.artifact {
+        Some(Ok(artifact)) => Some(artifact),
+        None | Some(Err(MissingArtifact { why: NoArtifact::Elsewhere, .. })) => None,
+        Some(Err(missing)) => return Err(fail(&describe_lookup_failure(&missing.why))),
+    };
     let flavor = match selected.flavor {
         SelectionOutcome::One(index) => list_values(matched, version_index, index),
         SelectionOutcome::Nothing => BTreeMap::new(),

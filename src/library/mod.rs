@@ -35,7 +35,8 @@ impl ManifestSet {
         self
     }
 
-    /// Validates all files with the default settings. `now` decides which versions have expired.
+    /// Validates all files with the default settings, and returns errors, warnings and notes.
+    /// `now` decides which versions have expired.
     ///
     /// For other settings, or to validate an update, use [`lint`].
     #[must_use]
