@@ -14,6 +14,7 @@ use crate::gardener::maintenance::{
     Cluster, Maintenance, MaintenancePlan, PlanCache, SimulatedWindow, UpdateCause, just_after,
 };
 use crate::gardener::shoot::Rejection;
+use crate::gardener::shoot::validation::plan_routine_cleanup;
 
 /// A maintenance window that updates something or fails, or the first window.
 #[derive(Clone, Debug)]
@@ -118,7 +119,11 @@ impl<'a> Forecaster<'_, 'a> {
         }
         let schedule = self.plan_schedule(subject.cluster());
         let simulator = UpdateSimulator::new(self, subject);
-        self.admit_schedule(schedule, &|window| simulator.check_window(window))
+        let check = |window: &SimulatedWindow<'a>| simulator.check_window(window);
+        if plan_routine_cleanup(subject.item.cursor(), subject.shoot, &self.deployment).is_empty() {
+            return self.admit_schedule(schedule, &check);
+        }
+        self.chain_windows(schedule[0].simulated.cluster.clone(), &check, true)
     }
 
     /// Like [`Self::forecast_windows`], with a last window that shows why the final versions stay.
@@ -171,7 +176,7 @@ impl<'a> Forecaster<'_, 'a> {
         for pool in &mut cluster.pools {
             pool.name = "";
         }
-        let plan = || self.chain_windows(cluster.clone(), &|_| Vec::new());
+        let plan = || self.chain_windows(cluster.clone(), &|_| Vec::new(), false);
         self.schedules.get_or_compute(cluster.clone(), plan)
     }
 
@@ -183,7 +188,7 @@ impl<'a> Forecaster<'_, 'a> {
     ) -> Arc<[ForecastWindow<'a>]> {
         match schedule.first() {
             Some(first) if schedule.iter().any(|window| !check(&window.simulated).is_empty()) => {
-                self.chain_windows(first.simulated.cluster.clone(), check)
+                self.chain_windows(first.simulated.cluster.clone(), check, false)
             }
             _ => schedule,
         }
@@ -191,10 +196,12 @@ impl<'a> Forecaster<'_, 'a> {
 
     /// Runs windows until nothing changes, at the start and after each lifecycle date. This ends
     /// because versions only increase, except when a pool is capped at the control plane version.
+    /// With `needs_cleanup`, the first admitted window changes settings, so it is always listed.
     fn chain_windows(
         &self,
         mut cluster: Cluster<'a>,
         check: &dyn Fn(&SimulatedWindow<'a>) -> Vec<Rejection<'a>>,
+        mut needs_cleanup: bool,
     ) -> Arc<[ForecastWindow<'a>]> {
         let mut windows: Vec<ForecastWindow<'a>> = Vec::new();
         let mut transitions = self.transitions.get_or_init(|| self.list_transitions()).iter();
@@ -228,7 +235,8 @@ impl<'a> Forecaster<'_, 'a> {
                     || window.has_same_updates(last) && window.rejections == last.rejections;
                 window.updates_shoot() || window.fails() && !is_repeated()
             });
-            if is_new {
+            let cleans_up = window.rejections.is_empty() && std::mem::take(&mut needs_cleanup);
+            if is_new || cleans_up {
                 windows.push(window);
             }
             if !continues {

@@ -204,6 +204,10 @@ impl ShootForecast<'_> {
         let mut changed = Vec::new();
         let mut before: &[VersionForecast<'_>] = &[];
         for window in &self.windows {
+            // The control plane's row has the settings that the rejected windows held back.
+            let only_cleans_up = self.windows_are == SimulationMode::Settled
+                && before.iter().any(|version| version.fault == Some(UPDATE_REJECTED))
+                && window.versions.iter().all(|version| version.outcome == UpdateOutcome::Stays);
             for (index, version) in window.versions.iter().enumerate() {
                 let as_before = |before: &VersionForecast<'_>| {
                     before.before.version == version.before.version
@@ -213,7 +217,7 @@ impl ShootForecast<'_> {
                 let idle = self.windows_are == SimulationMode::Settled
                     && !version.is_updated()
                     && !version.fails();
-                if before.is_empty() || !(same || idle) {
+                if before.is_empty() || !(same || idle) || only_cleans_up && index == 0 {
                     changed.push((window, version));
                 }
             }
