@@ -45,21 +45,6 @@ const AREAS: &[(&str, &str, Comparison)] = &[
     ("apply-webhooks", "apply-webhooks", apply::agrees_with_export),
 ];
 
-/// The answers that newer extensions no longer give.
-const SUPERSEDED: &[&str] = &[
-    // aws 1.76.2 replaces the nodes if `amdSevSnp` changes.
-    "nodes-aws-1-0295",
-    // openstack 1.59.1 lets an update add `networks.ipv6`. These inputs are recorded again in `releases`.
-    "openstack-shoot-7301-0093",
-    "openstack-shoot-7301-0156",
-    "openstack-shoot-7301-0158",
-    "openstack-shoot-7301-0167",
-    // STACKIT no longer requires `floatingPoolName`.
-    "stackit-config-3117-0037",
-    "stackit-config-3117-0038",
-    "stackit-config-3117-0044",
-];
-
 /// The core areas that also have randomly mutated inputs (`mutated/`).
 const MUTATED: &[&str] = &[
     "values",
@@ -258,7 +243,7 @@ fn compare_areas(areas: Vec<Area>, is_selected: fn(&str) -> bool) -> usize {
             continue;
         }
         let mut cases: Vec<Value> = recorded::cases(&file);
-        cases.retain(|case| case["area"] == area && SUPERSEDED.iter().all(|id| case["id"] != *id));
+        cases.retain(|case| case["area"] == area);
         if is_optional && cases.is_empty() {
             continue;
         }
