@@ -20,6 +20,7 @@ import (
 	childvalidator "github.com/gardener/gardener/plugin/pkg/namespacedcloudprofile/validator"
 	shootdns "github.com/gardener/gardener/plugin/pkg/shoot/dns"
 	shootmutator "github.com/gardener/gardener/plugin/pkg/shoot/mutator"
+	"github.com/gardener/gardener/plugin/pkg/shoot/resourcereservation"
 	shootvalidator "github.com/gardener/gardener/plugin/pkg/shoot/validator"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -67,7 +68,7 @@ func newGarden() *garden {
 		resourcereferencemanager.Register, extensionlabels.Register, childvalidator.Register)
 	shootPlugins := newChain(dependencies,
 		extensionlabels.Register, shootdns.Register, shootmutator.Register, shootvalidator.Register,
-		finalizerremoval.Register)
+		finalizerremoval.Register, resourcereservation.Register)
 	return &garden{
 		core:     coreFactory.Core().V1beta1(),
 		bindings: securityFactory.Security().V1alpha1().CredentialsBindings(),

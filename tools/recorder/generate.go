@@ -49,17 +49,28 @@ type generator struct {
 	kinds  map[string]variations
 }
 
-func generate(seed uint64, count int, out *json.Encoder) error {
+func newGenerator(seed uint64) generator {
 	g := generator{rand.New(rand.NewPCG(seed, 0)), loadVariations()}
-	toEditPath := strings.NewReplacer("[]", ".0", "*", "key")
 	for kind, fields := range coreFields() {
-		topics := g.kinds[kind].Topics
-		for _, path := range sortedKeys(fields) {
-			if values := sampleValues[fields[path]]; values != nil && strings.HasPrefix(path, "spec.") {
-				topics[anyField] = append(topics[anyField], edit{toEditPath.Replace(path): values})
-			}
+		g.kinds[kind].Topics[anyField] = sampleEdits(fields)
+	}
+	return g
+}
+
+// sampleEdits returns one edit for each field of the spec.
+func sampleEdits(fields fieldTypes) []edit {
+	toEditPath := strings.NewReplacer("[]", ".0", "*", "key")
+	var edits []edit
+	for _, path := range sortedKeys(fields) {
+		if values := sampleValues[fields[path]]; values != nil && strings.HasPrefix(path, "spec.") {
+			edits = append(edits, edit{toEditPath.Replace(path): values})
 		}
 	}
+	return edits
+}
+
+func generate(seed uint64, count int, out *json.Encoder) error {
+	g := newGenerator(seed)
 	// The number of answers that are still needed, by whether they are accepted.
 	needed := map[bool]int{true: count / 2, false: count - count/2}
 	for attempt := 0; needed[true]+needed[false] > 0; attempt++ {
@@ -128,6 +139,11 @@ func (g generator) vary(object manifest, topic string) manifest {
 	for range 1 + g.random.IntN(2) {
 		edits = append(edits, pick(g, available))
 	}
+	return g.apply(object, edits...)
+}
+
+// apply returns an edited copy.
+func (g generator) apply(object manifest, edits ...edit) manifest {
 	result := toManifest(object)
 	for _, chosen := range edits {
 		copied := toManifest(chosen)

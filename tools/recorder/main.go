@@ -1,5 +1,5 @@
 // Command recorder answers conformance inputs with the code of one Gardener release. It records
-// error types and field paths, never messages, and opens no connection.
+// error types, field paths and objects, never messages, and opens no connection.
 package main
 
 import (
@@ -21,6 +21,9 @@ const usage = `usage:
   recorder probe SOURCE         answer Shoots that use each Kubernetes gate, plugin and API
   recorder answer               answer the conformance cases on standard input
   recorder generate SEED COUNT  answer random requests, half of them valid
+  recorder maintain SEED COUNT SOURCE
+                                run the maintenance of random fleets
+  recorder hashes               print whether each field of a Shoot changes the pool hash
 
 SOURCE is the directory of Gardener's Go module.`
 
@@ -42,11 +45,16 @@ func run(args []string, out *json.Encoder) error {
 		return probeTables(args[1], out)
 	case len(args) == 1 && args[0] == "answer":
 		return answerAll(json.NewDecoder(os.Stdin), out)
-	case len(args) == 3 && args[0] == "generate":
+	case len(args) == 1 && args[0] == "hashes":
+		return probeHashes(out)
+	case len(args) == 3 && args[0] == "generate", len(args) == 4 && args[0] == "maintain":
 		seed, seedErr := strconv.ParseUint(args[1], 10, 64)
 		count, countErr := strconv.Atoi(args[2])
 		if err := errors.Join(seedErr, countErr); err != nil {
 			return err
+		}
+		if args[0] == "maintain" {
+			return recordMaintenance(seed, count, args[3], out)
 		}
 		return generate(seed, count, out)
 	}

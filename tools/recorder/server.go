@@ -110,6 +110,16 @@ func serverGates() map[string]featuregate.FeatureSpec {
 	return gates
 }
 
+// admit returns the object that a request stores, or nil if it is rejected. No webhook may be
+// installed. `old` is nil for a create.
+func (g *garden) admit(sent manifest, old client.Object) client.Object {
+	object, err := decode(sent)
+	if err != nil || g.provideReferences(object) != nil || g.submit(object, old).Stage != "" {
+		return nil
+	}
+	return object
+}
+
 // submit runs the stages that follow decoding. `old` is nil for a create.
 func (g *garden) submit(object, old client.Object) response {
 	object, err := g.mutate(object, old)

@@ -5,47 +5,42 @@ use std::collections::{BTreeSet, HashMap};
 use cpcap::cli::Cli;
 use serde_json::{Map, Value};
 
-use super::{assert_none, fresh_recording, recordings};
+use super::differences::KnownDifferences;
+use super::{assert_none, items, recordings, sampling_step, text};
 use crate::common::errors::mask_architecture_index;
-use crate::common::{Dir, parse_args, recorded, root};
+use crate::common::{Dir, parse_args, recorded};
 
 #[test]
 fn responses_agree() {
     let mut differences = Vec::new();
     let mut commands = Commands::default();
-    let manual = std::fs::read_to_string(root().join("testdata/conformance/README.md")).unwrap();
+    let known = KnownDifferences::load();
     for directory in recordings() {
         for name in ["tables", "generated", "answers"] {
             let cases = recorded::read_lines(&directory, name);
             assert!(name == "answers" || !cases.is_empty(), "{} lacks {name}", directory.display());
-            let step = if fresh_recording().is_some() { 1 } else { recorded::step(9) };
+            let step = sampling_step();
             let mut agreed = 0;
-            for case in cases.iter().step_by(step) {
-                let id = text(case, "id");
-                match compare(case, &mut commands) {
-                    Ok(()) => agreed += 1,
-                    Err(difference)
-                        if manual.contains(&format!("`{id}`"))
-                            || is_label_of_missing_type(case, &difference) =>
-                    {
-                        println!("known difference in {id}: {difference}");
-                    }
-                    Err(difference) => {
-                        differences.push(format!("{} {id}: {difference}", text(case, "gardener")));
-                    }
+            let mut total = 0;
+            for (index, case) in cases.iter().enumerate() {
+                if index % step != 0 && known.find(case).is_none() {
+                    continue;
                 }
+                let difference = compare(case, &mut commands).err();
+                if let Err(error) = known.check(case, difference.as_deref()) {
+                    differences.push(format!(
+                        "{} {}: {error}",
+                        text(case, "gardener"),
+                        text(case, "id")
+                    ));
+                }
+                agreed += usize::from(difference.is_none());
+                total += 1;
             }
-            let total = cases.len().div_ceil(step);
             println!("{} {name}: {agreed}/{total}", directory.file_name().unwrap().display());
         }
     }
     assert_none(&differences);
-}
-
-/// A known difference that generated requests have too, under IDs that depend on the seed.
-fn is_label_of_missing_type(case: &Value, difference: &str) -> bool {
-    items(&case["expect"]["errors"]).any(|error| error["field"] == "spec.type")
-        && difference.ends_with(r#"missing {"FieldValueInvalid metadata.labels"}, unexpected {}"#)
 }
 
 /// Parsing a command line takes longer than running it, and few of them differ.
@@ -77,14 +72,6 @@ impl Commands {
         let ran = dir.run_parsed(self.0.entry(line).or_insert_with_key(parse));
         serde_json::from_str(&ran.stdout).map_err(|_| ran.stderr.clone())
     }
-}
-
-fn text<'a>(value: &'a Value, key: &str) -> &'a str {
-    value[key].as_str().unwrap_or_default()
-}
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
 }
 
 fn compare(case: &Value, commands: &mut Commands) -> Result<(), String> {
