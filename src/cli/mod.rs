@@ -23,6 +23,7 @@ use clap::{CommandFactory, FromArgMatches};
 pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
 
+use crate::host::signals;
 use crate::host::{CliError, CliResult, disk, io, progress};
 use crate::lsp;
 use args::CliCommand;
@@ -34,7 +35,7 @@ use commands::{
 /// Runs cpcap with the arguments, streams, clock and environment of the process.
 #[must_use]
 pub fn main() -> ExitCode {
-    disk::handle_file_size_limit();
+    signals::handle_file_size_limit();
     io::with_process_io(|io| run(std::env::args_os(), io)).into()
 }
 

@@ -7,10 +7,8 @@ use std::ffi::OsStr;
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
 
-use signal_hook::{consts, flag, low_level};
+use super::signals::with_signals_deferred;
 
 pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
 
@@ -305,70 +303,6 @@ pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
         .is_some_and(|(process, number)| is_number(process) && is_number(number))
 }
 
-/// Handles SIGXFSZ, so that exceeding the file size limit is a write error. This must run at
-/// startup, because stdout may be a file.
-pub(crate) fn handle_file_size_limit() {
-    #[cfg(unix)]
-    drop(flag::register(consts::SIGXFSZ, Arc::new(AtomicBool::new(false))));
-}
-
-#[cfg(unix)]
-const TERMINATION_SIGNALS: [i32; 4] =
-    [consts::SIGTERM, consts::SIGINT, consts::SIGHUP, consts::SIGQUIT];
-#[cfg(not(unix))]
-const TERMINATION_SIGNALS: [i32; 2] = [consts::SIGTERM, consts::SIGINT];
-
-/// Returns the bit mask of ignored signals, as set by `nohup` or a shell's `&`, if it is available.
-fn ignored_signals() -> Option<u64> {
-    let status = fs::read_to_string("/proc/self/status").ok()?;
-    let bits = status.lines().find_map(|line| line.strip_prefix("SigIgn:"))?;
-    u64::from_str_radix(bits.trim(), 16).ok()
-}
-
-/// Whether a handler may be installed for `signal`. Ignored signals must remain ignored. If the
-/// mask is unknown on Unix, only SIGTERM is deferred, since it is rarely ignored.
-fn can_defer(signal: i32, ignored_signals: Option<u64>) -> bool {
-    match ignored_signals {
-        Some(bits) => (bits >> (signal - 1)) & 1 == 0,
-        None => cfg!(not(unix)) || signal == consts::SIGTERM,
-    }
-}
-
-/// Defers termination signals while a file is being written.
-struct DeferredSignals {
-    /// Whether no write is in progress.
-    idle: Arc<AtomicBool>,
-    /// The deferred signal, or zero.
-    waiting: Arc<AtomicUsize>,
-}
-
-impl DeferredSignals {
-    /// If a handler cannot be installed, the signal keeps its default behaviour.
-    fn new() -> Self {
-        let signals = Self { idle: Arc::new(AtomicBool::new(true)), waiting: Arc::default() };
-        let ignored_signals = ignored_signals();
-        for signal in
-            TERMINATION_SIGNALS.into_iter().filter(|signal| can_defer(*signal, ignored_signals))
-        {
-            drop(flag::register_conditional_default(signal, Arc::clone(&signals.idle)));
-            drop(flag::register_usize(
-                signal,
-                Arc::clone(&signals.waiting),
-                usize::try_from(signal).unwrap_or_default(),
-            ));
-        }
-        signals
-    }
-}
-
-static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
-
-/// Whether a termination signal is waiting for [`with_signals_deferred`] to end.
-pub(crate) fn has_deferred_signal() -> bool {
-    let signals = SIGNALS.get();
-    signals.is_some_and(|signals| signals.waiting.load(Ordering::SeqCst) != 0)
-}
-
 /// Creates a temporary directory that only the current user can enter.
 pub(crate) fn create_private_directory() -> io::Result<tempfile::TempDir> {
     let mut builder = tempfile::Builder::new();
@@ -377,27 +311,12 @@ pub(crate) fn create_private_directory() -> io::Result<tempfile::TempDir> {
     builder.prefix("cpcap-").tempdir()
 }
 
-/// Runs `work`, and only then acts on a termination signal. Calls can be nested.
-pub(crate) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
-    let signals = SIGNALS.get_or_init(DeferredSignals::new);
-    if !signals.idle.swap(false, Ordering::SeqCst) {
-        return work();
-    }
-    let result = work();
-    signals.idle.store(true, Ordering::SeqCst);
-    let waiting = signals.waiting.swap(0, Ordering::SeqCst);
-    if let Some(signal) = i32::try_from(waiting).ok().filter(|signal| *signal > 0) {
-        drop(low_level::emulate_default_handler(signal));
-    }
-    result
-}
-
 #[cfg(test)]
 mod tests {
     use std::ffi::OsStr;
     use std::io;
 
-    use super::{TERMINATION_SIGNALS, can_defer, consts, describe_io_error, is_temporary_file};
+    use super::{describe_io_error, is_temporary_file};
 
     #[test]
     fn messages_omit_the_error_number() {
@@ -420,18 +339,6 @@ mod tests {
         };
         assert_eq!(mode(true), 0o600);
         assert_ne!(mode(false), 0o600, "the umask hides what this tests");
-    }
-
-    #[test]
-    fn ignored_signals_are_not_deferred() {
-        for signal in TERMINATION_SIGNALS {
-            assert!(can_defer(signal, Some(0)));
-            assert!(!can_defer(signal, Some(1 << (signal - 1))));
-            assert!(can_defer(signal, Some(!(1 << (signal - 1)))));
-        }
-        assert!(can_defer(consts::SIGTERM, None));
-        #[cfg(unix)]
-        assert!(!can_defer(consts::SIGHUP, None));
     }
 
     #[test]

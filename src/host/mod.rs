@@ -12,6 +12,7 @@ pub(crate) mod memory;
 pub(crate) mod paths;
 pub(crate) mod process;
 pub(crate) mod progress;
+pub(crate) mod signals;
 
 pub(crate) use error::{CliError, CliResult};
 pub(crate) use io::{Exit, Io};

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
 use crate::host::disk;
+use crate::host::signals;
 
 /// The number of bytes kept from standard error.
 const MAX_STDERR: u64 = 8 << 10;
@@ -92,7 +93,7 @@ pub(crate) fn capture_output(
 
 /// Also fails if cpcap is about to be terminated, so that the caller can clean up.
 fn require_time_left(started: Instant, timeout: Duration) -> Result<(), ProcessError> {
-    if disk::has_deferred_signal() {
+    if signals::has_deferred_signal() {
         Err(ProcessError::Io(io::ErrorKind::Interrupted.into()))
     } else if started.elapsed() >= timeout {
         Err(ProcessError::TimedOut(timeout))

@@ -18,7 +18,8 @@ use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
 use crate::edit::{FileTexts, find_secret_lines, unified_diff};
-use crate::host::disk::{replace_input, with_signals_deferred};
+use crate::host::disk::replace_input;
+use crate::host::signals::with_signals_deferred;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::flags::{
     ApplyModeArgs, ContextArgs, DisplayArgs, EditArgs, InputArgs, ProviderArgs,

@@ -16,6 +16,7 @@ use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+use crate::host::signals;
 use crate::host::{Io, disk};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
@@ -386,7 +387,7 @@ impl RenderJob {
             ));
         }
         // The copies may hold secrets, so a termination signal has to wait until they are removed.
-        let output = disk::with_signals_deferred(|| {
+        let output = signals::with_signals_deferred(|| {
             let temporary = disk::create_private_directory().map_err(RenderError::Export)?;
             self.invoke_in(temporary.path(), tree, options)
         });
