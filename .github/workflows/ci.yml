@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [lint test scripts extended, exhaustive, packages]
+        steps: [lint test scripts extended, exhaustive, platforms packages, installations]
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
@@ -43,6 +43,23 @@ jobs:
         shell: bash
         env:
           STEPS: ${{ matrix.steps }}
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, windows-2022]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: cargo build --locked
+      - run: tools/smoke-test target/debug/cpcap
+        shell: bash
 
   minimum-rust:
     runs-on: ubuntu-24.04

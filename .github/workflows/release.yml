@@ -85,10 +85,7 @@ jobs:
         run: |
           version=$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml | head -1)
           test "$(binary/cpcap --version)" = "cpcap $version"
-          binary/cpcap lint testdata/examples/valid.yaml
-          code=0
-          binary/cpcap lint testdata/examples/profile.yaml || code=$?
-          test "$code" = 1
+          tools/smoke-test binary/cpcap
       - uses: actions/upload-artifact@v4
         with:
           name: binary-${{ matrix.target }}
@@ -138,7 +135,7 @@ jobs:
         run: |
           python3 -m venv wheel
           wheel/bin/pip install --no-index --find-links packages/out cpcap
-          wheel/bin/cpcap lint testdata/examples/valid.yaml
+          tools/smoke-test wheel/bin/cpcap
       - uses: actions/upload-artifact@v4
         with:
           name: packages

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use std::path::PathBuf;
 use std::process::{Command, Output};
 
 use serde_json::Value;
@@ -144,14 +145,8 @@ fn step_environment(
     env
 }
 
-/// Runs a step with the Bash options of a composite action.
-fn run_step(
-    dir: &Dir,
-    action: &Value,
-    name: &str,
-    with: &BTreeMap<String, String>,
-    path: Option<&str>,
-) -> Output {
+/// Prepares a step with the Bash options of a composite action.
+fn step_command(dir: &Dir, action: &Value, name: &str, with: &BTreeMap<String, String>) -> Command {
     let step = step(action, name);
     let env = step_environment(dir, action, step, with);
     dir.write("runner/script.sh", step["run"].as_str().unwrap());
@@ -159,11 +154,23 @@ fn run_step(
     command
         .args(["--noprofile", "--norc", "-eo", "pipefail"])
         .arg(dir.path().join("runner/script.sh"))
+        .envs(env)
         .current_dir(dir.path());
+    command
+}
+
+fn run_step(
+    dir: &Dir,
+    action: &Value,
+    name: &str,
+    with: &BTreeMap<String, String>,
+    path: Option<&str>,
+) -> Output {
+    let mut command = step_command(dir, action, name, with);
     if let Some(path) = path {
         command.env("PATH", format!("{path}:{}", std::env::var("PATH").unwrap_or_default()));
     }
-    command.envs(env).output().unwrap()
+    command.output().unwrap()
 }
 
 /// Runs the main step, and also returns what it wrote to `GITHUB_OUTPUT`.
@@ -355,6 +362,19 @@ fn action_scripts_pass_shellcheck() {
             .unwrap();
         assert!(output.status.success(), "{}", text(&output));
     }
+}
+
+/// Runs the download step with the real curl, and returns the program that it puts on the `PATH`.
+pub(crate) fn download_release(dir: &Dir, server: &str, version: &str) -> PathBuf {
+    let with = BTreeMap::from([("version".to_owned(), version.to_owned())]);
+    let output = step_command(dir, &yaml(&file("action.yml")), "Download cpcap", &with)
+        .env("GITHUB_SERVER_URL", server)
+        .env("no_proxy", "127.0.0.1")
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{}", text(&output));
+    let directory = std::fs::read_to_string(dir.path().join("runner/path")).unwrap();
+    PathBuf::from(directory.trim_end()).join("cpcap")
 }
 
 /// Runs an installation step with mock installers. Returns its output and `GITHUB_OUTPUT`.

@@ -1,6 +1,6 @@
 //! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/guide/ci.md`.
 
-mod action;
+pub(crate) mod action;
 mod comments;
 mod gitlab;
 

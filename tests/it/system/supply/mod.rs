@@ -1,11 +1,13 @@
 //! Supply chain checks of dependencies and release packages. `tools/install` provides the
 //! third-party tools.
 
+mod container;
 mod dependencies;
+mod from_source;
 mod packages;
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::common::{Dir, files_below, root};
@@ -48,6 +50,20 @@ fn passed(command: &mut Command) -> Vec<u8> {
     let output = ran(command);
     assert!(output.status.success(), "{command:?}\n{}", combined_output(&output));
     output.stdout
+}
+
+/// Runs `lint`, `match` and `check` outside the checkout, without Rust on the `PATH`.
+#[track_caller]
+fn smoke_test(program: &Path) {
+    let tools = Dir::new();
+    let link = r#"for name in bash basename cp dirname git mkdir mktemp rm sed; do ln -s "$(command -v $name)" .; done"#;
+    passed(Command::new("bash").args(["-ec", link]).current_dir(tools.path()));
+    passed(
+        Command::new(root().join("tools/smoke-test"))
+            .arg(program)
+            .env_clear()
+            .env("PATH", tools.path()),
+    );
 }
 
 /// Runs `tools/package` and returns its output.

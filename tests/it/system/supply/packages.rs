@@ -1,14 +1,19 @@
 //! Checks the contents of release packages, and that they run.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use regex::bytes;
 use serde_json::{Value, json};
 
-use super::{TARGET, built, combined_output, file, json, metadata, names, package, passed, ran};
+use super::{
+    TARGET, built, combined_output, file, json, metadata, names, package, passed, ran, smoke_test,
+};
 use crate::common::{Dir, root};
+use crate::system::ci::action::download_release;
 use crate::system::ci::yaml;
 
 fn texts(value: &Value) -> Vec<&str> {
@@ -219,10 +224,49 @@ fn archives_checksums_and_the_krew_manifest_agree() {
     assert!(!check().status.success());
 }
 
+#[test]
+#[ignore = "requires the tools of `.ci/run packages`"]
+fn the_archive_runs_when_unpacked_or_downloaded_by_the_action() {
+    let dir = Dir::new();
+    let version = env!("CARGO_PKG_VERSION");
+    let release = dir.path().join(format!("example/cpcap/releases/download/v{version}"));
+    std::fs::create_dir_all(&release).unwrap();
+    // The action asks for this target on Linux. The binary inside is the one under test.
+    let target = "x86_64-unknown-linux-musl";
+    let archive =
+        package(&["archive", env!("CARGO_BIN_EXE_cpcap"), target, release.to_str().unwrap()]);
+    let checksums = package(&["checksums", release.to_str().unwrap()]);
+    std::fs::write(release.join("SHA256SUMS"), checksums).unwrap();
+
+    passed(Command::new("tar").args(["-xzf", archive.trim_end()]).current_dir(dir.path()));
+    smoke_test(&dir.path().join(format!("cpcap-{target}/cpcap")));
+    smoke_test(&download_release(&dir, &serve_files(dir.path().to_owned()), version));
+}
+
+/// Serves a directory on 127.0.0.1 until the tests end, and returns its URL.
+fn serve_files(directory: PathBuf) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    std::thread::spawn(move || {
+        for mut stream in listener.incoming().map(Result::unwrap) {
+            let request: Vec<_> = BufReader::new(&stream)
+                .lines()
+                .map(Result::unwrap)
+                .take_while(|line| !line.is_empty())
+                .collect();
+            let path = request[0].split(' ').nth(1).unwrap().trim_start_matches('/');
+            let body = std::fs::read(directory.join(path)).unwrap();
+            write!(stream, "HTTP/1.0 200 OK\r\nContent-Length: {}\r\n\r\n", body.len()).unwrap();
+            stream.write_all(&body).unwrap();
+        }
+    });
+    url
+}
+
 /// pip installs the wheel offline and without Rust, and its output matches the binary's.
 #[test]
 #[ignore = "requires the tools of `.ci/run packages`"]
-fn the_wheel_installs_and_lints() {
+fn the_wheel_installs_and_runs() {
     let dir = Dir::new();
     let binary = env!("CARGO_BIN_EXE_cpcap");
     passed(
@@ -239,6 +283,7 @@ fn the_wheel_installs_and_lints() {
             .arg(dir.path())
             .env("PATH", &bin),
     );
+    smoke_test(&bin.join("cpcap"));
     let lint = |program: &Path| {
         let mut command = Command::new(program);
         command
