@@ -11,7 +11,7 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages
 rule! {
     name: "capability/misspelled-definition",
     summary: "`machineCapabilities` spells a name or value differently than every machine type and flavor.",
-    since: "0.1.0",
+    since: "1.0.0",
     origin: Design,
     severity: Warning,
     check: CloudProfile(check),

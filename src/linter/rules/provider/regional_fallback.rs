@@ -10,7 +10,7 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 rule! {
     name: "provider/regional-fallback",
     summary: "A flavor has no provider image in a region, so machines there get a less preferred flavor.",
-    since: "0.1.0",
+    since: "1.0.0",
     origin: Selection,
     severity: Warning,
     check: Provided(check),

@@ -3,7 +3,7 @@
 rule! {
     name: "shoot/disabled-addon",
     summary: "The next maintenance window turns off the nginx addon.",
-    since: "0.1.0",
+    since: "1.0.0",
     origin: Documented,
     severity: Warning,
     check: ShootError,
