@@ -24,7 +24,7 @@ pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
 
 use crate::host::signals;
-use crate::host::{CliError, CliResult, disk, io, progress};
+use crate::host::{CliError, CliResult, io, progress};
 use crate::lsp;
 use args::CliCommand;
 use commands::{

@@ -6,7 +6,6 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
-use crate::host::disk;
 use crate::host::signals;
 
 /// The number of bytes kept from standard error.
