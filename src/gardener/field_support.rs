@@ -1,5 +1,5 @@
 //! Decides whether a garden has a field that cpcap's tables lack
-//! (`docs/guide/gardener-releases.md#unknown-fields`).
+//! (`docs/gardener-releases.md#unknown-fields`).
 
 use crate::base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
 use crate::base::model::cursor::Cursor;

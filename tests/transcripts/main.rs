@@ -17,17 +17,20 @@ use libtest_mimic::{Arguments, Trial};
 
 use support::{files_below, root};
 
-const MANUAL: [&str; 3] = ["docs/commands", "docs/guide", "docs/reference"];
+/// Pages whose commands name their inputs by paths in `testdata`.
+const PAGES: [&str; 2] = ["docs", "testdata/cases/commands"];
 
 /// Pages that need `helm` or `kustomize`, and therefore run only with `--ignored`.
 const RENDERED: &str = "testdata/cases/rendered";
 
 fn main() -> ExitCode {
     let cases = find_transcripts(&["testdata/cases"]).filter(|path| path.ends_with("case.md"));
-    let manual = find_transcripts(&MANUAL).chain([root().join("README.md")]);
+    let pages = find_transcripts(&PAGES)
+        .filter(|path| !path.starts_with(root().join("docs/rules")))
+        .chain([root().join("README.md")]);
     let mut trials = Vec::new();
     trials.extend(cases.map(|case| new_trial(case, replay::run_case)));
-    trials.extend(manual.map(|page| new_trial(page, replay::run_page)));
+    trials.extend(pages.map(|page| new_trial(page, replay::run_page)));
     let rule_pages = files_below("docs/rules").into_iter();
     trials.extend(rule_pages.map(|page| new_trial(page, rule_pages::run_rule_page)));
     trials.extend(

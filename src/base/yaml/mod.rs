@@ -1,4 +1,4 @@
-//! Parses YAML and JSON as kubectl does, into trees with source spans (`docs/reference/yaml.md`).
+//! Parses YAML and JSON as kubectl does, into trees with source spans (`docs/gardener/reading.md`).
 //! No other module uses the parser and serializer crates.
 
 mod alias;

@@ -20,7 +20,7 @@ fn read(dir: &Dir, name: &str) -> String {
 
 /// Runs the commands of the rollout guide in `dir`, with the Shoots in an export outside of it.
 fn follow_rollout_guide(dir: &Dir) {
-    let guide = fs::read_to_string(root().join("docs/guide/version-rollout.md")).unwrap();
+    let guide = fs::read_to_string(root().join("docs/versions.md")).unwrap();
     let cluster = Dir::new();
     let export = cluster.path().join("export.yaml");
     let write_export = |extension: &str| {

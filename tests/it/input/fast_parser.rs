@@ -86,7 +86,7 @@ fn nearly_all_real_documents_use_the_fast_parser() {
     assert!(readable > 20 && quick * 100 >= readable * 85, "{quick} of {readable}");
 }
 
-/// Covers the syntax that `docs/reference/yaml.md` lists for the fast parser.
+/// Covers the syntax that `docs/gardener/reading.md` lists for the fast parser.
 #[test]
 fn common_documents_use_the_fast_parser() {
     for text in [

@@ -1,11 +1,13 @@
 //! The repository, its packages and integrations, and operating system failures.
 
 pub(crate) mod ci;
+mod command_line_page;
 #[cfg(unix)]
 pub(crate) mod environment;
 pub(crate) mod generated;
 pub(crate) mod layers;
 pub(crate) mod links;
 pub(crate) mod supply;
+mod terminal_picture;
 #[cfg(unix)]
 pub(crate) mod tools;

@@ -1,4 +1,4 @@
-//! A single-pass parser for common YAML (`docs/reference/yaml.md#fast-parser`). It builds the same
+//! A single-pass parser for common YAML (`docs/gardener/reading.md#fast-parser`). It builds the same
 //! tree as the general parser, and falls back to that parser on any unusual syntax.
 
 mod block;

@@ -9,7 +9,7 @@ use super::{example_files, file, mock_installers, publish_release, pull_request,
 use crate::common::Dir;
 
 fn job() -> Value {
-    yaml(&example_files(&file("docs/guide/ci.md"))[".gitlab-ci.yml"])["cpcap"].clone()
+    yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"])["cpcap"].clone()
 }
 
 /// Runs sections of the job in one shell, as the runner does.
@@ -64,7 +64,7 @@ fn the_job_builds_once_without_a_release() {
         fs::read_to_string(dir.path().join("built")).unwrap(),
         format!(
             "install --locked --profile quick --root {}/.cpcap-cache --git https://git.example/cpcap \
-             --rev v0.1.0 cpcap\n",
+             --rev v1.0.0 cpcap\n",
             dir.path().display()
         )
     );

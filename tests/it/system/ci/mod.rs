@@ -1,4 +1,4 @@
-//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/guide/ci.md`.
+//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/ci.md`.
 
 pub(crate) mod action;
 mod comments;
@@ -94,11 +94,10 @@ fn text(output: &Output) -> String {
 
 #[test]
 fn inline_examples_run() {
-    let page = file("docs/guide/ci.md");
+    let page = file("docs/ci.md");
     let dir = directory(&page);
     assert!(example_files(&page).len() >= 5, "{:?}", example_files(&page).keys());
     // Commands in inline code.
-    let page = page + &file("docs/reference/action.md");
     let inline = page
         .split('`')
         .skip(1)
@@ -112,17 +111,16 @@ fn inline_examples_run() {
     }
     assert!(ran > 0);
     // The editor settings are valid JSON.
-    let settings: Value = serde_json::from_str(
-        &example_files(&file("docs/guide/editors.md"))[".vscode/settings.json"],
-    )
-    .unwrap();
+    let settings: Value =
+        serde_json::from_str(&example_files(&file("docs/editors.md"))[".vscode/settings.json"])
+            .unwrap();
     assert!(settings["yaml.schemas"].is_object());
 }
 
 /// The hook rejects the invalid example, and allows a commit without manifests.
 #[test]
 fn the_git_hook_prevents_a_commit() {
-    let page = file("docs/guide/ci.md");
+    let page = file("docs/ci.md");
     let dir = Dir::new();
     let git = |line: &str| {
         bash(
@@ -220,15 +218,14 @@ fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
 #[test]
 fn documented_shell_commands_fail_on_a_bad_branch() {
     let (dir, env) = pull_request();
-    let page = file("docs/guide/ci.md");
+    let page = file("docs/ci.md");
     let shell = page
         .split("```sh\n")
         .find_map(|block| block.strip_prefix("git fetch origin main\n"))
         .unwrap();
     let ran = run(&dir, shell.split("```").next().unwrap(), &env);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
-    let readme = file("README.md");
-    let line = readme.split('`').find(|text| text.starts_with("cpcap diff --git ")).unwrap();
+    let line = page.split('`').find(|text| text.starts_with("cpcap diff --git ")).unwrap();
     let ran = run(&dir, line, &env);
     assert!(ran.status.code() == Some(1) && text(&ran).starts_with("### ❌"), "{}", text(&ran));
 }
@@ -236,7 +233,7 @@ fn documented_shell_commands_fail_on_a_bad_branch() {
 #[test]
 #[ignore = "requires jq"]
 fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
-    let page = file("docs/guide/ci.md");
+    let page = file("docs/ci.md");
     let section = page.split_once("## Your own rules").unwrap().1;
     let block = section.split_once("```sh\n").unwrap().1;
     let script = block.split_once("```").unwrap().0;
@@ -281,7 +278,7 @@ fn hooks_have_what_pre_commit_needs() {
         assert!(hook["require_serial"].as_bool().unwrap());
     }
     // As pre-commit calls it: the entry, the arguments, the files.
-    let page = file("docs/guide/ci.md");
+    let page = file("docs/ci.md");
     let dir = directory(&page);
     let config = yaml(&example_files(&page)[".pre-commit-config.yaml"]);
     for used in config["repos"][0]["hooks"].as_array().unwrap() {
