@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [lint test scripts extended, exhaustive, platforms packages, installations]
+        steps: [lint test scripts docs extended, exhaustive, platforms packages, installations]
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
