@@ -164,7 +164,7 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
         plan_routine_cleanup(manifest, &updated, &deployment)
     };
     // The API server drops this field, and then rejects a manifest that still has it.
-    if drops_profile_name && updated.cloud_profile_name.is_some() {
+    if drops_profile_name && updated.cloud_profile_name.is_some_and(|name| !name.is_empty()) {
         edits.push(("spec.cloudProfileName".into(), None));
     }
     let describe = |(path, value)| SettingChange::new(manifest, &path, value);
