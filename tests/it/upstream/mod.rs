@@ -46,7 +46,7 @@ fn sampling_step() -> usize {
 /// Returns the JSON output of a command for the release and the feature gates of a case.
 fn run_for_release(dir: &Dir, args: &[&str], case: &Value) -> Value {
     let config = json!({"gardener-version": case["gardener"], "feature-gates": case["gates"]});
-    dir.write(".cpcap.yaml", &config.to_string());
+    dir.write(".cpcap.yaml", config.to_string());
     let ran = dir.run(&[args, &["--format=json"]].concat());
     serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}: {}", case["id"], ran.stderr))
 }
