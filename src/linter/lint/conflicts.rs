@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use super::namespaced::ChildAdmissionStep;
 use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
@@ -13,7 +14,7 @@ use crate::analysis::uses::required_fields::is_fully_readable;
 use crate::analysis::uses::{ProfileUses, unchecked};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Stage};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::release::Behavior;
 use crate::linter::lint::{UnreadableUser, describe_uncertainty};
@@ -111,10 +112,24 @@ impl<'a> UpdateConflicts<'a> {
         Self { in_use: conflicts_by_profile, pinned_pools, unavailable, possible_users }
     }
 
-    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
-        if let Some((_, users)) = self.unavailable.get(&item.object_id()) {
-            made_unavailable::report_users(item, users, out);
+    /// Reports the versions in use that a NamespacedCloudProfile makes unavailable. That is the last
+    /// step of its admission, so the errors are deferred if an earlier step fails.
+    pub(super) fn report_unavailable(
+        &self,
+        child: &'a DecodedObject<'a>,
+        failed_step: Option<ChildAdmissionStep>,
+        out: &mut Vec<Finding>,
+    ) {
+        let Some((_, users)) = self.unavailable.get(&child.object_id()) else { return };
+        let mut errors = Vec::new();
+        made_unavailable::report_users(child, users, &mut errors);
+        for error in errors {
+            let error = error.at_stage(Stage::Admission);
+            out.push(if failed_step.is_some() { error.deferred() } else { error });
         }
+    }
+
+    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
         let [conflicts, pools] =
             [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {

@@ -363,6 +363,7 @@ fn lint_object<'a>(
                 settings,
             );
             is_complete = parent.is_some() && validated.stage.is_none();
+            run.conflicts.report_unavailable(item, validated.stage, &mut findings);
             let texts = [Some(item), parent.map(|matched| matched.parent.item)];
             findings.append(&mut validated.deduplicated(texts));
         }
