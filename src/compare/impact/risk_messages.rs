@@ -158,7 +158,7 @@ fn summarize_reason<'a>(
     profile: &ProfileRevision<'a>,
 ) -> Option<String> {
     match &located.regression.harm {
-        Harm::Blocked(cause) => Some(describe_rejection(cause)),
+        Harm::Blocked(cause) | Harm::Unavailable(cause) => Some(describe_rejection(cause)),
         Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => {
             Some(format!("`{}` is mapped for {other} too", format_fields(fields)))
         }

@@ -63,8 +63,6 @@ impl FailureKind {
 pub(crate) struct FailureScope {
     /// The kind and name of each object with an error.
     pub objects: BTreeSet<(String, String)>,
-    /// The profile entries that risks are about.
-    pub entries: BTreeSet<EntryName>,
     pub hazards: HazardTotals,
     pub shoots: BTreeSet<ShootId>,
     /// The cause of the earliest harm.
@@ -86,7 +84,6 @@ impl FailureScope {
     fn new(cause: String) -> Self {
         Self {
             objects: BTreeSet::new(),
-            entries: BTreeSet::new(),
             hazards: HazardTotals::default(),
             shoots: BTreeSet::new(),
             cause,
@@ -99,7 +96,6 @@ impl FailureScope {
     fn for_risk(landscape: Option<&str>, risk: &ShootRisk<'_>, cause: String) -> Self {
         let mut scope = Self::new(cause);
         scope.dates.insert(risk.date);
-        scope.entries.extend(risk.entries.first().map(EntryName::new));
         scope.shoots.extend(risk.pools.iter().map(|pool| ShootId::new(landscape, pool)));
         if let Some(release) = &risk.release {
             scope.releases.add_impact(landscape, release, &risk.pools);
@@ -118,7 +114,6 @@ impl FailureScope {
         self.releases.merge(other.releases);
         self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);
-        self.entries.extend(other.entries);
         self.shoots.extend(other.shoots);
         self.dates.extend(other.dates);
     }

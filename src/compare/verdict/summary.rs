@@ -14,7 +14,8 @@ use crate::compare::plan::{
     ChangeState, ChangedObject, Comparison, DiagnosticKind, NodeTotals, OpenReason, SideEffect,
 };
 
-/// The overall result, best first.
+/// The overall result, best first. `check` prints `✓` for `Passed`, `!` for `Risky` and `Unknown`,
+/// and `✗` for the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
     /// Everything that changed was seen and understood, and no running Shoot is disturbed.
@@ -23,7 +24,7 @@ pub(crate) enum Verdict {
     Risky,
     /// Something could not be checked, which the policy allows.
     Unknown,
-    /// Something could not be checked, and that fails the command.
+    /// Something could not be checked, and that fails the command with "the result is unknown".
     Incomplete,
     /// A risk or a denied kind of change fails the command.
     Denied,

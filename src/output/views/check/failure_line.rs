@@ -61,6 +61,12 @@ impl FailureLine {
     }
 }
 
+/// Appends a location to a formatted line, if there is room.
+pub(super) fn add_location(line: String, location: &str) -> String {
+    let located = format!("{line} ({location})");
+    if location.is_empty() || located.chars().count() > MAX_CHARS { line } else { located }
+}
+
 /// Returns as many clauses or words as fit.
 fn shorten(sentence: &str, max_chars: usize) -> String {
     let Some((limit, _)) = sentence.char_indices().nth(max_chars) else {

@@ -1,6 +1,6 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
-use super::failure_line::FailureLine;
+use super::failure_line::{FailureLine, add_location};
 use super::passing_line::PassingLine;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
@@ -48,15 +48,24 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_failure(self) -> String {
-        let problems = self.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure);
-        let gaps = describe_gaps(self.summary, |gap| gap.fails);
-        let suffix = match problems.count() + gaps.len() {
-            0 | 1 => String::new(),
-            count => format!(" ({count} problems in all)"),
+        let Some((kind, scope)) = self.failures.most_important() else {
+            return "the policy does not permit the change".to_owned();
         };
-        match self.failures.most_important() {
-            Some((kind, scope)) => self.format_consequence(kind, scope, &suffix),
-            None => format!("the policy does not permit the change{suffix}"),
+        let problems: Vec<_> =
+            self.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure).collect();
+        let count = problems.len() + describe_gaps(self.summary, |gap| gap.fails).len();
+        if count > 1 {
+            return self.format_consequence(kind, scope, &format!(" ({count} problems in all)"));
+        }
+        let line = self.format_consequence(kind, scope, "");
+        match (kind, problems.first()) {
+            // An error's message need not say which of a profile's many entries it is about.
+            (FailureKind::Rejected | FailureKind::NewError, Some(error))
+                if error.subject.is_some() =>
+            {
+                add_location(line, &error.location)
+            }
+            _ => line,
         }
     }
 
@@ -163,17 +172,6 @@ fn describe_consequence(
         }
         FailureKind::Unknown(_) => explain("the result is unknown".to_owned(), scope),
         FailureKind::NewError => explain(format!("the change adds an error to {objects}"), scope),
-        FailureKind::Risk(RiskKind::Unavailable)
-            if scope.entries.len() == 1 && scope.first_date().is_none() =>
-        {
-            let entry: String =
-                scope.entries.iter().map(|name| describe_entry(&name.entry(), 1)).collect();
-            FailureLine::cause_first(
-                format!("{entry} would not be offered"),
-                ", but ",
-                format!("is used by {shoots}"),
-            )
-        }
         FailureKind::Risk(kind) => describe_timed_risk(*kind, scope, shoots),
     }
 }

@@ -66,7 +66,7 @@ impl PassingLine<'_> {
             gap.kind == CoverageGap::MissingProfile && belongs_in_footer(summary, gap)
         };
         if summary.gaps().iter().any(lacks_profile) {
-            clauses.push("not looked up in the profile".to_owned());
+            clauses.push("not looked up in the profile, which the input lacks".to_owned());
         }
         if clauses.is_empty() {
             let all_clear = self.all_clear.map(str::to_owned);

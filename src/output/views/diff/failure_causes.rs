@@ -107,7 +107,7 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
             return format!("in {entry}, {reason}{}", cause.unwrap_or_default());
         }
         // The rejection says more than the edit, unless that is a removal.
-        (RiskKind::UpdatesBlocked, _, Some(reason))
+        (RiskKind::UpdatesBlocked | RiskKind::Unavailable, _, Some(reason))
             if !assessed.edit.is_some_and(Change::is_removed) =>
         {
             return reason.clone();
