@@ -190,6 +190,7 @@ fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> String {
     name_subject(&finding.subject)
 }
 
-fn name_subject(subject: &Subject) -> String {
+/// Returns `Shoot garden-shop/web`.
+pub(crate) fn name_subject(subject: &Subject) -> String {
     format!("{} {}", subject.kind(), subject.qualified())
 }

@@ -39,7 +39,7 @@ use crate::linter::rules::yaml::unrendered_template;
 
 pub(crate) use crate::compare::plan::SideEffect;
 pub(crate) use causes::{CauseId, RiskEffect};
-pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap};
+pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap, name_subject};
 pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use hazards::{AssessedHazard, HazardTotals};

@@ -1,7 +1,11 @@
 //! The first line of a check that fails: an effect and its cause, in two terminal lines.
 
-/// Two lines of 100 columns, less the verdict and what wrapping leaves empty.
+/// Two lines of 100 columns, less the verdict and what wrapping usually leaves empty.
 const MAX_CHARS: usize = 176;
+/// The room after `✗ Failed: ` in the first of these lines.
+const FIRST_LINE_CHARS: usize = 90;
+/// The room after the indentation in the second one.
+const SECOND_LINE_CHARS: usize = 98;
 /// A cause gets this much room even after a long effect.
 const MIN_CAUSE_CHARS: usize = 50;
 /// A message can end before any of these, and still be true.
@@ -45,7 +49,7 @@ impl FailureLine {
     }
 
     fn count_excess(&self, suffix: &str) -> usize {
-        (self.join(0).chars().count() + suffix.len()).saturating_sub(MAX_CHARS)
+        count_overflow(&(self.join(0) + suffix))
     }
 
     /// Joins the parts, and takes `excess` characters from the cause.
@@ -61,10 +65,18 @@ impl FailureLine {
     }
 }
 
+/// Counts the characters that do not fit. A long word can end the first line early.
+fn count_overflow(text: &str) -> usize {
+    let chars: Vec<char> = text.chars().collect();
+    let line_break = chars.iter().take(FIRST_LINE_CHARS + 1).rposition(|c| *c == ' ');
+    let room = line_break.map_or(MAX_CHARS, |index| index + 1 + SECOND_LINE_CHARS);
+    chars.len().saturating_sub(room.min(MAX_CHARS))
+}
+
 /// Appends a location to a formatted line, if there is room.
 pub(super) fn add_location(line: String, location: &str) -> String {
     let located = format!("{line} ({location})");
-    if location.is_empty() || located.chars().count() > MAX_CHARS { line } else { located }
+    if location.is_empty() || count_overflow(&located) > 0 { line } else { located }
 }
 
 /// Returns as many clauses or words as fit.

@@ -13,7 +13,9 @@ use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{Change, ImpactCause, ImpactKind};
 use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
-use crate::compare::verdict::{AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect};
+use crate::compare::verdict::{
+    AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
+};
 
 /// Returns an empty text for the items that cannot fail a check.
 pub(crate) fn summarize_cause<'a>(
@@ -26,12 +28,7 @@ pub(crate) fn summarize_cause<'a>(
             summarize_gap(finding, sources)
         }
         ItemContent::Finding(finding) if finding.rule == DELETED_IN_USE => {
-            format!(
-                "{} {} {}",
-                finding.subject.kind(),
-                finding.subject.qualified(),
-                finding.message
-            )
+            format!("{} {}", name_subject(&finding.subject), finding.message)
         }
         ItemContent::Question(question) => summarize_question(question, sources),
         ItemContent::Change(object, _) if object.is_removed_in_use() => {
@@ -55,7 +52,7 @@ pub(crate) fn summarize_cause<'a>(
 fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
     let Finding { subject, message, .. } = finding;
     if subject.kind.is_some() {
-        return format!("for {} {}, {message}", subject.kind(), subject.qualified());
+        return format!("for {}, {message}", name_subject(subject));
     }
     if is_about_repository(finding) {
         let file = sources.get(finding.place.file).name();
@@ -65,7 +62,7 @@ fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
 }
 
 fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
-    let subject = format!("{} {}", question.subject.kind(), question.subject.qualified());
+    let subject = name_subject(&question.subject);
     match &question.why {
         OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
             format!("the users of {subject} must be deleted before its entries are removed")
