@@ -1,5 +1,5 @@
 //! Prints the findings of a profile.
-use std::io::{Write, stdout};
+#![allow(clippy::disallowed_methods, clippy::print_stdout)]
 
 use cpcap::ManifestSet;
 use cpcap::model::time::Time;
@@ -9,7 +9,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let manifests = ManifestSet::new().with_file("profile.yaml", &text);
     for finding in manifests.lint(Time::parse("2027-01-31T00:00:00Z")?) {
         let location = manifests.location(&finding);
-        writeln!(stdout(), "{location}: {}: {}", finding.severity, finding.display_message())?;
+        println!("{location}: {}: {}", finding.severity, finding.display_message());
     }
     Ok(())
 }

@@ -1,5 +1,5 @@
 //! Prints the flavor and provider image that a machine type gets in a region.
-use std::io::{Write, stdout};
+#![allow(clippy::disallowed_methods, clippy::print_stdout)]
 
 use cpcap::{ImageQuery, ManifestSet};
 
@@ -9,7 +9,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     // The machine type, the image, its version and the region.
     let query = ImageQuery::new("metal-medium", "local", "1.0.0", "local");
     let image = manifests.select_image(&query)?;
-    writeln!(stdout(), "flavor: {:?}", image.flavor())?;
-    writeln!(stdout(), "provider image: {:?}", image.provider_image())?;
+    println!("flavor: {:?}", image.flavor());
+    println!("provider image: {:?}", image.provider_image());
     Ok(())
 }
