@@ -252,8 +252,8 @@ fn mutated_objects() {
         "capability.yaml",
         "legacy.yaml",
         "shoot.yaml",
-        "../examples/valid.yaml",
-        "../examples/namespaced.yaml",
+        "../../examples/valid.yaml",
+        "../../examples/namespaced.yaml",
         "../artifacts/profile.yaml",
     ] {
         let text = std::fs::read_to_string(

@@ -172,7 +172,7 @@ fn patches_and_variables_without_effect_are_named() {
         &[("live/kustomization.yaml", "patches:\n", entry), ("live/purpose.yaml", "", patch)],
         &[
             "the edit to line 5 of live/kustomization.yaml",
-            "the edit to lines 1-4 of live/purpose.yaml (`apiVersion`, `kind` and 2 more)",
+            "the edit to lines 1-4 of live/purpose.yaml (`metadata`, `spec`)",
         ],
     );
     assert_unrendered(
