@@ -54,8 +54,10 @@ fn pool_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
 
 /// Whether the profile can decide the result of an update from one manifest to another.
 pub(crate) fn edit_depends_on_profile(old: Cursor<'_>, new: Cursor<'_>) -> bool {
-    let [old, new] = [old, new].map(|shoot| shoot.field("spec"));
-    let [old_pools, new_pools] = [old, new].map(|spec| spec.field("provider").field("workers"));
+    let old = old.field("spec");
+    let new = new.field("spec");
+    let old_pools = old.field("provider").field("workers");
+    let new_pools = new.field("provider").field("workers");
     let pools = old_pools.list(|pool| (*pool.field("name").string(), pool));
     let pools: HashMap<&str, Cursor<'_>> = pools.value.into_iter().collect();
     let listed = new_pools.list(|pool| pool).value;
