@@ -34,13 +34,13 @@ const LAYERS: &[&str] = &[
     "output", "host", "input", "lsp", "cli",
 ];
 
-/// The source of a module without comments, unit tests and the released paths of moved modules.
+/// The source of a module without comments, unit tests and the released path `analysis::impact`.
 fn production_code(text: &str) -> String {
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
     let lines = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("//"))
-        .filter(|line| !line.starts_with("pub use crate::compat::"));
+        .filter(|line| *line != "pub use crate::compat::impact;");
     lines.flat_map(|line| ["\n", line]).collect()
 }
 
