@@ -1,4 +1,4 @@
-//! Installs the last commit with Cargo. Debug builds prove as much, in a fraction of the time.
+//! Installs the last commit with Cargo. To save time, it uses a debug build instead of `quick`.
 
 use std::process::Command;
 
