@@ -724,6 +724,19 @@ fn removing_an_entry_together_with_its_users_is_reported() {
 }
 
 #[test]
+fn export_without_shoots_is_not_requested_again() {
+    let change = Change::new(
+        &[("all/aws.yaml".to_owned(), PROFILE.to_owned())],
+        &[("all/aws.yaml".to_owned(), without_unused_version())],
+    );
+    change.plain.write("export.yaml", PROFILE);
+    for output in reports(&change, &["--stored", "export.yaml"]) {
+        assert!(output.contains("from the right garden cluster"), "{output}");
+        assert!(!output.contains("; pass them with --stored"), "{output}");
+    }
+}
+
+#[test]
 fn files_outside_both_landscapes_belong_to_neither() {
     let change = Change::new(
         &[("all/aws.yaml".to_owned(), PROFILE.to_owned())],
@@ -734,6 +747,7 @@ fn files_outside_both_landscapes_belong_to_neither() {
     }
     for output in reports(&change, &["--with", "with"]) {
         assert!(output.contains("belong to a closer profile with the same name"), "{output}");
+        assert!(!output.contains("; pass them with --stored"), "{output}");
     }
     for output in reports(&change, &[]) {
         assert!(output.contains("; pass them with --stored"), "{output}");

@@ -2,7 +2,7 @@
 
 use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause};
-use super::messages::{describe_question, object_name};
+use super::messages::{advise_on_missing_shoots, describe_question, object_name};
 use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
@@ -67,8 +67,9 @@ fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
         OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
             format!("the users of {subject} must be deleted before its entries are removed")
         }
-        OpenReason::NoShoots { .. } => format!(
-            "the input has no Shoots for {subject}, which may use the removed entries; pass them with --stored or --live"
+        OpenReason::NoShoots { elsewhere, .. } => format!(
+            "the input has no Shoots for {subject}, which may use the removed entries; {}",
+            advise_on_missing_shoots(*elsewhere, sources)
         ),
         OpenReason::MissingProfiles(profiles) => format!(
             "Shoots may use {subject} through {}, which the input lacks",

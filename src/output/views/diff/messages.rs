@@ -75,19 +75,32 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
 }
 
 pub(super) fn describe_missing_shoots(removed: bool, elsewhere: bool, sources: &Sources) -> String {
+    let advice = advise_on_missing_shoots(elsewhere, sources);
     let reason = if removed {
         "The change also removes all Shoots of this landscape; wait until they are deleted \
-                 before you apply the profile"
+         before you apply the profile"
+            .to_owned()
     } else if elsewhere {
-        "The Shoots in the input belong to a closer profile with the same name; pass this \
-                 profile's Shoots with --with, or compare the files in their landscape directory"
-    } else if sources.deployment().exports.is_empty() {
-        "The input has no Shoots for this profile; pass them with --stored or --live"
+        format!(
+            "The Shoots in the input belong to a closer profile with the same name; {advice}, or \
+             compare the files in their landscape directory"
+        )
     } else {
-        "The live objects have no Shoots for this profile either; check that they are \
-                 from the right garden cluster"
+        format!("The input has no Shoots for this profile; {advice}")
     };
     format!("the removed entries may still be in use. {reason}")
+}
+
+/// How to supply the Shoots of a profile. `elsewhere` means that those in the input belong to
+/// another profile with the same name.
+pub(super) fn advise_on_missing_shoots(elsewhere: bool, sources: &Sources) -> &'static str {
+    if elsewhere {
+        "pass this profile's Shoots with --with"
+    } else if sources.deployment().exports.is_empty() {
+        "pass them with --stored or --live"
+    } else {
+        "check that the live objects are from the right garden cluster"
+    }
 }
 
 fn format_locations(places: &[Place], sources: &Sources) -> String {
