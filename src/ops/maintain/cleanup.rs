@@ -91,10 +91,10 @@ pub(crate) struct WindowCleanup {
 impl fmt::Display for WindowCleanup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let changes: Vec<_> = self.changes.iter().map(ToString::to_string).collect();
-        if !self.has_update {
-            return write!(f, "maintenance will {}", join_with_and(&changes));
-        }
         let verb = if self.is_blocked { "would" } else { "will" };
+        if !self.has_update {
+            return write!(f, "maintenance {verb} {}", join_with_and(&changes));
+        }
         write!(f, "the update {verb} also {}", join_with_and(&changes))
     }
 }
@@ -183,6 +183,27 @@ pub(super) fn explain_cleanups(forecast: &mut ShootForecast<'_>, item: &DecodedO
         let updated = versions.iter().position(|version| planned_target(version).is_some());
         if let Some(version) = versions.get_mut(updated.unwrap_or(0)) {
             version.reason += &format!("; {cleanup}");
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SettingChange, WindowCleanup};
+
+    #[test]
+    fn rejected_window_promises_no_change() {
+        for (is_blocked, has_update, expected) in [
+            (false, false, "maintenance will remove spec.addons"),
+            (true, false, "maintenance would remove spec.addons"),
+            (false, true, "the update will also remove spec.addons"),
+            (true, true, "the update would also remove spec.addons"),
+        ] {
+            let field = "spec.addons".to_owned();
+            let change = SettingChange { field, name: None, value: None, uninstalls: Vec::new() };
+            let cleanup =
+                WindowCleanup { window: 0, is_blocked, has_update, changes: vec![change] };
+            assert_eq!(cleanup.to_string(), expected);
         }
     }
 }
