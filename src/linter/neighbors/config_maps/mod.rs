@@ -102,10 +102,7 @@ impl ConfigProblem {
 
 impl<'a> UsedConfigMap<'a> {
     fn key(&self) -> &'static str {
-        match self.reference {
-            ShootReference::AUDIT_POLICY => "policy",
-            _ => "config.yaml",
-        }
+        self.reference.parsed_key.unwrap_or_default()
     }
 
     fn data_in<'o>(&self, object: InputObject<'o>) -> Cursor<'o> {
