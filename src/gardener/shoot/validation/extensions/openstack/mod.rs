@@ -166,7 +166,7 @@ fn validate_existing_resources(context: &ValidationContext<'_, '_>, configs: &Pr
         if let Some(old) = configs.old_infrastructure {
             // `ipv6` is compared as a whole.
             let paths = ["subnetId", "securityGroupId", "shareNetworkId"];
-            networks.require_unchanged_once_set(old.get("networks"), &paths);
+            networks.require_unchanged(old.get("networks"), &paths);
         }
     });
     let find = |path| context.collector.isolate(|| networks.find_present(path));
