@@ -99,7 +99,7 @@ pub(crate) fn describe_missing_upgrade_path(problem: UpdateFailure, names: Quote
     }
 }
 
-/// Explains that one pool's missing machine type or image blocks the image updates of all pools.
+/// Explains that one pool's missing machine type or image stops image maintenance.
 pub(crate) fn describe_blocked_updates(
     profile: &str,
     symbol: &str,
@@ -110,8 +110,8 @@ pub(crate) fn describe_blocked_updates(
     let name = names.format_name(name);
     let pool = names.format_name(pool);
     format!(
-        "{profile} has no {symbol} {name}, which pool {pool} uses, so maintenance cannot update \
-         the image of any pool in this Shoot"
+        "{profile} has no {symbol} {name}, which pool {pool} uses, so the image maintenance of \
+         this Shoot stops at that pool"
     )
 }
 

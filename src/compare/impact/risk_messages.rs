@@ -91,7 +91,7 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             format!("maintenance will fail to update {update}: {cause}")
         }
         Harm::ImagesBlocked(cause) => format!(
-            "maintenance will fail to update any image of the Shoot: {}",
+            "maintenance will fail to update the Shoot's images: {}",
             describe_rejection(cause)
         ),
         Harm::UpdateFails(update, _) => {

@@ -27,7 +27,8 @@ pub struct ImageStep<'t> {
     pub outcome: Outcome<'t>,
 }
 
-/// An error that prevents image updates for all pools of a Shoot.
+/// An error that stops the image maintenance of a Shoot. No pool's update is planned, although
+/// Gardener can still update the pools that precede the failing one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImagesFault {
     /// The pool at this index uses an unknown machine type.

@@ -41,7 +41,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     report_blocked_images(view, reporter);
 }
 
-/// Reports a pool whose missing machine type or image blocks the image updates of all pools.
+/// Reports a pool whose missing machine type or image stops image maintenance.
 fn report_blocked_images(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let Some(Err(problem)) = view.planned.as_ref().map(|planned| &planned.plan.images) else {
         return;
