@@ -221,7 +221,7 @@ fn documented_shell_commands_fail_on_a_bad_branch() {
     let page = file("docs/ci.md");
     let shell = page
         .split("```sh\n")
-        .find_map(|block| block.strip_prefix("git fetch origin main\n"))
+        .find_map(|block| block.strip_prefix("git fetch origin +main:refs/remotes/origin/main\n"))
         .unwrap();
     let ran = run(&dir, shell.split("```").next().unwrap(), &env);
     assert_eq!(ran.status.code(), Some(1), "{}", text(&ran));
