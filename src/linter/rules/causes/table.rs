@@ -179,6 +179,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &provider::ambiguous_artifacts::RULE,
         &[
+            (&provider::flavors_without_vocabulary::RULE, Near),
             (&capability::missing_architecture::RULE, In("machineCapabilities")),
             (&capability::malformed_definition::RULE, In("machineCapabilities")),
         ],
