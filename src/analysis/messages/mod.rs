@@ -22,6 +22,7 @@ use crate::base::model::spelling;
 use crate::base::model::time::Time;
 use crate::base::sort::number_groups;
 use crate::base::source::{FileId, Place, Sources};
+use crate::gardener::capability::ARCHITECTURE;
 
 /// Maximum number of names printed in a list.
 const MAX_LISTED_NAMES: usize = 100;
@@ -80,12 +81,15 @@ pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
     capabilities.iter().map(format_capability).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns `amd64/gen2`.
+/// Returns `amd64/gen2`: the architecture, and then the other capabilities by name, so that a flavor
+/// has one name however its keys are ordered.
 pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
     if capabilities.is_empty() {
         return "without capabilities".to_owned();
     }
-    capabilities.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
+    let mut sorted: Vec<_> = capabilities.iter().collect();
+    sorted.sort_unstable_by_key(|(name, _)| (*name != ARCHITECTURE, *name));
+    sorted.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
 }
 
 /// Like [`name_flavor`], for the capabilities in a manifest.

@@ -246,6 +246,8 @@ fn the_order_of_keys_changes_no_finding() {
     let mut seeds = seeds(3_000, 60);
     // With these seeds, several findings share the first key of a list entry.
     seeds.extend([338, 449, 981, 1_710, 164, 229]);
+    // With these, a message names a flavor by its values.
+    seeds.extend([457, 468]);
     check_in_parallel(&seeds, |seed| {
         let [one, other] = serialize_in_two_orders(*seed);
         let dir = Dir::with(&[("one.yaml", &one), ("other.yaml", &other)]);

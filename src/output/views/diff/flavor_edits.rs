@@ -60,7 +60,6 @@ fn read_flavors(list: Option<&Value>, is_mapping: bool) -> Option<Vec<(String, &
             let values: Option<Vec<_>> = values.as_array()?.iter().map(Value::as_str).collect();
             capabilities.push((name.as_str(), values?));
         }
-        capabilities.sort_unstable();
         flavors.push((name_flavor(&capabilities), flavor));
     }
     Some(flavors)
