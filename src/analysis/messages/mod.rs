@@ -20,7 +20,7 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
-use crate::base::sort::number_groups;
+use crate::base::sort::{StableSort, number_groups};
 use crate::base::source::{FileId, Place, Sources};
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -88,7 +88,7 @@ pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
         return "without capabilities".to_owned();
     }
     let mut sorted: Vec<_> = capabilities.iter().collect();
-    sorted.sort_unstable_by_key(|(name, _)| (*name != ARCHITECTURE, *name));
+    sorted.stable_sort_by_key(|(name, _)| (*name != ARCHITECTURE, *name));
     sorted.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
 }
 
