@@ -38,3 +38,6 @@ mod added_signatures;
 #[path = "../../../testdata/releases/7fc3f477/library.rs"]
 #[rustfmt::skip]
 mod added_risk_kinds;
+#[path = "../../../testdata/releases/abcc3ea6/library.rs"]
+#[rustfmt::skip]
+mod added_manifest_set;
