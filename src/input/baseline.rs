@@ -1,6 +1,6 @@
 //! Reads and writes baseline files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
@@ -8,7 +8,7 @@ use crate::base::config::baseline::{Baseline, accept, read};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
-use crate::host::paths::{identify_path, resolve_argument};
+use crate::host::paths::{identify_path, normalize_path, resolve_argument};
 use crate::host::{CliError, CliResult, Io, disk};
 use crate::input::inputs;
 use crate::input::repository::Confinement;
@@ -25,8 +25,40 @@ pub(crate) fn configured_path(
     args.baseline.clone().or_else(configured)
 }
 
-/// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
+/// Like [`configured_path`], but absolute, and with the symbolic links that the command line has.
+fn unresolved_path(
+    args: &SettingsArgs,
+    config: Option<&LoadedConfig>,
+    cwd: &Path,
+) -> Option<PathBuf> {
+    let configured = || {
+        let config = config?;
+        Some(Path::new(config.name()).with_file_name(&config.file.baseline.as_ref()?.value))
+    };
+    let path = args.baseline.clone().or_else(configured)?;
+    Some(normalize_path(&cwd.join(path)))
+}
+
+/// Reads the baseline that the flags or the configuration name, if any.
 pub(crate) fn load_baseline(
+    args: &SettingsArgs,
+    config: Option<&LoadedConfig>,
+    inputs: &[InputFile],
+    limit: u64,
+    sources: &mut Sources,
+    io: &mut Io<'_>,
+) -> CliResult<Option<Baseline>> {
+    let paths = configured_path(args, config, &io.cwd).zip(unresolved_path(args, config, &io.cwd));
+    let Some((path, unresolved)) = paths else {
+        return Ok(None);
+    };
+    let mut baseline = read_baseline(&path, inputs, limit, sources, io)?;
+    resolve_links(&mut baseline, &unresolved, sources, &io.cwd);
+    Ok(Some(baseline))
+}
+
+/// Reads a baseline. If it is invalid, also prints a source excerpt to stderr.
+fn read_baseline(
     path: &Path,
     inputs: &[InputFile],
     limit: u64,
@@ -53,6 +85,30 @@ pub(crate) fn load_baseline(
             io.print_excerpt("error", &message, None, place, sources);
             Err(CliError::Config(format!("invalid baseline {}", path.display())))
         }
+    }
+}
+
+/// Renames the entries that reach an input through a symbolic link. Before 1.0.0, an entry had the
+/// path of its file as it was typed, relative to `unresolved`, the baseline's own path as typed.
+fn resolve_links(baseline: &mut Baseline, unresolved: &Path, sources: &Sources, cwd: &Path) {
+    let known: HashSet<&String> = baseline.names.values().collect();
+    if baseline.accepted.keys().all(|entry| known.contains(&entry.file)) {
+        return;
+    }
+    let mut names = HashMap::new();
+    for (file, name) in &baseline.names {
+        let typed = sources.get(*file).name();
+        names.entry(normalize_path(&cwd.join(typed))).or_insert(name);
+        names.insert(identify_path(cwd, typed), name);
+    }
+    for (mut entry, (count, span)) in std::mem::take(&mut baseline.accepted) {
+        let path = normalize_path(&unresolved.with_file_name(&entry.file));
+        if !known.contains(&entry.file)
+            && let Some(name) = names.get(&path).or_else(|| names.get(&identify_path(cwd, &path)))
+        {
+            entry.file.clone_from(name);
+        }
+        baseline.accepted.entry(entry).or_insert((0, span)).0 += count;
     }
 }
 

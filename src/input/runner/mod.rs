@@ -250,12 +250,10 @@ impl LoadedInputs<'_> {
             settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);
         self.settings.level = settings::minimum_severity(rules, config);
         self.settings.silences = true;
-        if let Some(path) =
-            baseline::configured_path(rules, config, &io.cwd).filter(|_| !request.skip_baseline)
-        {
+        if !request.skip_baseline {
             let limit = request.options.max_file_size;
             self.settings.baseline =
-                Some(baseline::load_baseline(&path, &inputs, limit, &mut self.sources, io)?);
+                baseline::load_baseline(rules, config, &inputs, limit, &mut self.sources, io)?;
         }
         Ok(())
     }

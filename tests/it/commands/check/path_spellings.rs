@@ -61,6 +61,39 @@ fn a_baseline_matches_behind_a_link() {
     assert_exit_code(&dir, &links, &[&linked], 0);
 }
 
+/// 7fc3f477 recorded paths as they were typed, and abcc3ea6 resolves their links first.
+#[test]
+fn released_baselines_match_behind_a_link() {
+    let (dir, links) = create_linked_repository("baseline: known.json");
+    dir.run(&["lint", "--write-baseline"]);
+    let resolved = std::fs::read_to_string(dir.path().join("known.json")).unwrap();
+    // The link is deeper than its target, so `..` leads elsewhere behind it.
+    links.write("deep/.keep", "");
+    symlink(dir.path(), links.path().join("deep/link")).unwrap();
+    let link = links.path().join("deep/link").display().to_string();
+    let repository = dir.path().file_name().unwrap().to_str().unwrap();
+    let outside = links.path().file_name().unwrap().to_str().unwrap();
+    let garden = format!("{link}/garden");
+    let detour = format!("{link}/../{repository}/garden");
+    let baseline = format!("--baseline={link}/known.json");
+    let config = format!("--config={link}/.cpcap.yaml");
+    for (arguments, typed) in [
+        (&[garden.as_str()][..], format!("../{outside}/deep/link/garden")),
+        (&[&garden], garden.clone()),
+        (&[&detour], format!("../{outside}/deep/{repository}/garden")),
+        (&["garden", &baseline], format!("../../../{repository}/garden")),
+        (&["garden", &config], format!("../../../{repository}/garden")),
+        (&[&garden, &baseline], "garden".to_owned()),
+    ] {
+        for (directory, expected) in [(typed.as_str(), 0), ("garden", 0), ("../other/garden", 1)] {
+            let file = format!("\"{directory}/");
+            dir.write("known.json", resolved.replace("\"garden/", &file));
+            let ran = dir.run(&[&["lint", "--deny=warning"], arguments].concat());
+            assert_eq!(ran.exit.code(), expected, "{arguments:?} {directory}\n{}", ran.stdout);
+        }
+    }
+}
+
 #[test]
 fn finder_metadata_is_no_input() {
     let template = fixture("shoot.yaml").replace("m5.large", "${TYPE}");
