@@ -8,6 +8,7 @@ pub(crate) mod diagnostic;
 pub(crate) mod encoding;
 pub(crate) mod field_evidence;
 pub mod finding;
+pub(crate) mod grouping;
 pub(crate) mod line_diff;
 pub(crate) mod memo;
 #[allow(missing_docs)]

@@ -1,10 +1,11 @@
 //! Decides which flavor and provider image a machine type gets in a region.
 //!
 //! A provider extension selects only among the flavors that have a provider image in the Shoot's
-//! region, so its result can differ from the flavor that the profile prefers.
+//! region, so its result can differ from the flavor that the profile prefers. This module answers for
+//! one worker pool, and `flavor_map` for all machine types and regions.
 
 use crate::base::model::shoot::{Shoot, Worker};
-use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
+use crate::gardener::capability::{CapabilityRow, SelectionOutcome, WorkerRequirements};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Artifact, Catalog, MissingArtifact};
@@ -45,6 +46,20 @@ pub(crate) struct Fallback {
     pub used: usize,
 }
 
+impl Fallback {
+    /// Compares the flavor that the provider selects with the `preferred` one. `providerConfig` may
+    /// list its flavors in a different order, so this compares capabilities.
+    pub(crate) fn find<'t>(
+        version: &IndexedImageVersion<'_, 't>,
+        preferred: &SelectionOutcome,
+        used: &CapabilityRow<'t>,
+    ) -> Option<Self> {
+        let preferred = preferred.parts().0?;
+        let used = version.flavors.iter().position(|flavor| flavor == used)?;
+        (used != preferred).then_some(Self { preferred, used })
+    }
+}
+
 impl<'t> PoolPlacement<'t, 't> {
     /// Describes a pool of a defaulted Shoot.
     pub(crate) fn for_worker(shoot: &Shoot<'t>, worker: &Worker<'t>) -> Self {
@@ -74,11 +89,11 @@ impl<'t> ImageSelector<'_, 't> {
                 pool.requirements,
             )
         });
-        let fallback = match (&compatibility.selected, &artifact) {
-            (SelectionOutcome::One(preferred), Some(Ok(artifact))) => self
-                .find_flavor(version, artifact)
-                .filter(|used| used != preferred)
-                .map(|used| Fallback { preferred: *preferred, used }),
+        let fallback = match &artifact {
+            Some(Ok(artifact)) if artifact.flavor.is_some() => {
+                let used = self.matcher.encode_flavor(version, &artifact.capabilities);
+                Fallback::find(version, &compatibility.selected, &used)
+            }
             _ => None,
         };
         RegionalImage {
@@ -106,35 +121,5 @@ impl<'t> ImageSelector<'_, 't> {
             requirements: self.matcher.demand().unwrap_or_default(),
         };
         self.select(machine, version, pool)
-    }
-
-    /// Groups the regions in which a version has the same flavors. No group is empty.
-    pub(crate) fn group_regions<'r>(
-        self,
-        version: &IndexedImageVersion<'_, 't>,
-        regions: &[&'r str],
-    ) -> Vec<Vec<&'r str>> {
-        match self.catalog.filter(|catalog| catalog.is_regional()) {
-            Some(catalog) if catalog.is_by_flavor() => catalog
-                .regional_artifacts(*version.image.name, *version.version.version(), regions)
-                .alike()
-                .iter()
-                .map(|group| group.regions.clone())
-                .collect(),
-            Some(_) => regions.iter().map(|region| vec![*region]).collect(),
-            None if regions.is_empty() => Vec::new(),
-            None => vec![regions.to_vec()],
-        }
-    }
-
-    /// `providerConfig` may list its flavors in a different order, so this compares capabilities.
-    fn find_flavor(
-        self,
-        version: &IndexedImageVersion<'_, 't>,
-        artifact: &Artifact<'t>,
-    ) -> Option<usize> {
-        artifact.flavor?;
-        let row = self.matcher.encode_flavor(version, &artifact.capabilities);
-        version.flavors.iter().position(|flavor| *flavor == row)
     }
 }

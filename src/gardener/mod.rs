@@ -5,6 +5,7 @@ pub(crate) mod apply;
 pub mod capability;
 pub mod effective;
 pub(crate) mod field_support;
+pub(crate) mod flavor_map;
 pub(crate) mod image_selection;
 #[allow(missing_docs)]
 pub mod maintenance;

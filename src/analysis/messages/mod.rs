@@ -20,9 +20,11 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
-use crate::base::sort::{StableSort, number_groups};
+use crate::base::sort::StableSort;
 use crate::base::source::{FileId, Place, Sources};
 use crate::gardener::capability::ARCHITECTURE;
+
+pub(crate) use crate::base::grouping::group_by_key;
 
 /// Maximum number of names printed in a list.
 const MAX_LISTED_NAMES: usize = 100;
@@ -289,23 +291,6 @@ pub(crate) fn format_date(time: Time) -> String {
     let date = time.date();
     let whole = time.to_string();
     if whole.starts_with(&format!("{date}T23:59:59")) { date } else { whole }
-}
-
-/// Groups values by key, in order of first appearance.
-pub(crate) fn group_by_key<K: Ord, T>(
-    entries: impl IntoIterator<Item = (K, T)>,
-) -> Vec<(K, Vec<T>)> {
-    let entries: Vec<(K, T)> = entries.into_iter().collect();
-    let numbers =
-        number_groups(entries.len(), &mut |left, right| entries[left].0.cmp(&entries[right].0));
-    let mut groups: Vec<(K, Vec<T>)> = Vec::new();
-    for (index, (key, value)) in entries.into_iter().enumerate() {
-        match groups.get_mut(numbers[index]) {
-            Some((_, values)) => values.push(value),
-            None => groups.push((key, vec![value])),
-        }
-    }
-    groups
 }
 
 /// "did you mean `near`? ", or nothing.

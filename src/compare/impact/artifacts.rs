@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
 use crate::analysis::messages::artifacts::format_fields;
+use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::compatibility::{MachineTypeGroup, is_defined_locally};
@@ -13,9 +14,10 @@ use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
+use crate::gardener::flavor_map::{FlavorMap, MapCell};
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Catalog, MissingArtifact, NoArtifact, RegionalArtifacts};
+use crate::gardener::provider::lookup::{Artifact, MissingArtifact, NoArtifact};
 
 /// The fields and location of a provider image, or the reason why there is none.
 type RegionalLookup<'a> = Result<(ArtifactFields<'a>, Span), NoArtifact>;
@@ -73,14 +75,15 @@ pub(super) fn compare_artifacts<'a>(
     } else {
         vec![""]
     };
+    let maps = Revisions::new((old, before), (new, after)).map(|(revision, catalog)| {
+        FlavorMap::for_regions(revision.matcher, Some(catalog), regions.clone())
+    });
     let mut collected = ArtifactImpacts::default();
     for (&(image, version), index) in &new.versions {
         let may_change = |_: &&usize| comparison.edits.may_change_provider_image((image, version));
         let Some(previous) = old.versions.get(&(image, version)).filter(may_change) else {
             continue;
         };
-        let [available, artifacts] =
-            [before, after].map(|catalog| catalog.regional_artifacts(image, version, &regions));
         let entry = new.image_version(*index);
         let is_edited = version_key(entry) != version_key(old.image_version(*previous));
         let own = is_defined_locally(entry);
@@ -100,8 +103,13 @@ pub(super) fn compare_artifacts<'a>(
             if !compatible(old, a, *previous) || !compatible(new, b, *index) {
                 continue;
             }
-            let was = look_up_regions((old, before), &available, a, &regions);
-            let is = look_up_regions((new, after), &artifacts, b, &regions);
+            let (Some(was), Some(is)) =
+                (maps.old.cell(a.class, *previous), maps.new.cell(b.class, *index))
+            else {
+                continue;
+            };
+            let was = list_lookups(old, a, was);
+            let is = list_lookups(new, b, is);
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
             for change in group_regional_changes((old, &was), (new, &is), &regions, version_at) {
@@ -234,26 +242,16 @@ fn group_regional_changes<'a>(
     changes.into_values().collect()
 }
 
-/// Looks up the provider image in each region.
-fn look_up_regions<'a>(
-    (revision, catalog): (&ProfileRevision<'a>, &Catalog<'a, 'a>),
-    artifacts: &RegionalArtifacts<'_, 'a, 'a, 'a>,
+/// Lists the provider image in each region.
+fn list_lookups<'a>(
+    revision: &ProfileRevision<'a>,
     machine: &IndexedMachineType<'a, 'a>,
-    regions: &[&str],
+    cell: MapCell<'_, '_, 'a>,
 ) -> Vec<RegionalLookup<'a>> {
-    let mut lookups = vec![Err(NoArtifact::Elsewhere); regions.len()];
-    let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    artifacts.of(machine.machine_type, architecture, |index, candidate| {
-        if let Some(lookup) = lookups.get_mut(index) {
-            *lookup = candidate.map(|flavor| {
-                let artifact = catalog.artifact(flavor);
-                let fields =
-                    list_artifact_fields(revision.usable, Some(machine.machine_type), &artifact);
-                (fields, flavor.at)
-            });
-        }
-    });
-    lookups
+    let describe = |artifact: Artifact<'a>| {
+        (list_artifact_fields(revision.usable, Some(machine.machine_type), &artifact), artifact.at)
+    };
+    cell.list_by_region().into_iter().map(|lookup| lookup.map(describe)).collect()
 }
 
 fn is_same_artifact(a: &RegionalLookup<'_>, b: &RegionalLookup<'_>) -> bool {

@@ -1,5 +1,5 @@
-//! Compares compatibility, flavor selection and default images. Equivalent machine types and image
-//! versions are grouped and compared once.
+//! Compares compatibility, flavor selection and default images, once for each pair of classes that
+//! the flavor maps of both revisions agree on.
 
 use std::collections::HashSet;
 
@@ -69,33 +69,30 @@ fn group_machine_types<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
 ) -> Vec<MachineTypeGroup<'a>> {
-    let describe = |revision: &ProfileRevision<'a>, index: usize| {
-        let machine = &revision.matcher.machines()[index];
-        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let catalog = revision.catalog.as_ref();
-        let row = catalog.map(|catalog| catalog.machine_row(machine.machine_type, architecture));
-        (machine.class, machine.architecture, row)
-    };
     let accelerated = Revisions::new(old, new).map(list_accelerated_types);
-    let keyed = new.machines.iter().filter_map(|(&name, &index)| {
-        let previous = *old.machines.get(name)?;
-        let machine_type = new.machine_type(index);
-        let keys = Revisions::new(old.machine_type(previous), machine_type).map(machine_key);
-        let own = !machine_type.name.span.is_elsewhere();
-        let classes = Revisions::new(describe(old, previous), describe(new, index));
-        let key = (classes, accelerated.as_ref().map(|names| names.contains(name)), keys, own);
-        Some((key, (name, previous, index)))
+    let find_previous = |index: usize| old.machines[*new.machine_type(index).name];
+    let list_keys = |index: usize| {
+        Revisions::new(old.machine_type(find_previous(index)), new.machine_type(index))
+            .map(machine_key)
+    };
+    let is_own = |index: usize| !new.machine_type(index).name.span.is_elsewhere();
+    let kept = new.machines.iter().filter(|(name, _)| old.machines.contains_key(*name));
+    let classes = new.matcher.classify_machine_types(kept.map(|(_, index)| *index), |index| {
+        let name = *new.machine_type(index).name;
+        let is_accelerated = accelerated.as_ref().map(|names| names.contains(name));
+        (is_accelerated, list_keys(index), is_own(index))
     });
-    group_by_key(keyed)
-        .into_iter()
-        .map(|((_, _, keys, own), members)| MachineTypeGroup {
-            names: members.iter().map(|(name, ..)| *name).collect(),
-            old: members[0].1,
-            new: members[0].2,
-            changed: keys.is_changed(),
-            own,
-        })
-        .collect()
+    let groups = classes.iter().map(|class| {
+        let index = class.indices[0];
+        MachineTypeGroup {
+            names: class.names().collect(),
+            old: find_previous(index),
+            new: index,
+            changed: list_keys(index).is_changed(),
+            own: is_own(index),
+        }
+    });
+    groups.collect()
 }
 
 /// The machine types that Azure's `providerConfig` marks, which counts only without capabilities.
@@ -115,26 +112,31 @@ fn list_accelerated_types<'a>(revision: &ProfileRevision<'a>) -> HashSet<&'a str
 fn group_image_versions<'a>(
     ProfileComparison { old, new, edits, .. }: ProfileComparison<'_, 'a>,
 ) -> Vec<ImageVersionGroup<'a>> {
-    let keyed =
-        new.versions.iter().filter(|(key, _)| edits.may_change_provider_image(**key)).filter_map(
-            |(&name, &index)| {
-                let previous = *old.versions.get(&name)?;
-                let before = &old.matcher.versions()[previous];
-                let after = &new.matcher.versions()[index];
-                let keys = Revisions::new(before.version, after.version).map(version_key);
-                let key = (before.class, after.class, keys, is_defined_locally(after.version));
-                Some((key, (name, previous, index)))
-            },
-        );
-    group_by_key(keyed)
-        .into_iter()
-        .map(|((_, _, keys, _), members)| ImageVersionGroup {
-            names: members.iter().map(|(name, ..)| *name).collect(),
-            old: members[0].1,
-            new: members[0].2,
-            changed: keys.is_changed(),
-        })
-        .collect()
+    let name = |index: usize| {
+        let version = &new.matcher.versions()[index];
+        (*version.image.name, *version.version.version())
+    };
+    let list_keys = |index: usize| {
+        Revisions::new(old.image_version(old.versions[&name(index)]), new.image_version(index))
+            .map(version_key)
+    };
+    let kept = new.versions.iter().filter(|(key, _)| {
+        edits.may_change_provider_image(**key) && old.versions.contains_key(*key)
+    });
+    let classes = new.matcher.classify_versions(kept.map(|(_, index)| *index), |index| {
+        let previous = &old.matcher.versions()[old.versions[&name(index)]];
+        (previous.class, list_keys(index), is_defined_locally(new.image_version(index)))
+    });
+    let groups = classes.iter().map(|class| {
+        let index = class.indices[0];
+        ImageVersionGroup {
+            names: class.indices.iter().copied().map(name).collect(),
+            old: old.versions[&name(index)],
+            new: index,
+            changed: list_keys(index).is_changed(),
+        }
+    });
+    groups.collect()
 }
 
 /// Whether the profile defines a version itself, rather than inheriting it.

@@ -1,7 +1,6 @@
 //! Warns about the changes to a profile whose Shoots are not in the input, and so have no forecast.
 
 use super::causes::ProfileComparison;
-use super::revision::select_flavor;
 use super::{Change, ImpactDetail, ImpactEntryKind, ImpactKind, ProfileRevision, Risk, ShootRisk};
 use crate::analysis::forecast::Component;
 use crate::analysis::messages::QuoteStyle;
@@ -59,18 +58,14 @@ fn list_typical_users<'a>(
     else {
         return Vec::new();
     };
-    let mut classes = Vec::new();
-    let mut users = Vec::new();
-    for (position, machine) in profile.matcher.machines().iter().enumerate() {
-        let class = (machine.class, machine.architecture);
-        if classes.contains(&class) || !select_flavor(profile, position, index).0 {
-            continue;
-        }
-        classes.push(class);
-        let pool = build_typical_pool(machine, (name, version));
-        users.push((build_cluster(*kubernetes, vec![pool]), Component::Image(0)));
-    }
-    users
+    let classes = profile.matcher.list_machine_classes(|_| true);
+    let users = classes.iter().filter(|class| profile.is_compatible(class.indices[0], index)).map(
+        |class| {
+            let pool = build_typical_pool(class.first, (name, version));
+            (build_cluster(*kubernetes, vec![pool]), Component::Image(0))
+        },
+    );
+    users.collect()
 }
 
 /// Returns a pool without special requirements.

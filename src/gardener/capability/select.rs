@@ -4,7 +4,7 @@
 use crate::gardener::capability::row::{Bit, BitLayout, CapabilityRow};
 
 /// The result of flavor selection, as indices into the candidate list.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SelectionOutcome {
     Nothing,
     One(usize),

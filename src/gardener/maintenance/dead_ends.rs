@@ -261,20 +261,16 @@ impl<'t> Maintenance<'_, '_, 't> {
 
     /// Groups the usable machine types that are equivalent for every version of the image.
     pub(super) fn group_machine_types(&self, image: usize) -> Vec<Vec<usize>> {
-        let mut classes = vec![Vec::new(); self.matcher.machine_classes()];
-        for (index, machine) in self.matcher.machines().iter().enumerate() {
-            if machine.is_usable() {
-                classes[machine.class].push(index);
-            }
-        }
         let versions = &self.matcher.versions()[self.matcher.range_of(image)];
         let mut kinds: BTreeMap<(Option<&str>, Vec<bool>), Vec<usize>> = BTreeMap::new();
-        for members in classes {
-            let Some(&first) = members.first() else { continue };
-            let machine = &self.matcher.machines()[first];
+        for class in self.matcher.list_usable_classes() {
+            let machine = class.first;
             let compatible =
                 versions.iter().map(|version| self.matcher.answer(machine, version).compatible);
-            kinds.entry((machine.architecture, compatible.collect())).or_default().extend(members);
+            kinds
+                .entry((machine.architecture, compatible.collect()))
+                .or_default()
+                .extend(class.indices);
         }
         for members in kinds.values_mut() {
             members.sort_unstable();

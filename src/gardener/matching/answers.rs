@@ -161,7 +161,7 @@ impl<'a, 't> Matcher<'a, 't> {
 /// kind: CloudProfile
 /// metadata: {name: gcp}
 /// spec:
-///   machineTypes: [{name: n1, architecture: arm64, effective: true}]
+///   machineTypes: [{name: n1, architecture: arm64, usable: true}]
 ///   machineImages: [{name: linux, versions: [{version: 1.0.0, architectures: [amd64]}]}]
 /// ";
 /// let mut sources = Sources::default();
@@ -189,10 +189,14 @@ pub fn ask<'m, 'a, 't>(
     let versions = group_versions(matcher, origins, &request.images, &request.versions);
     let active = |version: &usize| matcher.current(*version, request.now).is_active();
     let active: BTreeSet<usize> = request.versions.iter().copied().filter(active).collect();
-    let machines = group_machine_types(matcher, origins, request);
-    let machines = machines
+    let mut seen = BTreeSet::new();
+    let machines = request.machines.iter().copied().filter(|index| seen.insert(*index));
+    let machines = matcher
+        .classify_machine_types(machines, |index| {
+            describe_machine(matcher, origins, request, index)
+        })
         .into_iter()
-        .map(|machines| evaluate_group(matcher, machines, (&versions, &active), request))
+        .map(|class| evaluate_group(matcher, class.indices, (&versions, &active), request))
         .collect();
     MatchResults { asked: request.asked, now: request.now, machines }
 }
@@ -236,25 +240,24 @@ fn evaluate_group<'m, 'a, 't>(
     MachineGroup { usable, images: images.collect(), default: default(None), machines }
 }
 
-/// Groups equivalent machine types, in order of first occurrence.
-fn group_machine_types<'a, 't>(
+/// What sets the answer for a machine type apart from others of its class.
+fn describe_machine<'a, 't>(
     matcher: &Matcher<'a, 't>,
     origins: ValueOrigins<'a, 't>,
     request: &MatchRequest<'_>,
-) -> Vec<Vec<usize>> {
-    let key = |index: usize| {
-        let machine = &matcher.machines()[index];
-        let origins: Vec<ValuesOrigin> =
-            origins.machine(matcher, index).iter().map(|side| side.origin).collect();
-        let lacking: Vec<&str> =
-            regions_without_machine_type(matcher.profile(), *machine.machine_type.name)
-                .map(|region| *region.name)
-                .filter(|region| request.regions.contains(region))
-                .collect();
-        let usable = machine.machine_type.usable.value;
-        (machine.class, usable, origins, lacking)
+    index: usize,
+) -> (Option<bool>, Vec<ValuesOrigin>, Vec<&'t str>) {
+    let machine_type = matcher.machines()[index].machine_type;
+    let origins = origins.machine(matcher, index).iter().map(|side| side.origin).collect();
+    let unavailable_in = if request.regions.is_empty() {
+        Vec::new()
+    } else {
+        regions_without_machine_type(matcher.profile(), *machine_type.name)
+            .map(|region| *region.name)
+            .filter(|region| request.regions.contains(region))
+            .collect()
     };
-    group_by_key(&request.machines, key)
+    (machine_type.usable.value, origins, unavailable_in)
 }
 
 /// The versions of an image.
@@ -273,18 +276,18 @@ fn group_versions<'a, 't>(
 ) -> BTreeMap<usize, ImageVersions> {
     let mut by_image: BTreeMap<usize, Vec<usize>> =
         images.iter().map(|image| (*image, Vec::new())).collect();
-    for index in versions {
+    let mut seen = BTreeSet::new();
+    for index in versions.iter().filter(|index| seen.insert(**index)) {
         by_image.entry(matcher.versions()[*index].image_index).or_default().push(*index);
     }
-    let key = |index: usize| {
+    let list_origins = |index: usize| -> Vec<Vec<ValuesOrigin>> {
         let flavors = origins.flavors(matcher, index);
-        let origins: Vec<Vec<ValuesOrigin>> =
-            flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect();
-        (matcher.versions()[index].class, origins)
+        flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect()
     };
     let sorted = by_image.into_iter().map(|(image, mut all)| {
         sort_newest_first(matcher, &mut all);
-        let groups = group_by_key(&all, key);
+        let classes = matcher.classify_versions(all.iter().copied(), list_origins);
+        let groups: Vec<_> = classes.into_iter().map(|class| class.indices).collect();
         let group_indices: BTreeMap<usize, usize> = groups
             .iter()
             .enumerate()
@@ -295,20 +298,6 @@ fn group_versions<'a, 't>(
         (image, ImageVersions { all, groups })
     });
     sorted.collect()
-}
-
-fn group_by_key<K: Ord>(indices: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
-    let mut positions: BTreeMap<K, usize> = BTreeMap::new();
-    let mut groups: Vec<Vec<usize>> = Vec::new();
-    let mut seen = BTreeSet::new();
-    for index in indices.iter().copied().filter(|index| seen.insert(*index)) {
-        let next = groups.len();
-        match groups.get_mut(*positions.entry(key(index)).or_insert(next)) {
-            Some(group) => group.push(index),
-            None => groups.push(vec![index]),
-        }
-    }
-    groups
 }
 
 /// Sorts an image's version indices newest first, with invalid versions last.

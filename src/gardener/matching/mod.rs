@@ -3,6 +3,7 @@
 
 mod answers;
 mod bastion;
+mod classes;
 mod comparison;
 mod default_image;
 mod flavors;
@@ -33,6 +34,7 @@ pub use bastion::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
     VersionExclusion, machine_exclusions, select_bastion, version_exclusion,
 };
+pub(crate) use classes::{MachineClass, VersionClass};
 pub use comparison::{CapabilityComparison, ComparedValues, FlavorSide, TieBreak, ValueOrigins};
 pub(crate) use default_image::default_image_in;
 pub use default_image::{
@@ -41,7 +43,6 @@ pub use default_image::{
 pub use flavors::{FlavorUse, OutrankedFlavor};
 pub use names::{NamePattern, VersionPattern};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
-pub(crate) use regions::RegionAvailability;
 pub use regions::regions_without_machine_type;
 
 /// A profile indexed for matching, with per-machine-type and per-version data precomputed.

@@ -174,7 +174,9 @@ fn describe_symbol<'v>(
                 let names = [&[][..], &[image], &[version]];
                 let both = |result: MatchView<'_, '_, '_>| {
                     let artifacts =
-                        table::artifacts(&result, HOVER_OPTIONS).as_ref().map(format_code_block);
+                        table::artifacts(&table::MappedView::new(&result), HOVER_OPTIONS)
+                            .as_ref()
+                            .map(format_code_block);
                     std::iter::once(render_match(result)).chain(artifacts).collect()
                 };
                 run_match(analysis, profile, names, None, both).unwrap_or_default()

@@ -37,14 +37,14 @@ pub(super) fn group_by_selected_flavor(
     }) else {
         return Vec::new();
     };
-    let selections = matcher.machines().iter().map(|machine| {
+    let selections = matcher.list_machine_classes(|_| true).into_iter().map(|class| {
+        let machine = class.first;
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
         let flavors = match &matcher.answer(machine, version).selected {
             SelectionOutcome::One(index) if compatible => vec![*index],
             SelectionOutcome::Ambiguous(tied) if compatible => tied.clone(),
             _ => Vec::new(),
         };
-        let name = (*machine.machine_type.name).to_owned();
         let labels: Vec<String> = if flavors.is_empty() && compatible {
             machine.architecture.map(str::to_owned).into_iter().collect()
         } else {
@@ -52,15 +52,14 @@ pub(super) fn group_by_selected_flavor(
             let capabilities = flavors.iter().filter_map(|index| declared.get(*index));
             capabilities.map(|flavor| messages::format_capabilities(&flavor.capabilities)).collect()
         };
-        ((flavors, labels, compatible), name)
+        ((flavors, labels, compatible), class.indices)
     });
     let mut groups: Vec<_> = messages::group_by_key(selections)
         .into_iter()
-        .map(|((flavors, labels, fits), machine_types)| FlavorGroup {
-            flavors,
-            of: labels,
-            fits,
-            machine_types,
+        .map(|((flavors, labels, fits), classes)| {
+            let machine_types = matcher.merge_names(classes.concat());
+            let machine_types = machine_types.into_iter().map(str::to_owned).collect();
+            FlavorGroup { flavors, of: labels, fits, machine_types }
         })
         .collect();
     groups.stable_sort_by(|a, b| (!a.fits, &a.flavors).cmp(&(!b.fits, &b.flavors)));

@@ -1,7 +1,7 @@
 //! The computation behind `cpcap match`: looks up machine types, images and regions in profiles.
 //!
 //! For each pair, `gardener::matching` decides compatibility, `gardener::capability::select` the
-//! preferred flavor, and `gardener::image_selection` the flavor and provider image in a region.
+//! preferred flavor, and `gardener::flavor_map` the flavor and provider image in each region.
 
 mod unknown_names;
 mod unreadable;

@@ -7,6 +7,7 @@ use crate::analysis::messages::format_capabilities;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::image_selection::{Fallback, RegionalImage};
+use crate::gardener::provider::lookup::Artifact;
 use crate::ops::maintain::select_pool_image;
 
 /// The flavor that workers get because the preferred one has no artifact in their region.
@@ -21,9 +22,14 @@ pub(crate) struct FlavorFallback {
 impl FlavorFallback {
     /// Returns `None` if `image` has the preferred flavor.
     pub(crate) fn new(image: &RegionalImage<'_>) -> Option<Self> {
-        let Fallback { preferred, used } = image.fallback?;
-        let artifact = image.artifact.as_ref()?.as_ref().ok()?;
-        Some(Self { preferred, used, capabilities: format_capabilities(&artifact.capabilities) })
+        Some(Self::for_artifact(image.fallback?, image.artifact.as_ref()?.as_ref().ok()?))
+    }
+
+    pub(crate) fn for_artifact(
+        Fallback { preferred, used }: Fallback,
+        artifact: &Artifact<'_>,
+    ) -> Self {
+        Self { preferred, used, capabilities: format_capabilities(&artifact.capabilities) }
     }
 
     /// Returns the fallback of each worker pool of a defaulted Shoot.

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use crate::analysis::messages::artifacts;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::image_selection::ImageSelector;
+use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
 use crate::gardener::provider::lookup::Catalog;
 use crate::ops::table::cells::CellBuilder;
@@ -132,7 +132,7 @@ impl<'t> TableRequest<'_, 't> {
     ) -> Result<ProfileTable<'t>, EmptyTable> {
         let Self { subject, filters, options, style } = self;
         let matcher = &Matcher::new(profile);
-        let builder = CellBuilder::new(ImageSelector { matcher, catalog }, style);
+        let builder = CellBuilder::new(FlavorMap::new(matcher, catalog), style);
         let mut table = match options.kind {
             TableKind::Versions | TableKind::Flavors => {
                 compatibility::build_compatibility_table(&builder, filters, options)?

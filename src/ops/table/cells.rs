@@ -1,12 +1,10 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
-use crate::analysis::messages::group_by_key;
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::image_selection::ImageSelector;
+use crate::gardener::flavor_map::{FlavorMap, RegionalResult};
 use crate::gardener::matching::{
-    IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility, RegionAvailability,
+    IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
 };
-use crate::gardener::provider::lookup::NoArtifact;
 use crate::ops::table::flavor_names::{FlavorNames, find_missing_values};
 use crate::ops::table::{CellValue, FlavorText, TableStyle};
 
@@ -38,97 +36,20 @@ pub(crate) struct RegionalException<'t> {
     pub fallback: Option<FlavorText<'t>>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum RegionalOutcome {
-    Preferred,
-    Fallback(usize),
-    NoImage,
-}
-
-/// The regions of each outcome for one machine class. Empty if all have the preferred flavor.
-pub(super) type RegionalOutcomes<'t> = Vec<(RegionalOutcome, Vec<&'t str>)>;
-
 pub(super) type Cell<'t> = (CellValue<'t>, CellDetails<'t>);
 
 pub(super) struct CellBuilder<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
-    /// One machine type of each class, indexed by class.
-    pub classes: Vec<&'m IndexedMachineType<'m, 't>>,
-    selector: ImageSelector<'m, 't>,
-    regions: Vec<&'t str>,
-    availability: RegionAvailability<'t>,
+    pub map: FlavorMap<'m, 't>,
     /// `None` if cells need no labels.
     names: Option<FlavorNames<'m, 't>>,
 }
 
 impl<'m, 't> CellBuilder<'m, 't> {
-    pub(super) fn new(selector: ImageSelector<'m, 't>, style: TableStyle) -> Self {
-        let matcher = selector.matcher;
-        let mut classes = Vec::new();
-        for machine in matcher.machines() {
-            if machine.class == classes.len() {
-                classes.push(machine);
-            }
-        }
-        Self {
-            matcher,
-            classes,
-            selector,
-            regions: matcher.profile().regions.iter().map(|region| *region.name).collect(),
-            availability: RegionAvailability::new(matcher),
-            names: (style == TableStyle::Summary).then(|| FlavorNames::new(matcher)),
-        }
-    }
-
-    /// Groups the regions that have the same flavors. Empty if the provider images are ignored.
-    pub(super) fn group_regions(&self, version: &IndexedImageVersion<'_, 't>) -> Vec<Vec<&'t str>> {
-        match self.selector.catalog {
-            Some(_) => self.selector.group_regions(version, &self.regions),
-            None => Vec::new(),
-        }
-    }
-
-    /// Looks up a version in those of the regions that offer the machine class.
-    pub(super) fn look_up(
-        &self,
-        machine: &IndexedMachineType<'_, 't>,
-        version: &IndexedImageVersion<'_, 't>,
-        groups: &[Vec<&'t str>],
-    ) -> RegionalOutcomes<'t> {
-        if groups.is_empty() || !self.matcher.answer(machine, version).compatible {
-            return Vec::new();
-        }
-        let outcomes: Vec<_> =
-            groups.iter().map(|group| self.find_outcome(machine, version, group[0])).collect();
-        if outcomes.iter().all(|outcome| *outcome == RegionalOutcome::Preferred) {
-            return Vec::new();
-        }
-        group_by_key(
-            outcomes
-                .into_iter()
-                .zip(groups)
-                .flat_map(|(outcome, group)| group.iter().map(move |region| (outcome, *region)))
-                .filter(|(_, region)| self.availability.is_available(machine.class, region)),
-        )
-    }
-
-    fn find_outcome(
-        &self,
-        machine: &IndexedMachineType<'_, 't>,
-        version: &IndexedImageVersion<'_, 't>,
-        region: &str,
-    ) -> RegionalOutcome {
-        let image = self.selector.select_in_region(machine, version, region);
-        match (image.fallback, image.artifact) {
-            (Some(fallback), _) => RegionalOutcome::Fallback(fallback.used),
-            // The cell shows a tie as such.
-            (None, Some(Err(missing)))
-                if missing.is_certain() && !matches!(missing.why, NoArtifact::Ambiguous(_)) =>
-            {
-                RegionalOutcome::NoImage
-            }
-            _ => RegionalOutcome::Preferred,
-        }
+    pub(super) fn new(map: FlavorMap<'m, 't>, style: TableStyle) -> Self {
+        let matcher = map.matcher;
+        let names = (style == TableStyle::Summary).then(|| FlavorNames::new(matcher));
+        Self { matcher, map, names }
     }
 
     /// Builds the cell of a version. An outcome that all regions share replaces the preferred one.
@@ -136,12 +57,13 @@ impl<'m, 't> CellBuilder<'m, 't> {
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
-        outcomes: &[(RegionalOutcome, Vec<&'t str>)],
     ) -> Cell<'t> {
-        let value = match outcomes {
-            [(RegionalOutcome::NoImage, _)] => return build_missing_image(),
-            [(RegionalOutcome::Fallback(used), _)] => {
-                CellValue::Flavor { taken: *used, documented: Vec::new() }
+        let position = self.matcher.position_of(version);
+        let outcomes = self.map.list_regional_results(machine.class, position);
+        let value = match outcomes.as_slice() {
+            [(RegionalResult::NoImage, _)] => return build_missing_image(),
+            [(RegionalResult::Fallback(fallback), _)] => {
+                CellValue::Flavor { taken: fallback.used, documented: Vec::new() }
             }
             _ => convert_to_cell(self.matcher.answer(machine, version)),
         };
@@ -158,9 +80,9 @@ impl<'m, 't> CellBuilder<'m, 't> {
         let mut exceptions = Vec::new();
         for (outcome, regions) in outcomes.iter().filter(|_| outcomes.len() > 1) {
             let fallback = match outcome {
-                RegionalOutcome::Preferred => continue,
-                RegionalOutcome::Fallback(used) => Some(names.name(version, *used)),
-                RegionalOutcome::NoImage => None,
+                RegionalResult::Preferred => continue,
+                RegionalResult::Fallback(fallback) => Some(names.name(version, fallback.used)),
+                RegionalResult::NoImage => None,
             };
             exceptions.push(RegionalException { regions: regions.clone(), fallback });
         }
@@ -172,9 +94,8 @@ impl<'m, 't> CellBuilder<'m, 't> {
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
-        outcomes: &[(RegionalOutcome, Vec<&'t str>)],
     ) -> Vec<Cell<'t>> {
-        let (value, details) = self.build(machine, version, outcomes);
+        let (value, details) = self.build(machine, version);
         if version.flavors.is_empty() {
             return vec![(value, details)];
         }

@@ -1,23 +1,14 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
-use std::collections::HashMap;
-
 use crate::base::model::version::Version;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::ops::table::cells::{CellBuilder, RegionalOutcomes};
+use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
+use crate::ops::table::cells::CellBuilder;
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
 use crate::ops::table::{
     EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions, TableRow,
     empty_table, list_capabilities, merge_rows,
 };
-
-/// Stands for the versions that have the same cells.
-struct ColumnClass<'m, 't> {
-    version: &'m IndexedImageVersion<'m, 't>,
-    /// By machine class. Classes that get the preferred flavor everywhere are left out.
-    outcomes: HashMap<usize, RegionalOutcomes<'t>>,
-}
 
 /// Builds the table of machine types by image versions, or by their flavors.
 pub(super) fn build_compatibility_table<'t>(
@@ -28,7 +19,11 @@ pub(super) fn build_compatibility_table<'t>(
     let matcher = builder.matcher;
     let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
     let positions = filters.select_versions(matcher, options.now)?;
-    let (keys, classes) = classify_versions(builder, &positions);
+    let classes = builder.map.classify_versions(positions.iter().copied());
+    let mut keys = vec![0; matcher.versions().len()];
+    for (key, class) in classes.iter().enumerate() {
+        class.indices.iter().for_each(|position| keys[*position] = key);
+    }
     let columns = version_columns(matcher, &positions, &keys, options);
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = classes.len();
@@ -37,13 +32,12 @@ pub(super) fn build_compatibility_table<'t>(
         split_by_flavor(&mut table, &classes);
     }
     let mut cells = Vec::new();
-    for machine in &builder.classes {
+    for machine in (0..matcher.machine_classes()).map(|class| matcher.representative(class)) {
         for class in &classes {
-            let outcomes = class.outcomes.get(&machine.class).map_or(&[][..], Vec::as_slice);
             if is_by_flavor {
-                cells.extend(builder.build_by_flavor(machine, class.version, outcomes));
+                cells.extend(builder.build_by_flavor(machine, class.first));
             } else {
-                cells.push(builder.build(machine, class.version, outcomes));
+                cells.push(builder.build(machine, class.first));
             }
         }
     }
@@ -51,44 +45,18 @@ pub(super) fn build_compatibility_table<'t>(
     Ok(table)
 }
 
-/// Returns the column key of each of the versions at `positions`, and the class of each key.
-fn classify_versions<'m, 't>(
-    builder: &CellBuilder<'m, 't>,
-    positions: &[usize],
-) -> (Vec<usize>, Vec<ColumnClass<'m, 't>>) {
-    let mut known = Interner::new();
-    let mut keys = Vec::new();
-    let mut classes = Vec::new();
-    for position in positions {
-        let version = &builder.matcher.versions()[*position];
-        let groups = builder.group_regions(version);
-        let outcomes: Vec<_> = builder
-            .classes
-            .iter()
-            .map(|machine| (machine.class, builder.look_up(machine, version, &groups)))
-            .filter(|(_, outcomes)| !outcomes.is_empty())
-            .collect();
-        let key = known.intern((version.class, outcomes.clone()));
-        if key == classes.len() {
-            classes.push(ColumnClass { version, outcomes: outcomes.into_iter().collect() });
-        }
-        keys.push(key);
-    }
-    (keys, classes)
-}
-
 /// Replaces each column with one per flavor. A version without flavors keeps its column.
-fn split_by_flavor<'t>(table: &mut ProfileTable<'t>, classes: &[ColumnClass<'_, 't>]) {
+fn split_by_flavor<'t>(table: &mut ProfileTable<'t>, classes: &[VersionClass<'_, 't>]) {
     let mut first_keys = Vec::new();
     table.column_keys = 0;
     for class in classes {
         first_keys.push(table.column_keys);
-        table.column_keys += class.version.flavors.len().max(1);
+        table.column_keys += class.first.flavors.len().max(1);
     }
     let mut known = Interner::new();
     for column in std::mem::take(&mut table.columns) {
         let first_key = first_keys[column.key];
-        let flavors = &classes[column.key].version.version.capability_flavors;
+        let flavors = &classes[column.key].first.version.capability_flavors;
         for (index, flavor) in flavors.iter().enumerate() {
             table.columns.push(TableColumn {
                 flavor: Some((index, known.intern(list_capabilities(&flavor.capabilities)))),
@@ -124,7 +92,8 @@ fn version_columns<'t>(
     keys: &[usize],
     options: TableOptions,
 ) -> Vec<TableColumn<'t>> {
-    let columns = positions.iter().zip(keys).map(|(position, &key)| {
+    let columns = positions.iter().map(|position| {
+        let key = keys[*position];
         let version = &matcher.versions()[*position];
         let classification = version.version.expirable.classification_at(options.now);
         let name = (*version.version.version(), version.nth);

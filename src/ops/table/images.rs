@@ -62,8 +62,7 @@ fn build_cell<'t>(
         ImageRequest { image: Some(column.group), architecture, ..ImageRequest::default() };
     match default_image(matcher, Some(machine), request, options.now) {
         Ok(matching::DefaultImageVersion::Chosen { version, .. }) => {
-            let outcomes = builder.look_up(machine, version, &builder.group_regions(version));
-            let (fit, details) = builder.build(machine, version, &outcomes);
+            let (fit, details) = builder.build(machine, version);
             let value = CellValue::Default {
                 version: version.version.version().value,
                 classification: version.version.expirable.classification_at(options.now),

@@ -20,7 +20,7 @@ pub(super) fn merge_equivalent_rows<'t>(
 ) {
     let matcher = builder.matcher;
     let label = |class: usize, names: &[&'t str]| -> FlavorText<'t> {
-        let capabilities = &builder.classes[class].machine_type.capabilities;
+        let capabilities = &matcher.representative(class).machine_type.capabilities;
         names.iter().map(|name| (*name, list_values(matcher, capabilities, name))).collect()
     };
     let mut seen = HashSet::new();
@@ -29,7 +29,7 @@ pub(super) fn merge_equivalent_rows<'t>(
     let decides_cells = |names: &[&'t str]| {
         let mut first_by_label = HashMap::new();
         classes.iter().all(|&class| {
-            let key = (builder.classes[class].architecture, label(class, names));
+            let key = (matcher.representative(class).architecture, label(class, names));
             have_equal_cells(table, class, *first_by_label.entry(key).or_insert(class))
         })
     };
@@ -38,7 +38,7 @@ pub(super) fn merge_equivalent_rows<'t>(
         let first = label(classes[0], &[name]);
         classes.iter().any(|class| label(*class, &[name]) != first)
     });
-    if classes.iter().all(|class| builder.classes[*class].architecture.is_some()) {
+    if classes.iter().all(|class| matcher.representative(*class).architecture.is_some()) {
         names.retain(|name| *name != ARCHITECTURE);
     }
     if names.len() <= MAX_MINIMIZED {

@@ -8,12 +8,13 @@ use serde::Serialize;
 use crate::analysis::messages::numbered_name;
 use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::flavor_map::MapCell;
 use crate::gardener::matching::Matcher;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::StyledText;
 use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
 use crate::output::views::match_::explanations::{artifacts_by_region, list_pairs};
-use crate::output::views::match_::{MatchStatus, MatchView};
+use crate::output::views::match_::{MappedView, MatchStatus};
 use crate::output::views::table::{Tables, column_names};
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
@@ -178,7 +179,7 @@ impl CellExplanations {
     /// determined.
     pub(crate) fn new(
         table: &ProfileTable<'_>,
-        view: &MatchView<'_, '_, '_>,
+        view: &MappedView<'_>,
         unknown: Option<String>,
     ) -> Self {
         let matcher = view.matcher;
@@ -271,7 +272,7 @@ impl CellExplanations {
     /// Looks up artifacts for one representative of each machine type group.
     fn look_up_artifacts(
         &mut self,
-        view: &MatchView<'_, '_, '_>,
+        view: &MappedView<'_>,
         examples: &[usize],
         shared: &mut DocumentInterner,
     ) {
@@ -284,7 +285,13 @@ impl CellExplanations {
         self.outcomes = vec![Vec::new(); examples.len()];
         for version in 0..view.matcher.versions().len() {
             let mut per_version: Vec<Vec<OutcomeElement>> = Vec::new();
+            let mut by_cell = HashMap::new();
             for (group, machine) in examples.iter().enumerate() {
+                let cell = view.cell(*machine, version).map(MapCell::id);
+                if let Some(known) = by_cell.get(&cell) {
+                    self.outcomes[group].push(*known);
+                    continue;
+                }
                 let mut pieces = Vec::new();
                 for (regions, status, text) in artifacts_by_region(view, *machine, version) {
                     pieces.push(if status == MatchStatus::Yes {
@@ -301,7 +308,9 @@ impl CellExplanations {
                     pieces.push(OutcomeElement::At(sets.add(set.collect())));
                 }
                 let same = per_version.iter().position(|known| *known == pieces);
-                self.outcomes[group].push(same.unwrap_or(per_version.len()));
+                let index = same.unwrap_or(per_version.len());
+                by_cell.insert(cell, index);
+                self.outcomes[group].push(index);
                 if same.is_none() {
                     per_version.push(pieces);
                 }

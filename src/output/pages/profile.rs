@@ -20,7 +20,7 @@ use crate::output::html::render_prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::profile_order::Kinship;
-use crate::output::views::match_::{MatchQuery, MatchView};
+use crate::output::views::match_::{MappedView, MatchQuery, MatchView};
 use crate::output::views::table::{self as tables, TableNotation};
 
 /// The options for a profile page.
@@ -161,7 +161,7 @@ fn explain_cells<'t>(
     let lookups = (&matcher, catalog.as_ref());
     let file = table.subject.file;
     let view = MatchView::new((profile, written), lookups, entries, match_query, file);
-    CellExplanations::new(table, &view, unknown)
+    CellExplanations::new(table, &MappedView::new(&view), unknown)
 }
 
 /// Renders one page for one or more profiles.

@@ -47,7 +47,7 @@ impl<'a, 't> Catalog<'a, 't> {
         regions: &[&'r str],
     ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
         let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
-        let mut by_rows: HashMap<(bool, Vec<usize>), usize> = HashMap::new();
+        let mut by_rows: HashMap<(bool, Vec<(usize, bool)>), usize> = HashMap::new();
         let mut row_cache = RowCache::new(&self.layout);
         let grouped_regions = if self.is_by_flavor() { regions } else { &[] };
         for (position, region) in grouped_regions.iter().enumerate() {
@@ -55,13 +55,16 @@ impl<'a, 't> Catalog<'a, 't> {
                 Some(result) => result.map(|flavor| vec![flavor]),
                 None => self.candidates(image, version, region).map_err(NoArtifact::Absent),
             };
-            let rows: Vec<usize> =
-                flavors.iter().flatten().map(|flavor| flavor.number(&mut row_cache)).collect();
-            let index = *by_rows.entry((flavors.is_ok(), rows)).or_insert_with_key(|(_, rows)| {
+            let candidates = flavors.as_deref().unwrap_or_default();
+            let key = candidates.iter().map(|flavor| {
+                let is_empty = flavor.region.is_some_and(|region| region.reference.is_empty());
+                (flavor.number(&mut row_cache), is_empty && self.provider.lookup.needs_name)
+            });
+            let index = *by_rows.entry((flavors.is_ok(), key.collect())).or_insert_with(|| {
                 alike.push(EquivalentRegions {
                     regions: Vec::new(),
                     positions: Vec::new(),
-                    rows: row_cache.of(rows),
+                    rows: self.encode_candidates(image, version, candidates),
                     flavors: Vec::new(),
                 });
                 alike.len() - 1
@@ -94,15 +97,32 @@ impl<'a, 't> Catalog<'a, 't> {
             let found = self.for_machine_type(image, version, "", machine_type, architecture);
             return vec![InRegions { regions: regions.to_vec(), found }];
         }
-        let mut groups: Vec<InRegions<'r, 't>> = Vec::new();
-        for region in regions {
-            let found = self.for_machine_type(image, version, region, machine_type, architecture);
+        InRegions::group(regions.iter().map(|region| {
+            (*region, self.for_machine_type(image, version, region, machine_type, architecture))
+        }))
+    }
+}
+
+impl<'r, 't> InRegions<'r, 't> {
+    /// Groups the regions that have equal results, in order of first occurrence.
+    pub(crate) fn group(
+        results: impl Iterator<Item = (&'r str, Result<Artifact<'t>, NoArtifact>)>,
+    ) -> Vec<Self> {
+        let mut groups: Vec<Self> = Vec::new();
+        for (region, found) in results {
             match groups.iter_mut().find(|group| is_same_result(&group.found, &found)) {
                 Some(group) => group.regions.push(region),
-                None => groups.push(InRegions { regions: vec![region], found }),
+                None => groups.push(Self { regions: vec![region], found }),
             }
         }
         groups
+    }
+}
+
+impl<'t> EquivalentRegions<'_, 't, '_> {
+    /// The flavors that have a provider image in these regions.
+    pub(crate) fn rows(&self) -> &[CapabilityRow<'t>] {
+        &self.rows
     }
 }
 
@@ -154,14 +174,21 @@ impl<'a, 't, 'r> RegionalArtifacts<'_, 'a, 't, 'r> {
         alike: &EquivalentRegions<'a, 't, 'r>,
         machine: &CapabilityRow<'t>,
     ) -> Result<(), NoArtifact> {
-        let Some(flavors) = alike.flavors.first() else {
-            return Ok(());
-        };
-        self.resolve_outcome(alike, flavors, machine, &self.select_flavor(alike, machine))
-            .map(|_| ())
+        self.resolve_first(alike, machine, &self.select_flavor(alike, machine)).map(|_| ())
     }
 
-    fn select_flavor(
+    /// Converts a result of [`Self::select_flavor`] to the candidate in the group's first region.
+    pub(crate) fn resolve_first<'o>(
+        &self,
+        alike: &'o EquivalentRegions<'a, 't, 'r>,
+        machine: &CapabilityRow<'t>,
+        outcome: &SelectionOutcome,
+    ) -> Result<&'o FlavorCandidate<'a, 't>, NoArtifact> {
+        self.resolve_outcome(alike, &alike.flavors[0], machine, outcome)
+    }
+
+    /// Selects among [`EquivalentRegions::rows`].
+    pub(crate) fn select_flavor(
         &self,
         alike: &EquivalentRegions<'a, 't, 'r>,
         machine: &CapabilityRow<'t>,

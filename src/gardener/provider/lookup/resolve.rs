@@ -85,7 +85,7 @@ impl<'a, 't> Catalog<'a, 't> {
         Ok(self.artifact(selected))
     }
 
-    fn encode_candidates(
+    pub(super) fn encode_candidates(
         &self,
         image: &str,
         version: &str,

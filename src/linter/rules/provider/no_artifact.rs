@@ -47,7 +47,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let checker = LookupChecker::new(view, &catalog);
     let mut groups: BTreeMap<MissingImageGroup<'_>, Vec<&IndexedImageVersion<'_, '_>>> =
         BTreeMap::new();
-    for version in view.matcher.versions() {
+    for (index, version) in view.matcher.versions().iter().enumerate() {
         let expirable = &version.version.expirable;
         let is_active = expirable.classification_at(view.settings.now).is_active();
         let key = (*version.image.name, *version.version.version());
@@ -59,7 +59,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         {
             continue;
         }
-        let Some(failures) = checker.find_failures(version) else {
+        let Some(failures) = checker.find_failures(index) else {
             return;
         };
         for ((regions, cause), classes) in failures {
@@ -86,7 +86,8 @@ pub(super) fn is_reported<'a>(
         return false;
     }
     let catalog = view.artifacts.catalog(view.whole);
-    let failures = LookupChecker::new(view, &catalog).find_failures(version).unwrap_or_default();
+    let index = view.matcher.position_of(version);
+    let failures = LookupChecker::new(view, &catalog).find_failures(index).unwrap_or_default();
     let reported: HashSet<&str> = failures
         .into_iter()
         .filter(|(_, classes)| classes.contains(&class))
@@ -140,20 +141,15 @@ fn report<'a>(
     cause: LookupFailureKind,
     versions: &[&IndexedImageVersion<'_, 'a>],
 ) -> FindingBuilder {
-    let classes: HashSet<usize> = classes.iter().copied().collect();
-    let machines = view
-        .matcher
-        .machines()
-        .iter()
-        .filter(|machine| classes.contains(&machine.class) && machine.is_usable())
-        .map(|machine| *machine.machine_type.name);
+    let machines = view.matcher.list_usable_members(classes);
+    let machines = machines.iter().map(|machine| *machine.machine_type.name);
     let first = versions[0];
     let place = match regions {
         [""] => String::new(),
         _ => format!(" in {}", names::describe_names("region", regions.iter().copied(), NAMED)),
     };
     let is_gap = matches!(cause, LookupFailureKind::Incompatible | LookupFailureKind::Region);
-    let flavor = find_preferred_flavor(view, first, &classes).filter(|_| is_gap);
+    let flavor = find_preferred_flavor(view, first, classes).filter(|_| is_gap);
     let reason = match flavor {
         Some(flavor) if cause == LookupFailureKind::Incompatible => format!(
             "flavor {} has no provider image there",
@@ -211,7 +207,7 @@ fn report<'a>(
 fn find_preferred_flavor<'a>(
     view: &ProviderConfigView<'a>,
     version: &IndexedImageVersion<'_, 'a>,
-    classes: &HashSet<usize>,
+    classes: &[usize],
 ) -> Option<&'a ProviderFlavor<'a>> {
     let class = *classes.iter().min()?;
     let (preferred, _) = view.matcher.answer_of_classes(class, version.class).selected.parts();

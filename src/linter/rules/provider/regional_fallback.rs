@@ -1,8 +1,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::short_strings::strings_equal;
-use crate::gardener::image_selection::{Fallback, ImageSelector};
-use crate::gardener::matching::{IndexedImageVersion, RegionAvailability};
+use crate::gardener::flavor_map::RegionalResult;
+use crate::gardener::image_selection::Fallback;
+use crate::gardener::matching::IndexedImageVersion;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::linter::rules::provider::{COMPARISONS, names, region_gaps};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -22,7 +23,7 @@ const NAMED: usize = 3;
 #[derive(Default)]
 struct FallbackUsers<'a> {
     regions: BTreeSet<&'a str>,
-    classes: HashSet<usize>,
+    classes: Vec<usize>,
 }
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
@@ -37,41 +38,27 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let catalog = view.artifacts.catalog(view.whole);
-    let selector = ImageSelector { matcher: view.matcher, catalog: Some(&catalog) };
-    let availability = RegionAvailability::new(view.matcher);
-    let regions = view.lookup_regions(&catalog);
-    let mut classes = HashSet::new();
-    let machines: Vec<_> = view
-        .matcher
-        .machines()
-        .iter()
-        .filter(|machine| machine.is_usable() && classes.insert(machine.class))
-        .collect();
+    let map = view.flavor_map(&catalog);
+    let classes = view.matcher.list_usable_classes();
     let mut comparisons = 0;
-    for version in view.matcher.versions() {
+    for (index, version) in view.matcher.versions().iter().enumerate() {
         let image = *version.image.name;
         let name = *version.version.version();
         let is_active = version.version.expirable.classification_at(view.settings.now).is_active();
         if !is_active || !uneven.contains(&(image, name)) {
             continue;
         }
+        comparisons += map.regions().len() * (classes.len() + catalog.mappings(image, name));
+        if comparisons > COMPARISONS {
+            return;
+        }
         let mut fallbacks: BTreeMap<Fallback, FallbackUsers<'_>> = BTreeMap::new();
-        for group in selector.group_regions(version, &regions) {
-            comparisons += (machines.len() + group.len()) * catalog.mappings(image, name);
-            if comparisons > COMPARISONS {
-                return;
-            }
-            for machine in &machines {
-                let Some(fallback) = selector.select_in_region(machine, version, group[0]).fallback
-                else {
-                    continue;
-                };
-                for region in &group {
-                    if availability.is_available(machine.class, region) {
-                        let users = fallbacks.entry(fallback).or_default();
-                        users.regions.insert(region);
-                        users.classes.insert(machine.class);
-                    }
+        for class in &classes {
+            for (result, regions) in map.list_regional_results(class.id, index) {
+                if let RegionalResult::Fallback(fallback) = result {
+                    let users = fallbacks.entry(fallback).or_default();
+                    users.regions.extend(regions);
+                    users.classes.push(class.id);
                 }
             }
         }
@@ -105,12 +92,8 @@ fn report<'a>(
     let name = |index: usize| {
         messages::name_capabilities(&version.version.capability_flavors[index].capabilities)
     };
-    let machines = view
-        .matcher
-        .machines()
-        .iter()
-        .filter(|machine| machine.is_usable() && users.classes.contains(&machine.class))
-        .map(|machine| *machine.machine_type.name);
+    let machines = view.matcher.list_usable_members(&users.classes);
+    let machines = machines.iter().map(|machine| *machine.machine_type.name);
     let regions = Vec::from_iter(users.regions.iter().copied());
     let message = format!(
         "flavor {} of {} has no provider image in {}. There, the less preferred flavor {} is used \

@@ -1,13 +1,10 @@
 //! Finds the regions and machine classes for which an admitted image version has no provider image.
 
-use std::cell::{Cell, OnceCell};
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::cell::Cell;
+use std::collections::BTreeMap;
 
-use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{
-    IndexedImageVersion, IndexedMachineType, PairVerdict, RegionAvailability,
-};
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::flavor_map::{FlavorMap, MapCell};
+use crate::gardener::matching::{MachineClass, PairVerdict};
 use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
 use crate::linter::rules::ProviderConfigView;
 use crate::linter::rules::provider::COMPARISONS;
@@ -23,152 +20,78 @@ pub(super) enum LookupFailureKind {
     NoArchitecture,
 }
 
-/// The representative of a class of equivalent machine types.
-struct MachineRepresentative<'a> {
-    machine: &'a IndexedMachineType<'a, 'a>,
-    row: OnceCell<CapabilityRow<'a>>,
-}
-
 /// The affected machine classes, by regions and cause.
 pub(super) type FailedLookups<'a> = BTreeMap<(Vec<&'a str>, LookupFailureKind), Vec<usize>>;
 
 /// Looks up the provider images of one version after another, within a comparison budget.
 pub(super) struct LookupChecker<'c, 'a> {
-    view: &'c ProviderConfigView<'a>,
+    map: FlavorMap<'c, 'a>,
     catalog: &'c Catalog<'c, 'a>,
-    availability: RegionAvailability<'a>,
-    /// One usable machine type of each class.
-    classes: Vec<MachineRepresentative<'a>>,
-    regions: Vec<&'a str>,
+    classes: Vec<MachineClass<'c, 'a>>,
     budget: Cell<usize>,
 }
 
 impl<'c, 'a> LookupChecker<'c, 'a> {
     pub(super) fn new(view: &'c ProviderConfigView<'a>, catalog: &'c Catalog<'c, 'a>) -> Self {
-        let mut seen = HashSet::new();
-        let classes = view
-            .matcher
-            .machines()
-            .iter()
-            .filter(|machine| machine.is_usable() && seen.insert(machine.class))
-            .map(|machine| MachineRepresentative { machine, row: OnceCell::new() });
         Self {
-            view,
+            map: view.flavor_map(catalog),
             catalog,
-            availability: RegionAvailability::new(view.matcher),
-            classes: classes.collect(),
-            regions: view.lookup_regions(catalog),
+            classes: view.matcher.list_usable_classes(),
             budget: Cell::new(COMPARISONS),
         }
     }
 
-    /// Returns the failed lookups of a version, or `None` if the budget is exhausted.
-    pub(super) fn find_failures(
-        &self,
-        version: &IndexedImageVersion<'_, 'a>,
-    ) -> Option<FailedLookups<'a>> {
-        let matcher = self.view.matcher;
-        let admitted = self
-            .classes
-            .iter()
-            .filter(|class| matcher.verdict(class.machine, version) == PairVerdict::Fits);
-        let image = *version.image.name;
-        let name = *version.version.version();
-        let failures = if self.catalog.is_by_flavor() {
-            self.check_flavors(image, name, admitted)?
-        } else {
-            self.check_entries(image, name, admitted)
-        };
-        (self.budget.get() > 0).then_some(failures)
-    }
-
-    fn spend(&self, comparisons: usize) {
-        self.budget.update(|budget| budget.saturating_sub(comparisons));
-    }
-
-    /// Spends the cost of scanning a version's mappings once per region.
-    fn spend_scan(&self, image: &str, version: &str) {
-        self.spend(self.regions.len() * (1 + self.catalog.mappings(image, version)));
-    }
-
-    /// The lookup for providers that do not select by flavor.
-    fn check_entries<'s>(
-        &'s self,
-        image: &str,
-        version: &str,
-        admitted: impl Iterator<Item = &'s MachineRepresentative<'a>>,
-    ) -> FailedLookups<'a> {
-        let mut by_architecture: HashMap<&str, Vec<Option<LookupFailureKind>>> = HashMap::new();
+    /// Returns the failed lookups of the version at `index`, or `None` if the budget is exhausted.
+    pub(super) fn find_failures(&self, index: usize) -> Option<FailedLookups<'a>> {
+        let matcher = self.map.matcher;
+        let version = &matcher.versions()[index];
+        let region_count = self.map.regions().len();
+        let mappings = self.catalog.mappings(*version.image.name, *version.version.version());
+        self.spend(region_count * (1 + mappings))?;
         let mut failures = FailedLookups::new();
-        for MachineRepresentative { machine, .. } in admitted {
-            let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-            let causes = by_architecture.entry(architecture).or_insert_with(|| {
-                self.spend_scan(image, version);
-                let causes = self.regions.iter().map(|region| {
-                    let result = self.catalog.lookup_without_flavors(
-                        image,
-                        version,
-                        region,
-                        architecture,
-                    )?;
-                    classify_failure(&result.err()?)
-                });
-                causes.collect()
-            });
-            self.spend(self.regions.len());
-            let mut by_cause: BTreeMap<LookupFailureKind, Vec<&str>> = BTreeMap::new();
-            for (region, cause) in self.regions.iter().zip(causes) {
-                if let Some(cause) = *cause
-                    && self.availability.is_available(machine.class, region)
-                {
-                    by_cause.entry(cause).or_default().push(region);
-                }
-            }
-            for (cause, regions) in by_cause {
-                let classes = failures.entry((regions, cause)).or_default();
-                classes.push(machine.class);
-            }
-        }
-        failures
-    }
-
-    fn check_flavors<'s>(
-        &'s self,
-        image: &str,
-        version: &str,
-        admitted: impl Iterator<Item = &'s MachineRepresentative<'a>>,
-    ) -> Option<FailedLookups<'a>> {
-        self.spend_scan(image, version);
-        if self.budget.get() == 0 {
-            return None;
-        }
-        let mut failures = FailedLookups::new();
-        let artifacts = self.catalog.regional_artifacts(image, version, &self.regions);
-        for MachineRepresentative { machine, row } in admitted {
-            let row = row.get_or_init(|| {
-                let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-                self.catalog.machine_row(machine.machine_type, architecture)
-            });
-            for group in artifacts.alike() {
-                self.spend(1 + group.regions.len());
-                let error = artifacts.in_alike(group, row).err();
-                // Another rule reports a selected flavor that has no architecture.
-                let is_reported =
-                    |kind: &LookupFailureKind| *kind != LookupFailureKind::NoArchitecture;
-                let Some(cause) = error.as_ref().and_then(classify_failure).filter(is_reported)
-                else {
-                    continue;
-                };
-                let is_available =
-                    |region: &&str| self.availability.is_available(machine.class, region);
-                let regions: Vec<_> = group.regions.iter().copied().filter(is_available).collect();
-                if !regions.is_empty() {
-                    let classes = failures.entry((regions, cause)).or_default();
-                    classes.push(machine.class);
+        for class in &self.classes {
+            if matcher.verdict(class.first, version) == PairVerdict::Fits {
+                self.spend(1 + region_count)?;
+                for failure in self.list_failures(class.id, index) {
+                    failures.entry(failure).or_default().push(class.id);
                 }
             }
         }
         Some(failures)
+    }
+
+    /// Returns `None` if this exhausts the budget.
+    fn spend(&self, comparisons: usize) -> Option<()> {
+        self.budget.update(|budget| budget.saturating_sub(comparisons));
+        (self.budget.get() > 0).then_some(())
+    }
+
+    fn list_failures(
+        &self,
+        class: usize,
+        version: usize,
+    ) -> Vec<(Vec<&'a str>, LookupFailureKind)> {
+        let is_by_flavor = self.catalog.is_by_flavor();
+        let mut failures: Vec<(Vec<&str>, LookupFailureKind)> = Vec::new();
+        let cell = self.map.cell(class, version);
+        for (regions, outcome) in cell.into_iter().flat_map(MapCell::outcomes) {
+            let Some(cause) = outcome.missing().and_then(classify_failure) else {
+                continue;
+            };
+            // Another rule reports a selected flavor that has no architecture.
+            if is_by_flavor && cause == LookupFailureKind::NoArchitecture {
+                continue;
+            }
+            let regions = regions.iter().copied();
+            let offered = regions.filter(|region| self.map.is_offered(class, region));
+            // Without flavors, each region is a class of its own.
+            match failures.iter_mut().find(|(_, known)| !is_by_flavor && *known == cause) {
+                Some((known, _)) => known.extend(offered),
+                None => failures.push((offered.collect(), cause)),
+            }
+        }
+        failures.retain(|(regions, _)| !regions.is_empty());
+        failures
     }
 }
 

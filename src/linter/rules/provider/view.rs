@@ -10,6 +10,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::Span;
 use crate::gardener::capability::Vocabulary;
+use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::config::{ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::WebhookError;
@@ -97,6 +98,11 @@ impl<'a> ProviderConfigView<'a> {
     /// The regions in which provider images are looked up: one unnamed region if images are global.
     pub(super) fn lookup_regions(&self, catalog: &Catalog<'_, '_>) -> Vec<&'a str> {
         if catalog.is_regional() { self.region_names().collect() } else { vec![""] }
+    }
+
+    /// Maps the effective profile in the [`Self::lookup_regions`].
+    pub(super) fn flavor_map<'c>(&self, catalog: &'c Catalog<'c, 'a>) -> FlavorMap<'c, 'a> {
+        FlavorMap::for_regions(self.matcher, Some(catalog), self.lookup_regions(catalog))
     }
 
     /// The spans of the flavors in `spec.machineImages`. Those that the mutating webhook has copied

@@ -35,7 +35,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             ambiguities
                 .entry((rows, machines))
                 .or_default()
-                .extend(class.members.iter().map(|version| (*version, group)));
+                .extend(class.members().map(|version| (version, group)));
         }
     }
     for ((_, machine_classes), mut ties) in ambiguities {

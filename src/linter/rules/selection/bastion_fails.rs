@@ -14,7 +14,7 @@ use crate::linter::rules::cloudprofile::bastion::{
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
-use super::classes::{ProfileClasses, has_known_architectures, is_usable};
+use super::classes::{ProfileClasses, has_known_architectures};
 use super::names;
 
 rule! {
@@ -71,7 +71,9 @@ fn explain_failure<'a>(
         None => return describe_incompatible_version(view, matcher, bastion),
         Some(NoBastion::NoImage) => false,
         // A machine type without an architecture is already a validation error.
-        Some(NoBastion::NoMachineType) => matcher.machines().iter().any(is_usable),
+        Some(NoBastion::NoMachineType) => {
+            matcher.machines().iter().any(IndexedMachineType::is_usable)
+        }
         Some(NoBastion::NoVersion) => bastion.image.is_none_or(|image| {
             let requirements = BastionRequirements::new(view);
             let image = view.profile.machine_images.get(image.index);
@@ -186,7 +188,7 @@ fn suggest_remedy(
     };
     let versions: Vec<usize> =
         find_candidate_versions(matcher, bastion).filter(is_candidate).collect();
-    let mut machines = matcher.machines().iter().filter(|machine| is_usable(machine));
+    let mut machines = matcher.machines().iter().filter(|machine| machine.is_usable());
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(
             "set `spec.bastion.machineType` to a compatible machine type such as {}, or add a \

@@ -1,12 +1,12 @@
-//! Groups machine types and image versions into equivalence classes, so that the selection rules
-//! need to check only one member of each.
+//! The part of the flavor map that the selection rules check: the usable machine types and the
+//! versions that have not expired, as far as the profile is valid.
 
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::PathStep;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::matching::{self, IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::linter::rules::{FindingBuilder, ProfileView};
 
 /// The budget of capability comparisons, after which the remaining version classes are skipped.
@@ -22,16 +22,8 @@ pub(super) struct ProfileClasses<'a> {
     complete: bool,
 }
 
-pub(super) struct EquivalenceClass<T> {
-    /// The matcher's class index.
-    pub(super) class: usize,
-    pub(super) first: T,
-    /// All members, in profile order.
-    pub(super) members: Vec<T>,
-}
-
-pub(super) type MachineClass<'a> = EquivalenceClass<&'a IndexedMachineType<'a, 'a>>;
-pub(super) type VersionClass<'a> = EquivalenceClass<&'a IndexedImageVersion<'a, 'a>>;
+pub(super) type MachineClass<'a> = matching::MachineClass<'a, 'a>;
+pub(super) type VersionClass<'a> = matching::VersionClass<'a, 'a>;
 
 impl<'a> ProfileClasses<'a> {
     /// Builds the classes of a profile with capability definitions. Returns `None` if an
@@ -48,22 +40,13 @@ impl<'a> ProfileClasses<'a> {
     /// Builds the classes of any profile.
     pub(super) fn new(view: &ProfileView<'a>) -> Option<Self> {
         let matcher = view.matcher?;
-        let (usable, unusable): (Vec<_>, Vec<_>) =
-            matcher.machines().iter().partition(|machine| is_usable(machine));
-        let machines = group_by_class(
-            matcher.machine_classes(),
-            usable.into_iter().map(|machine| (machine.class, machine)),
-        );
-        let unusable = group_by_class(
-            matcher.machine_classes(),
-            unusable.into_iter().map(|machine| (machine.class, machine)),
-        );
-        let versions = matcher
-            .versions()
-            .iter()
-            .filter(|version| classify_version(view, version) != Classification::Expired)
-            .map(|version| (version.class, version));
-        let mut versions = group_by_class(matcher.version_classes(), versions);
+        let machines = matcher.list_usable_classes();
+        let unusable = matcher.list_machine_classes(|machine| !machine.is_usable());
+        let all = matcher.versions();
+        let current = (0..all.len())
+            .filter(|index| classify_version(view, &all[*index]) != Classification::Expired);
+        let mut versions = matcher.classify_versions(current, |index| all[index].class);
+        versions.stable_sort_by_key(|class| class.id);
         let mut comparisons = 0usize;
         let count = versions.len();
         let per_flavor =
@@ -126,15 +109,9 @@ impl<'a> ProfileClasses<'a> {
         self.complete
     }
 
-    /// The usable machine types of these classes (in ascending order), in the order of the profile.
+    /// The usable machine types of these classes, in the order of their definitions.
     pub(super) fn machines_of(&self, classes: &[usize]) -> Vec<&'a IndexedMachineType<'a, 'a>> {
-        let in_classes = |class: &&EquivalenceClass<_>| classes.binary_search(&class.class).is_ok();
-        let mut machines: Vec<_> = self
-            .machines
-            .iter()
-            .filter(in_classes)
-            .flat_map(|class| class.members.iter().copied())
-            .collect();
+        let mut machines = self.matcher.list_usable_members(classes);
         machines.stable_sort_by_key(|machine| machine.machine_type.at);
         machines
     }
@@ -145,7 +122,7 @@ impl<'a> ProfileClasses<'a> {
         machine: &MachineClass<'_>,
         version: &VersionClass<'_>,
     ) -> &'a SelectionOutcome {
-        &self.matcher.answer_of_classes(machine.class, version.class).selected
+        &self.matcher.answer_of_classes(machine.id, version.id).selected
     }
 
     /// Whether a machine class is compatible with any flavor of a version class.
@@ -155,7 +132,7 @@ impl<'a> ProfileClasses<'a> {
         version: &VersionClass<'_>,
     ) -> bool {
         let matcher = self.matcher;
-        matcher.answer_of_classes(machine.class, version.class).compatible
+        matcher.answer_of_classes(machine.id, version.id).compatible
     }
 
     /// Labels the definition of a capability.
@@ -242,10 +219,6 @@ pub(super) fn classify_version<'t>(
     version.classification_at(view.settings.now)
 }
 
-pub(super) fn is_usable(machine: &IndexedMachineType<'_, '_>) -> bool {
-    machine.machine_type.usable.value != Some(false)
-}
-
 /// Whether all architectures are supported, and the capability definitions, if any, include some.
 /// Other rules report violations.
 pub(super) fn has_known_architectures(view: &ProfileView<'_>) -> bool {
@@ -273,22 +246,4 @@ pub(super) fn is_readable(view: &ProfileView<'_>) -> bool {
         names().any(|name| COMPARED.contains(&name))
             && !names().any(|name| name == "providerConfig")
     })
-}
-
-fn group_by_class<T: Copy>(
-    class_count: usize,
-    items: impl Iterator<Item = (usize, T)>,
-) -> Vec<EquivalenceClass<T>> {
-    let mut classes: Vec<Option<EquivalenceClass<T>>> =
-        std::iter::repeat_with(|| None).take(class_count).collect();
-    for (index, item) in items {
-        match classes.get_mut(index) {
-            Some(Some(class)) => class.members.push(item),
-            Some(empty) => {
-                *empty = Some(EquivalenceClass { class: index, first: item, members: vec![item] });
-            }
-            None => {}
-        }
-    }
-    classes.into_iter().flatten().collect()
 }

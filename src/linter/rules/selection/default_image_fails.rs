@@ -52,7 +52,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         if let Some(failure) = find_failure(view, class.first) {
-            failures.entry(failure).or_default().push(class.class);
+            failures.entry(failure).or_default().push(class.id);
         }
     }
     for ((image, reason), machine_classes) in failures {

@@ -19,7 +19,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let groups = group_selections(&classes, |machine, version| {
-        let result = classes.matcher.answer_of_classes(machine.class, version.class);
+        let result = classes.matcher.answer_of_classes(machine.id, version.id);
         match (&result.selected, &result.documented) {
             (SelectionOutcome::One(selected), SelectionOutcome::One(documented))
                 if selected != documented =>

@@ -43,7 +43,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             by_row
                 .entry(row)
                 .or_default()
-                .extend(class.members.iter().map(|version| (*version, group.clone())));
+                .extend(class.members().map(|version| (version, group.clone())));
         }
     }
     for mut duplicates in by_row.into_values() {

@@ -40,7 +40,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .entry(nearest.cause())
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
-                .push(machine.class);
+                .push(machine.id);
         }
     }
     for (nearest, machine_classes) in groups.into_values() {

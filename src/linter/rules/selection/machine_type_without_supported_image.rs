@@ -5,7 +5,7 @@ use crate::base::source::Span;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
-use super::classes::{ProfileClasses, classify_version};
+use super::classes::{ProfileClasses, VersionClass, classify_version};
 use super::names;
 
 rule! {
@@ -28,8 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .iter()
         .map(|class| {
             class
-                .members
-                .iter()
+                .members()
                 .any(|version| classify_version(view, version) == Classification::Supported)
         })
         .collect();
@@ -41,14 +40,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if !compatible.is_empty()
             && !compatible.iter().any(|index| supported.get(*index) == Some(&true))
         {
-            groups.entry(compatible).or_default().push(machine.class);
+            groups.entry(compatible).or_default().push(machine.id);
         }
     }
     for (compatible, machine_classes) in groups {
         let versions = compatible
             .iter()
             .filter_map(|index| classes.versions().get(*index))
-            .flat_map(|class| class.members.iter().copied());
+            .flat_map(VersionClass::members);
         let versions: Vec<_> = versions.collect();
         // Prefer the classification closest to `supported`.
         let best =

@@ -27,7 +27,7 @@ pub(super) fn selected_ties<'a>(
     let mut groups: BTreeMap<&[usize], Vec<usize>> = BTreeMap::new();
     for machine in classes.machines() {
         if let SelectionOutcome::Ambiguous(group) = classes.selected(machine, version) {
-            groups.entry(group).or_default().push(machine.class);
+            groups.entry(group).or_default().push(machine.id);
         }
     }
     groups

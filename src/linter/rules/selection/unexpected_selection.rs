@@ -38,14 +38,14 @@ pub(super) fn group_selections<'a>(
         let mut pairs: BTreeMap<(usize, usize), Vec<usize>> = BTreeMap::new();
         for machine in classes.machines() {
             if let Some(pair) = compare(machine, class) {
-                pairs.entry(pair).or_default().push(machine.class);
+                pairs.entry(pair).or_default().push(machine.id);
             }
         }
         let flavors = &class.first.flavors;
         for ((winner, loser), machines) in pairs {
             let key = ((flavors.get(winner), flavors.get(loser)), machines);
             let selections =
-                class.members.iter().map(|version| UnexpectedSelection { version, winner, loser });
+                class.members().map(|version| UnexpectedSelection { version, winner, loser });
             groups.entry(key).or_default().extend(selections);
         }
     }

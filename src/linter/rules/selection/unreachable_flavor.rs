@@ -31,8 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         for (cause, flavor, winner) in unselected_flavors(&classes, class) {
             // Inherited flavors are reported on the parent, since a child cannot change them.
             let own = class
-                .members
-                .iter()
+                .members()
                 .filter(|version| !names::flavor_span(version, flavor).is_elsewhere());
             by_cause.entry(cause).or_default().extend(own.map(|version| UnselectedFlavor {
                 version,

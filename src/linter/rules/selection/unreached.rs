@@ -59,7 +59,7 @@ pub(super) fn unselected_flavors<'a>(
             continue;
         }
         let unusable = classes.unusable().iter().copied().find(|machine| {
-            let answer = classes.matcher.answer_of_classes(machine.class, class.class);
+            let answer = classes.matcher.answer_of_classes(machine.class, class.id);
             matches!(answer.selected, SelectionOutcome::One(flavor) if flavor == index)
         });
         if let Some(machine) = unusable {

@@ -61,7 +61,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .entry((unusable, nearest.cause()))
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
-                .extend(&class.members);
+                .extend(class.members());
         }
     }
     for ((unusable, _), (nearest, mut versions)) in groups {

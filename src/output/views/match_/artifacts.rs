@@ -2,16 +2,15 @@
 
 use crate::analysis::messages::{artifacts, group_by_key};
 use crate::base::sort::StableSort as _;
-use crate::gardener::image_selection::ImageSelector;
+use crate::gardener::flavor_map::{MapCell, RegionalOutcome};
 use crate::gardener::matching::PairVerdict;
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{Artifact, Catalog, InRegions, NoArtifact};
+use crate::gardener::provider::lookup::{Catalog, InRegions, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 use crate::ops::resolve::FlavorFallback;
 use crate::output::views::match_::printer::{
     MatchStatus, machine_name, version_name, write_status_line,
 };
-use crate::output::views::match_::{MatchDisplayOptions, MatchView};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::views::short_artifact_name;
 use crate::output::{Document, StyledText, TextStyle};
 
@@ -32,33 +31,17 @@ pub struct ArtifactContext<'m, 'a, 't> {
 }
 
 /// Looks up the artifacts for a machine type index and a version index.
-pub(super) fn look_up_artifacts<'m, 't>(
-    view: &MatchView<'m, '_, 't>,
+pub(super) fn look_up_artifacts<'s, 't>(
+    view: &'s MappedView<'t>,
     machine: usize,
     version: usize,
-) -> Vec<InRegions<'m, 't>> {
-    let version = &view.matcher.versions()[version];
-    look_up_by_name(view, machine, *version.image.name, *version.version.version())
-}
-
-/// Looks up the artifacts for an image name and a version string.
-pub(super) fn look_up_by_name<'m, 't>(
-    view: &MatchView<'m, '_, 't>,
-    machine: usize,
-    image: &str,
-    version: &str,
-) -> Vec<InRegions<'m, 't>> {
-    let Some(lookup) = view.decoded_artifacts() else {
-        return Vec::new();
-    };
-    let machine = &view.matcher.machines()[machine];
-    let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-    lookup.catalog.by_region(image, version, machine.machine_type, architecture, lookup.regions)
+) -> &'s [InRegions<'t, 't>] {
+    view.cell(machine, version).map_or(&[], MapCell::images)
 }
 
 /// Writes the artifacts of the newest versions of a group.
 pub(super) fn write(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     versions: &[usize],
     options: MatchDisplayOptions,
@@ -74,7 +57,7 @@ pub(super) fn write(
     for &version in &versions[..shown] {
         let name = version_name(view.matcher, version);
         let results = look_up_artifacts(view, machine, version);
-        write_version(view, (machine, version), &name, &results, options, out);
+        write_version(view, (machine, version), &name, results, options, out);
     }
     if shown < versions.len() {
         let omitted = versions.len() - shown;
@@ -94,7 +77,7 @@ const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
 pub(crate) fn render_by_machine_type(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     options: MatchDisplayOptions,
 ) -> Option<Document> {
     let mut out = Document::default();
@@ -110,9 +93,9 @@ pub(crate) fn render_by_machine_type(
             let mut lines = Vec::new();
             for version in &compatible {
                 for regional in look_up_artifacts(view, *machine, *version) {
-                    let (status, text) = describe_lookup(view, (*machine, *version), &regional);
+                    let (status, text) = describe_lookup(view, (*machine, *version), regional);
                     let name = version_name(view.matcher, *version);
-                    let place = describe_regions(lookup, &regional, options);
+                    let place = describe_regions(lookup, regional, options);
                     lines.push((status, format!("{name}{place}: {text}")));
                 }
             }
@@ -138,7 +121,7 @@ pub(crate) fn render_by_machine_type(
 
 /// Writes the artifacts of a version.
 pub(super) fn write_version<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     pair: (usize, usize),
     name: &str,
     results: &[InRegions<'_, 't>],
@@ -164,33 +147,27 @@ pub(super) fn write_version<'t>(
 
 /// Returns the flavor that these regions use instead of the preferred one, if any.
 pub(super) fn find_fallback<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     (machine, version): (usize, usize),
     regional: &InRegions<'_, 't>,
 ) -> Option<FlavorFallback> {
-    let matcher = view.matcher;
-    let selector = ImageSelector { matcher, catalog: Some(view.decoded_artifacts()?.catalog) };
-    let region = regional.regions.first().copied().unwrap_or_default();
-    let machine = &matcher.machines()[machine];
-    FlavorFallback::new(&selector.select_in_region(machine, &matcher.versions()[version], region))
+    let fallback = view.cell(machine, version)?.find_fallback(regional.regions.first().copied())?;
+    Some(FlavorFallback::for_artifact(fallback, regional.found.as_ref().ok()?))
 }
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
 pub(super) fn has_fallback_flavor(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     versions: &[usize],
 ) -> bool {
-    versions.iter().any(|&version| {
-        look_up_artifacts(view, machine, version)
-            .iter()
-            .any(|regional| find_fallback(view, (machine, version), regional).is_some())
-    })
+    let mut cells = versions.iter().filter_map(|version| view.cell(machine, *version));
+    cells.any(|cell| cell.find_fallback(None).is_some())
 }
 
 /// Describes the result of a lookup for a machine type index and a version index.
 pub(super) fn describe_lookup<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     pair: (usize, usize),
     regional: &InRegions<'_, 't>,
 ) -> (MatchStatus, String) {
@@ -244,31 +221,31 @@ fn describe_regions(
     }
 }
 
-pub(super) fn may_exist(result: &Result<Artifact<'_>, NoArtifact>) -> bool {
-    matches!(result, Ok(_) | Err(NoArtifact::Elsewhere))
-}
-
 /// Returns whether the lookup of a version's provider image fails in every requested region.
-pub(super) fn is_missing(view: &MatchView<'_, '_, '_>, machine: usize, version: usize) -> bool {
+pub(super) fn is_missing(view: &MappedView<'_>, machine: usize, version: usize) -> bool {
     if view.artifacts.is_some_and(|lookup| lookup.undecodable.is_some()) {
         return true;
     }
-    let results = look_up_artifacts(view, machine, version);
-    !results.is_empty() && !results.iter().any(|regional| may_exist(&regional.found))
+    holds_in_all_regions(view.cell(machine, version), |outcome| !outcome.may_exist())
 }
 
 /// Returns whether the provider webhook rejects the version in every requested region.
 pub(super) fn is_rejected_by_webhook(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     version: usize,
 ) -> bool {
     let lookup = view.decoded_artifacts().map(|lookup| &lookup.catalog.provider().lookup);
-    let rejects = |regional: &InRegions<'_, '_>| {
-        lookup.is_some_and(|lookup| {
-            regional.found.as_ref().is_err_and(|reason| lookup.rejects(reason))
-        })
-    };
-    let results = look_up_artifacts(view, machine, version);
-    !results.is_empty() && results.iter().all(rejects)
+    holds_in_all_regions(view.cell(machine, version), |outcome| {
+        lookup.zip(outcome.missing()).is_some_and(|(lookup, reason)| lookup.rejects(reason))
+    })
+}
+
+/// Returns `false` if no provider image was looked up.
+fn holds_in_all_regions(
+    cell: Option<MapCell<'_, '_, '_>>,
+    condition: impl Fn(&RegionalOutcome) -> bool,
+) -> bool {
+    let mut outcomes = cell.into_iter().flat_map(MapCell::outcomes).peekable();
+    outcomes.peek().is_some() && outcomes.all(|(_, outcome)| condition(outcome))
 }

@@ -8,13 +8,14 @@ use crate::gardener::matching::{
     BastionChoiceReason, BastionSelection, PairVerdict, VersionExclusion, machine_exclusions,
     version_exclusion,
 };
-use crate::gardener::provider::lookup::InRegions;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::{InRegions, NoArtifact};
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, regions};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions, artifacts, regions};
 
 /// A bastion whose machine type and image version are determined.
-pub(super) struct ResolvedBastion<'m, 't> {
+pub(super) struct ResolvedBastion<'t> {
     /// An index into `Matcher::machines`.
     pub machine: usize,
     /// An index into `Matcher::versions`.
@@ -23,25 +24,31 @@ pub(super) struct ResolvedBastion<'m, 't> {
     /// The normalized version that the extension looks up.
     pub version: String,
     /// The artifacts by region.
-    pub artifacts: Vec<InRegions<'m, 't>>,
+    pub artifacts: Vec<InRegions<'t, 't>>,
 }
 
 /// Returns `None` if no machine type or version could be selected.
-pub(super) fn resolve_bastion<'m, 't>(
-    view: &MatchView<'m, '_, 't>,
+pub(super) fn resolve_bastion<'t>(
+    view: &MappedView<'t>,
     bastion: &BastionSelection<'_>,
-) -> Option<ResolvedBastion<'m, 't>> {
+) -> Option<ResolvedBastion<'t>> {
     let machine = bastion.machine?.index;
     let index = bastion.version?.index;
     let image = *view.matcher.versions()[index].image.name;
     let version = bastion.version_text(view.matcher)?;
-    let artifacts = artifacts::look_up_by_name(view, machine, image, &version);
+    // The normalized version need not be in the profile, so the flavor map cannot answer.
+    let artifacts = view.decoded_artifacts().map_or_else(Vec::new, |lookup| {
+        let machine = &view.matcher.machines()[machine];
+        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+        let machine_type = machine.machine_type;
+        lookup.catalog.by_region(image, &version, machine_type, architecture, lookup.regions)
+    });
     Some(ResolvedBastion { machine, index, image, version, artifacts })
 }
 
 /// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn unavailable_regions<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     bastion: &BastionSelection<'_>,
 ) -> Vec<&'t str> {
     bastion
@@ -51,17 +58,19 @@ pub(super) fn unavailable_regions<'t>(
 
 /// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
 /// exist.
-pub(super) fn can_start(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>) -> bool {
-    resolve_bastion(view, bastion)
-        .is_some_and(|resolved| regions::can_start(view, resolved.machine, &resolved.artifacts))
+pub(super) fn can_start(view: &MappedView<'_>, bastion: &BastionSelection<'_>) -> bool {
+    resolve_bastion(view, bastion).is_some_and(|resolved| {
+        let results = resolved.artifacts.iter().map(|regional| {
+            let may_exist = matches!(regional.found, Ok(_) | Err(NoArtifact::Elsewhere));
+            (regional.regions.as_slice(), may_exist)
+        });
+        regions::can_start(view, resolved.machine, &results.collect::<Vec<_>>())
+    })
 }
 
 /// Returns whether the configured version is incompatible with the machine type, which Gardener
 /// does not validate.
-pub(super) fn is_incompatible(
-    view: &MatchView<'_, '_, '_>,
-    resolved: &ResolvedBastion<'_, '_>,
-) -> bool {
+pub(super) fn is_incompatible(view: &MappedView<'_>, resolved: &ResolvedBastion<'_>) -> bool {
     let matcher = view.matcher;
     matcher.verdict(&matcher.machines()[resolved.machine], &matcher.versions()[resolved.index])
         != PairVerdict::Fits
@@ -69,7 +78,7 @@ pub(super) fn is_incompatible(
 
 /// Writes the result as text.
 pub(super) fn write(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     bastion: &BastionSelection<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
@@ -78,7 +87,7 @@ pub(super) fn write(
     out.blank();
     let resolved = resolve_bastion(view, bastion);
     let without_type = unavailable_regions(view, bastion);
-    let fails = |resolved: &ResolvedBastion<'_, '_>| {
+    let fails = |resolved: &ResolvedBastion<'_>| {
         resolved.artifacts.iter().any(|regional| regional.found.is_err())
     };
     let (status, caveat) = match &resolved {
@@ -151,7 +160,7 @@ pub(super) fn write(
 }
 
 /// Explains how the machine type and the image were selected.
-fn write_choices(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, out: &mut Document) {
+fn write_choices(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
     if let Some(choice) = bastion.machine {
         let machine = &view.matcher.machines()[choice.index];
         let name = describe::describe_machine_type(machine);
@@ -174,11 +183,7 @@ fn write_choices(view: &MatchView<'_, '_, '_>, bastion: &BastionSelection<'_>, o
 }
 
 /// Lists the candidates, with the reason why each was skipped.
-fn write_candidates(
-    view: &MatchView<'_, '_, '_>,
-    bastion: &BastionSelection<'_>,
-    out: &mut Document,
-) {
+fn write_candidates(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
     let matcher = view.matcher;
     if bastion.machine.is_none_or(|machine| machine.by != BastionChoiceReason::Name) {
         out.blank();
@@ -212,7 +217,7 @@ fn write_candidate(name: &str, exclusion: Option<impl Display>, out: &mut Docume
 
 /// Returns the image index, version index and skip reason of each candidate version.
 pub(super) fn candidate_versions<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     bastion: &BastionSelection<'_>,
 ) -> Vec<(usize, usize, Option<VersionExclusion<'t>>)> {
     let matcher = view.matcher;
@@ -234,7 +239,7 @@ pub(super) fn candidate_versions<'t>(
 
 /// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
 pub(super) fn write_quiet(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     bastion: &BastionSelection<'_>,
     lead: &str,
     out: &mut String,

@@ -4,7 +4,7 @@
 use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, write_line};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::{display_width, pad_to_width};
 
 const INDENT: usize = 4;
@@ -17,7 +17,7 @@ struct BitColumn<'t> {
 
 /// Writes the table for a machine type index and a version index.
 pub(super) fn write(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     (machine, version): (usize, usize),
     selection: &FlavorSelection<'_>,
     options: MatchDisplayOptions,

@@ -2,7 +2,7 @@
 
 use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
 use crate::output::views::match_::printer::MatchStatus;
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions, MatchView, artifacts, pairs};
 use crate::output::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
@@ -41,18 +41,13 @@ impl GroupPair<'_, '_, '_, '_> {
     }
 
     /// Writes the comparison, the tie-break and the provider image, for a terminal of this width.
-    pub(crate) fn write_selection(
-        &self,
-        view: &MatchView<'_, '_, '_>,
-        width: usize,
-        out: &mut Document,
-    ) {
+    pub(crate) fn write_selection(&self, view: &MappedView<'_>, width: usize, out: &mut Document) {
         let options = MatchDisplayOptions { width, ..UNABRIDGED };
         pairs::write_selection(view, self.group, self.versions, options, out);
     }
 
     /// Explains the compatibility result and the flavor selection.
-    pub(crate) fn explain(&self, view: &MatchView<'_, '_, '_>) -> Document {
+    pub(crate) fn explain(&self, view: &MappedView<'_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
             pairs::write_comparison(view, self.group, self.versions, UNABRIDGED, &mut out);
@@ -70,13 +65,13 @@ impl GroupPair<'_, '_, '_, '_> {
 
 /// Describes the artifact lookup for a machine type and a version in each group of regions.
 pub(crate) fn artifacts_by_region<'m>(
-    view: &MatchView<'m, '_, '_>,
+    view: &MappedView<'m>,
     machine: usize,
     version: usize,
 ) -> Vec<(Vec<&'m str>, MatchStatus, String)> {
-    let placed = artifacts::look_up_artifacts(view, machine, version).into_iter().map(|regional| {
-        let (status, text) = artifacts::describe_lookup(view, (machine, version), &regional);
-        (regional.regions, status, text)
+    let placed = artifacts::look_up_artifacts(view, machine, version).iter().map(|regional| {
+        let (status, text) = artifacts::describe_lookup(view, (machine, version), regional);
+        (regional.regions.clone(), status, text)
     });
     placed.collect()
 }

@@ -9,13 +9,13 @@ use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionG
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MatchDisplayOptions, MatchView, artifacts, messages, pairs, regions,
+    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions,
 };
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the compatible images of each machine type.
 pub(super) fn write_images(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
@@ -41,7 +41,7 @@ pub(super) fn write_images(
 
 /// Lists the compatible machine types of each image.
 pub(super) fn write_machine_types(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
@@ -60,14 +60,14 @@ pub(super) fn write_machine_types(
 }
 
 /// Merges the machine type groups with identical output, and returns their members' names.
-fn merge_identical_groups<'v, 'm, 'a, 't>(
-    view: &'v MatchView<'m, 'a, 't>,
+fn merge_identical_groups<'v>(
+    view: &MappedView<'v>,
     images: std::ops::Range<usize>,
     any_image: bool,
-) -> Vec<(&'v MachineGroup<'m, 'a, 't>, Vec<String>)> {
+) -> Vec<(&'v MachineGroup<'v, 'v, 'v>, Vec<String>)> {
     let matcher = view.matcher;
-    let keyed = view.answers.machines.iter().map(|group| {
-        let shown = |image: &ImageAnswer<'m, 'a, 't>| {
+    let keyed = view.view.answers.machines.iter().map(|group| {
+        let shown = |image: &ImageAnswer<'_, '_, '_>| {
             let description = if image.fitting.is_empty() {
                 exclusion_reason(view, group, image)
             } else {
@@ -104,7 +104,7 @@ fn merge_identical_groups<'v, 'm, 'a, 't>(
 
 /// Returns the status symbols of the versions, for use in the grouping key.
 fn status_symbols(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
@@ -117,11 +117,7 @@ fn status_symbols(
 
 /// Whether a compatible version has a provider image. Without `--region`, ambiguous flavors are
 /// reported as such, although they fail the lookup too.
-fn is_available(
-    view: &MatchView<'_, '_, '_>,
-    group: &MachineGroup<'_, '_, '_>,
-    version: usize,
-) -> bool {
+fn is_available(view: &MappedView<'_>, group: &MachineGroup<'_, '_, '_>, version: usize) -> bool {
     let machine = group.machines[0];
     if view.in_regions {
         return view.can_start(machine, version);
@@ -133,7 +129,7 @@ fn is_available(
 }
 
 fn write_entry(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     name: &str,
@@ -195,7 +191,7 @@ fn write_entry(
 
 /// Explains why no version of an image can be used.
 fn exclusion_reason(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
@@ -233,7 +229,7 @@ fn exclusion_reason(
     }
 }
 
-fn write_hint(view: &MatchView<'_, '_, '_>, flag: &str, out: &mut Document) {
+fn write_hint(view: &MappedView<'_>, flag: &str, out: &mut Document) {
     if view.answers.machines.iter().any(|group| !group.images.is_empty()) {
         out.remark(|out| {
             out.blank();

@@ -10,11 +10,11 @@ use crate::gardener::matching::{
 };
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::default_index;
-use crate::output::views::match_::{MatchView, artifacts, regions};
+use crate::output::views::match_::{MappedView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
-pub(super) fn write_heading(view: &MatchView<'_, '_, '_>, out: &mut Document) {
+pub(super) fn write_heading(view: &MappedView<'_>, out: &mut Document) {
     let mut place = format_document(view.file, view.document);
     if !view.prefix.is_root() {
         place += &format!(", {}", view.prefix);
@@ -38,7 +38,7 @@ pub(super) fn write_heading(view: &MatchView<'_, '_, '_>, out: &mut Document) {
 
 /// Returns the machine type names of a group.
 pub(super) fn plain_machine_names<'t>(
-    view: &MatchView<'_, '_, 't>,
+    view: &MappedView<'t>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<&'t str> {
     group.machines.iter().map(|index| *view.matcher.machines()[*index].machine_type.name).collect()
@@ -46,7 +46,7 @@ pub(super) fn plain_machine_names<'t>(
 
 /// Returns the machine type names of a group, with duplicates numbered.
 pub(super) fn machine_names(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<String> {
     group.machines.iter().map(|index| machine_name(view.matcher, *index)).collect()
@@ -126,7 +126,7 @@ pub(super) fn clashing_capabilities<'t>(
 /// Explains flavor selection step by step, and warns if the operator guide predicts a different
 /// result.
 pub(super) fn write_selection(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     version: usize,
     comparison: &CapabilityComparison<'_>,
@@ -179,7 +179,7 @@ fn write_outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Docu
 }
 
 fn describe_step(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     version: usize,
     step: &EliminationStep<'_>,
@@ -241,7 +241,7 @@ fn write_guide_difference(
 /// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
 /// Returns `None` if nothing is defaulted.
 pub(super) fn describe_default(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
@@ -297,7 +297,7 @@ pub(super) fn describe_default(
 
 /// Returns the clause that explains why a version cannot start in any requested region.
 fn describe_start_failure(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     version: usize,
 ) -> (MatchStatus, String) {

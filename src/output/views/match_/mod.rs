@@ -9,6 +9,7 @@ pub(crate) mod explanations;
 mod flavors;
 mod json;
 mod listing;
+mod mapped;
 mod messages;
 mod pairs;
 mod printer;
@@ -22,6 +23,7 @@ use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::path::FieldPath;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::MapCell;
 use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
 };
@@ -33,6 +35,7 @@ pub(crate) use artifacts::render_by_machine_type as artifacts;
 pub(crate) use flavors::render_flavor;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 
+pub(crate) use mapped::MappedView;
 pub(crate) use printer::MatchStatus;
 pub use query::MatchQuery;
 pub(crate) use versions::describe_lifecycle;
@@ -74,10 +77,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
     /// can start.
     #[must_use]
     pub fn any_compatible(&self) -> bool {
-        if let Some(bastion) = &self.bastion {
-            return bastion::can_start(self, bastion);
-        }
-        self.answers.machines.iter().any(|group| self.compatible_versions(group).next().is_some())
+        MappedView::new(self).any_compatible()
     }
 
     /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
@@ -94,24 +94,30 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
     fn image_name(&self, image: usize) -> &'t str {
         *self.matcher.profile().machine_images[image].name
     }
+}
+
+impl MappedView<'_> {
+    fn any_compatible(&self) -> bool {
+        if let Some(bastion) = &self.bastion {
+            return bastion::can_start(self, bastion);
+        }
+        self.answers.machines.iter().any(|group| self.compatible_versions(group).next().is_some())
+    }
 
     /// Returns the versions that are compatible with a machine type group, in image order.
-    fn compatible_versions<'g>(
-        &'g self,
-        group: &'g MachineGroup<'_, '_, '_>,
-    ) -> impl Iterator<Item = usize> + 'g {
+    fn compatible_versions(&self, group: &MachineGroup<'_, '_, '_>) -> impl Iterator<Item = usize> {
         let compatible = group.images.iter().flat_map(|image| image.fitting.iter().copied());
         compatible.filter(|version| self.can_start(group.machines[0], *version))
     }
 
     /// Returns whether a compatible version can start in a requested region.
     fn can_start(&self, machine: usize, version: usize) -> bool {
-        !self.in_regions
-            || regions::can_start(
-                self,
-                machine,
-                &artifacts::look_up_artifacts(self, machine, version),
-            )
+        if !self.in_regions {
+            return true;
+        }
+        let outcomes = self.cell(machine, version).into_iter().flat_map(MapCell::outcomes);
+        let results = outcomes.map(|(regions, outcome)| (regions, outcome.may_exist()));
+        regions::can_start(self, machine, &results.collect::<Vec<_>>())
     }
 }
 
@@ -143,6 +149,7 @@ pub(crate) fn render_text(
 ) -> Document {
     let mut out = Document::default();
     for (index, view) in views.iter().enumerate() {
+        let view = &MappedView::new(view);
         if index > 0 {
             out.blank();
         }
@@ -177,6 +184,7 @@ pub(crate) fn render_text(
 pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
     let mut out = String::new();
     for view in views {
+        let view = &MappedView::new(view);
         let same = |other: &&MatchView<'_, '_, '_>| other.name.qualified() == view.name.qualified();
         let lead = if columns.profile && views.iter().filter(same).count() > 1 {
             let document = match view.document {
@@ -211,7 +219,7 @@ pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
     out
 }
 
-fn quiet_machine_types(view: &MatchView<'_, '_, '_>, lead: &str, out: &mut String) {
+fn quiet_machine_types(view: &MappedView<'_>, lead: &str, out: &mut String) {
     let compatible =
         |group: &&MachineGroup<'_, '_, '_>| view.compatible_versions(group).next().is_some();
     let groups = view.answers.machines.iter().filter(compatible);
@@ -226,12 +234,7 @@ fn quiet_machine_types(view: &MatchView<'_, '_, '_>, lead: &str, out: &mut Strin
     }
 }
 
-fn quiet_versions(
-    view: &MatchView<'_, '_, '_>,
-    columns: QuietColumns,
-    lead: &str,
-    out: &mut String,
-) {
+fn quiet_versions(view: &MappedView<'_>, columns: QuietColumns, lead: &str, out: &mut String) {
     let matcher = view.matcher;
     let mut machines: Vec<_> = view
         .answers

@@ -8,17 +8,13 @@ use crate::gardener::matching::{
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MatchDisplayOptions, MatchView, artifacts, bit_table, comparison, messages, regions,
+    MappedView, MatchDisplayOptions, artifacts, bit_table, comparison, messages, regions,
 };
 use crate::output::{Document, StyledText};
 
 pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 
-pub(super) fn write(
-    view: &MatchView<'_, '_, '_>,
-    options: MatchDisplayOptions,
-    out: &mut Document,
-) {
+pub(super) fn write(view: &MappedView<'_>, options: MatchDisplayOptions, out: &mut Document) {
     for group in &view.answers.machines {
         if !group.usable {
             out.blank();
@@ -39,7 +35,7 @@ pub(super) fn write(
 }
 
 fn write_pair(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     options: MatchDisplayOptions,
@@ -79,7 +75,7 @@ fn write_pair(
 
 /// Summarizes whether a new worker pool can use any version of an image.
 pub(super) fn image_status(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
@@ -95,7 +91,7 @@ pub(super) fn image_status(
 }
 
 fn capability_status(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, &'static str) {
@@ -134,7 +130,7 @@ fn capability_status(
 
 /// Writes the comparison and the flavor selection, followed by the provider images.
 pub(super) fn write_selection(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
     options: MatchDisplayOptions,
@@ -149,7 +145,7 @@ pub(super) fn write_selection(
 /// Writes the capability comparison and the flavor selection for a machine type group and a version
 /// group.
 pub(super) fn write_comparison(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
     options: MatchDisplayOptions,
@@ -203,7 +199,7 @@ pub(super) fn write_comparison(
 
 /// Returns the status of a version group, ignoring its classification.
 pub(super) fn group_status(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
 ) -> MatchStatus {
@@ -223,7 +219,7 @@ pub(super) fn group_status(
 }
 
 pub(super) fn write_default(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,

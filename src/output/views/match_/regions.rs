@@ -1,17 +1,13 @@
 //! Checks whether machine types and artifacts are available in the requested regions.
 
 use crate::gardener::matching::{QueriedSide, regions_without_machine_type};
-use crate::gardener::provider::lookup::InRegions;
 use crate::ops::table::MachineTypeDetails;
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 
 /// Returns the requested regions in which no zone offers the machine type.
-pub(super) fn regions_without_type<'t>(
-    view: &MatchView<'_, '_, 't>,
-    machine: usize,
-) -> Vec<&'t str> {
+pub(super) fn regions_without_type<'t>(view: &MappedView<'t>, machine: usize) -> Vec<&'t str> {
     let name = *view.matcher.machines()[machine].machine_type.name;
     regions_without_machine_type(view.matcher.profile(), name)
         .map(|region| *region.name)
@@ -21,9 +17,7 @@ pub(super) fn regions_without_type<'t>(
 
 /// Describes the requested machine types, or those that are compatible with the requested images.
 /// Empty without `--region`.
-pub(super) fn describe_machine_types<'t>(
-    view: &MatchView<'_, '_, 't>,
-) -> Vec<MachineTypeDetails<'t>> {
+pub(super) fn describe_machine_types<'t>(view: &MappedView<'t>) -> Vec<MachineTypeDetails<'t>> {
     if !view.in_regions || view.regions.is_empty() {
         return Vec::new();
     }
@@ -46,11 +40,11 @@ pub(super) fn describe_machine_types<'t>(
 }
 
 /// Returns whether a requested region has both the machine type and an artifact. Unknown artifacts
-/// are assumed to exist.
+/// are assumed to exist. `results` says for groups of regions whether they may have one.
 pub(super) fn can_start(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
-    results: &[InRegions<'_, '_>],
+    results: &[(&[&str], bool)],
 ) -> bool {
     // Without `--region`, an empty region list is a validation error that `lint` reports.
     if view.regions.is_empty() && view.in_regions {
@@ -62,15 +56,15 @@ pub(super) fn can_start(
     };
     match view.artifacts {
         Some(lookup) if lookup.undecodable.is_some() => false,
-        Some(_) if !results.is_empty() => results
-            .iter()
-            .any(|regional| artifacts::may_exist(&regional.found) && available(&regional.regions)),
+        Some(_) if !results.is_empty() => {
+            results.iter().any(|(regions, may_exist)| *may_exist && available(regions))
+        }
         _ => available(view.regions),
     }
 }
 
 /// Explains why no machine can start in the requested regions.
-pub(super) fn describe_unavailable(view: &MatchView<'_, '_, '_>, machine: usize) -> String {
+pub(super) fn describe_unavailable(view: &MappedView<'_>, machine: usize) -> String {
     let requested = view.regions;
     let without_type = regions_without_type(view, machine);
     let names = requested.join(", ");
@@ -87,7 +81,7 @@ pub(super) fn describe_unavailable(view: &MatchView<'_, '_, '_>, machine: usize)
 
 /// Reports the requested regions that lack a machine type, unless all of them do.
 pub(super) fn write_unavailable(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     machine: usize,
     indent: usize,
     options: MatchDisplayOptions,

@@ -9,7 +9,7 @@ use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, IndexedImageVersion, Matcher};
 use crate::output::views::match_::printer::{MatchStatus, version_name};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::display_width;
 use crate::output::{Document, StyledText};
 
@@ -37,7 +37,7 @@ pub(super) struct VersionList<'l> {
 
 /// Writes one line per version or summary.
 pub(super) fn write(
-    view: &MatchView<'_, '_, '_>,
+    view: &MappedView<'_>,
     list: &VersionList<'_>,
     options: MatchDisplayOptions,
     indent: usize,

@@ -5,7 +5,7 @@ use crate::base::config::Preview;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
 use crate::ops::resolve::{ResolvedPool, ResolvedShoot};
-use crate::output::views::match_::{MatchQuery, MatchView, explanations};
+use crate::output::views::match_::{MappedView, MatchQuery, MatchView, explanations};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Adds the details of a Shoot below its table.
@@ -58,7 +58,7 @@ pub(crate) fn explain_pools(
                 let file = shoot.profile_place.file;
                 let view = MatchView::new((profile, &written), lookup, entries, query, file);
                 for pair in explanations::list_pairs(&view) {
-                    pair.write_selection(&view, width, out);
+                    pair.write_selection(&MappedView::new(&view), width, out);
                 }
             }
             Err(reason) => out.paragraph(2, format!("No flavor is selected, because {reason}.")),

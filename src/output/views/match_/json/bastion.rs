@@ -12,7 +12,7 @@ use crate::gardener::matching::{
 use crate::output::views::match_::bastion::{
     can_start, candidate_versions, is_incompatible, resolve_bastion, unavailable_regions,
 };
-use crate::output::views::match_::{MatchDisplayOptions, MatchView};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 
 /// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -106,7 +106,7 @@ struct VersionCandidate<'a> {
 }
 
 pub(super) fn convert_bastion<'v>(
-    view: &'v MatchView<'_, '_, '_>,
+    view: &MappedView<'v>,
     bastion: &BastionSelection<'v>,
     options: MatchDisplayOptions,
 ) -> JsonBastion<'v> {
@@ -145,10 +145,7 @@ pub(super) fn convert_bastion<'v>(
     }
 }
 
-fn convert_candidates<'v>(
-    view: &'v MatchView<'_, '_, '_>,
-    bastion: &BastionSelection<'v>,
-) -> Candidates<'v> {
+fn convert_candidates<'v>(view: &MappedView<'v>, bastion: &BastionSelection<'v>) -> Candidates<'v> {
     let matcher = view.matcher;
     let is_named = bastion.machine.is_some_and(|machine| machine.by == BastionChoiceReason::Name);
     let machines = if is_named { &[][..] } else { matcher.machines() };

@@ -17,7 +17,7 @@ use crate::gardener::matching::{
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
 use crate::ops::table::MachineTypeDetails;
 use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
-use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions, MatchView, messages, regions};
 
 use bastion::JsonBastion;
 
@@ -299,18 +299,16 @@ pub fn json<'v>(
     now: Time,
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
+    let views: Vec<_> = profiles.iter().map(MappedView::new).collect();
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        fits: profiles.iter().any(MatchView::any_compatible),
-        profiles: profiles.iter().map(|view| convert_profile(view, options)).collect(),
+        fits: views.iter().any(MappedView::any_compatible),
+        profiles: views.iter().map(|view| convert_profile(view, options)).collect(),
     }
 }
 
-fn convert_profile<'v>(
-    view: &'v MatchView<'_, '_, '_>,
-    options: MatchDisplayOptions,
-) -> JsonProfile<'v> {
+fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
     let definition = |definition: &'v capability::Definition<'_>| Definition {
         name: *definition.name,
@@ -318,7 +316,7 @@ fn convert_profile<'v>(
     };
     let mut answers = Vec::new();
     let mut defaults = Vec::new();
-    for group in &view.answers.machines {
+    for group in &view.view.answers.machines {
         for image in &group.images {
             answers.extend(
                 image
@@ -346,6 +344,7 @@ fn convert_profile<'v>(
         answers,
         defaults,
         bastion: view
+            .view
             .bastion
             .as_ref()
             .map(|selection| bastion::convert_bastion(view, selection, options)),
@@ -353,7 +352,7 @@ fn convert_profile<'v>(
 }
 
 fn convert_result<'v>(
-    view: &'v MatchView<'_, '_, '_>,
+    view: &MappedView<'v>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: &'v ImageAnswer<'_, '_, '_>,
     versions: &'v VersionGroup,
@@ -395,11 +394,7 @@ fn convert_result<'v>(
     }
 }
 
-fn convert_version<'v>(
-    view: &'v MatchView<'_, '_, '_>,
-    machine: usize,
-    index: usize,
-) -> JsonVersion<'v> {
+fn convert_version<'v>(view: &MappedView<'v>, machine: usize, index: usize) -> JsonVersion<'v> {
     let version = &view.matcher.versions()[index];
     let state = view.matcher.current(index, view.answers.now);
     let changes = version.version.expirable.transitions().into_iter();
@@ -417,11 +412,11 @@ fn convert_version<'v>(
             .collect(),
         artifacts: view.artifacts.map(|_| {
             look_up_artifacts(view, machine, index)
-                .into_iter()
+                .iter()
                 .map(|regional| JsonArtifact {
-                    fallback_flavor: find_fallback(view, (machine, index), &regional)
+                    fallback_flavor: find_fallback(view, (machine, index), regional)
                         .map(|fallback| fallback.used),
-                    ..convert_artifact(regional)
+                    ..convert_artifact(regional.clone())
                 })
                 .collect()
         }),
@@ -465,7 +460,7 @@ fn convert_flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t
 }
 
 fn convert_selection<'v>(
-    view: &'v MatchView<'_, '_, '_>,
+    view: &MappedView<'v>,
     version: usize,
     selection: &FlavorSelection<'v>,
 ) -> JsonSelection<'v> {
@@ -485,11 +480,7 @@ fn convert_selection<'v>(
     }
 }
 
-fn build_bit_rows<'v>(
-    view: &'v MatchView<'_, '_, '_>,
-    machine: usize,
-    version: usize,
-) -> JsonRows<'v> {
+fn build_bit_rows<'v>(view: &MappedView<'v>, machine: usize, version: usize) -> JsonRows<'v> {
     let layout = view.matcher.layout();
     let row = |row: &CapabilityRow<'_>| {
         layout.bits().map(|(index, _)| if row.has(index) { '1' } else { '0' }).collect::<String>()
@@ -505,7 +496,7 @@ fn build_bit_rows<'v>(
 }
 
 fn convert_default<'v>(
-    view: &'v MatchView<'_, '_, '_>,
+    view: &MappedView<'v>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: Option<&'v str>,
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,

@@ -1,0 +1,160 @@
+//! The flavor map: which flavor and provider image each class of machine types gets, for each image
+//! version and class of regions.
+//!
+//! `matching` groups machine types and versions into classes, and knows the flavor that a class
+//! prefers. This module adds the regions, in which a provider extension can only select a flavor that
+//! has a provider image. Everything is computed when it is first needed, and once per class.
+
+mod availability;
+mod slice;
+
+use std::cell::OnceCell;
+
+use crate::base::grouping::group_by_key;
+use crate::gardener::capability::CapabilityRow;
+use crate::gardener::image_selection::Fallback;
+use crate::gardener::matching::{Matcher, VersionClass};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::{Catalog, NoArtifact};
+
+use availability::RegionAvailability;
+pub(crate) use slice::MapCell;
+use slice::VersionSlice;
+
+/// The answers for one profile. Classes and versions are indices into the matcher's lists.
+pub(crate) struct FlavorMap<'m, 't> {
+    pub matcher: &'m Matcher<'m, 't>,
+    /// `None` if the provider images are not known.
+    catalog: Option<&'m Catalog<'m, 't>>,
+    regions: Vec<&'t str>,
+    availability: OnceCell<RegionAvailability<'t>>,
+    /// The capabilities of each machine class as the provider extension reads them.
+    provider_rows: Vec<OnceCell<CapabilityRow<'t>>>,
+    slices: Vec<OnceCell<VersionSlice<'m, 't>>>,
+}
+
+/// What a class of machine types gets in a class of regions.
+#[derive(Clone, Debug)]
+pub(crate) enum RegionalOutcome {
+    /// The provider image of the preferred flavor.
+    Preferred,
+    /// The provider image of a less preferred flavor.
+    Fallback(Fallback),
+    Missing(NoArtifact),
+}
+
+/// A [`RegionalOutcome`], reduced to what it means for a compatible version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RegionalResult {
+    Preferred,
+    Fallback(Fallback),
+    NoImage,
+}
+
+impl RegionalOutcome {
+    pub(crate) fn missing(&self) -> Option<&NoArtifact> {
+        match self {
+            Self::Missing(reason) => Some(reason),
+            Self::Preferred | Self::Fallback(_) => None,
+        }
+    }
+
+    /// Whether there is a provider image, or may be one outside the profile.
+    pub(crate) fn may_exist(&self) -> bool {
+        self.missing().is_none_or(|reason| *reason == NoArtifact::Elsewhere)
+    }
+
+    fn result(&self) -> RegionalResult {
+        match self {
+            Self::Fallback(fallback) => RegionalResult::Fallback(*fallback),
+            // A tie is a property of the flavors, and not of a region.
+            Self::Preferred | Self::Missing(NoArtifact::Elsewhere | NoArtifact::Ambiguous(_)) => {
+                RegionalResult::Preferred
+            }
+            Self::Missing(_) => RegionalResult::NoImage,
+        }
+    }
+}
+
+impl<'m, 't> FlavorMap<'m, 't> {
+    /// Maps all regions of the matcher's profile.
+    pub(crate) fn new(matcher: &'m Matcher<'m, 't>, catalog: Option<&'m Catalog<'m, 't>>) -> Self {
+        let regions = matcher.profile().regions.iter().map(|region| *region.name);
+        Self::for_regions(matcher, catalog, regions.collect())
+    }
+
+    pub(crate) fn for_regions(
+        matcher: &'m Matcher<'m, 't>,
+        catalog: Option<&'m Catalog<'m, 't>>,
+        regions: Vec<&'t str>,
+    ) -> Self {
+        Self {
+            matcher,
+            catalog,
+            regions,
+            availability: OnceCell::new(),
+            provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
+            slices: matcher.versions().iter().map(|_| OnceCell::new()).collect(),
+        }
+    }
+
+    pub(crate) fn regions(&self) -> &[&'t str] {
+        &self.regions
+    }
+
+    /// Returns the provider images of a version for a machine class, unless they are not known. The
+    /// version need not be compatible.
+    pub(crate) fn cell(&self, class: usize, version: usize) -> Option<MapCell<'_, 'm, 't>> {
+        let catalog = self.catalog?;
+        let entry = &self.matcher.versions()[version];
+        let slice = self.slices[version]
+            .get_or_init(|| VersionSlice::new(self.matcher, catalog, entry, &self.regions));
+        let row = self.provider_rows[class].get_or_init(|| {
+            let machine = self.matcher.representative(class);
+            let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+            catalog.machine_row(machine.machine_type, architecture)
+        });
+        Some(slice.cell(class, row))
+    }
+
+    /// Whether some zone of a region offers a machine type of the class. If none does, the class
+    /// needs no provider image there.
+    pub(crate) fn is_offered(&self, class: usize, region: &str) -> bool {
+        let availability = self.availability.get_or_init(|| RegionAvailability::new(self.matcher));
+        availability.is_available(class, region)
+    }
+
+    /// Groups the regions that offer a class by what it gets there. The result is empty if the
+    /// version is incompatible, or if all regions have the preferred flavor.
+    pub(crate) fn list_regional_results(
+        &self,
+        class: usize,
+        version: usize,
+    ) -> Vec<(RegionalResult, Vec<&'t str>)> {
+        let version_class = self.matcher.versions()[version].class;
+        if !self.matcher.answer_of_classes(class, version_class).compatible {
+            return Vec::new();
+        }
+        let Some(cell) = self.cell(class, version).filter(|cell| {
+            cell.outcomes().any(|(_, outcome)| outcome.result() != RegionalResult::Preferred)
+        }) else {
+            return Vec::new();
+        };
+        let results = cell.outcomes().flat_map(|(regions, outcome)| {
+            regions.iter().map(|region| (outcome.result(), *region))
+        });
+        group_by_key(results.filter(|(_, region)| self.is_offered(class, region)))
+    }
+
+    /// Groups the versions at `indices` in which every class gets the same flavor in every region.
+    pub(crate) fn classify_versions(
+        &self,
+        indices: impl IntoIterator<Item = usize>,
+    ) -> Vec<VersionClass<'m, 't>> {
+        self.matcher.classify_versions(indices, |version| {
+            let results = (0..self.matcher.machine_classes())
+                .map(|class| (class, self.list_regional_results(class, version)));
+            results.filter(|(_, results)| !results.is_empty()).collect::<Vec<_>>()
+        })
+    }
+}

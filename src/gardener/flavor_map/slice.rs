@@ -1,0 +1,230 @@
+//! The part of the flavor map that belongs to one image version.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::HashMap;
+use std::rc::Rc;
+
+use smallvec::SmallVec;
+
+use super::RegionalOutcome;
+use crate::gardener::capability::{CapabilityRow, SelectionOutcome};
+use crate::gardener::image_selection::Fallback;
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::{
+    Artifact, Catalog, EquivalentRegions, InRegions, NoArtifact, RegionalArtifacts,
+};
+
+/// The provider image in a region, or the reason why there is none.
+type Lookup<'t> = Result<Artifact<'t>, NoArtifact>;
+
+pub(super) struct VersionSlice<'m, 't> {
+    matcher: &'m Matcher<'m, 't>,
+    catalog: &'m Catalog<'m, 't>,
+    version: &'m IndexedImageVersion<'m, 't>,
+    regions: Vec<&'t str>,
+    candidates: RegionalArtifacts<'m, 'm, 't, 't>,
+    /// Each class holds regions in which the same flavors have a provider image.
+    region_classes: Vec<Vec<&'t str>>,
+    /// By machine class.
+    answers: Vec<OnceCell<Rc<Answer<'t>>>>,
+    shared_answers: RefCell<HashMap<AnswerKey<'t>, Rc<Answer<'t>>>>,
+}
+
+/// Machine classes with equal keys get the same provider images.
+#[derive(PartialEq, Eq, Hash)]
+enum AnswerKey<'t> {
+    /// The preferred flavor, and the selection in each class of regions.
+    Selections(Option<usize>, SmallVec<[SelectionOutcome; 2]>),
+    /// The provider has no flavors.
+    Architecture(&'t str),
+    /// No flavor is compatible in some region, for a reason that depends on the class.
+    Class(usize),
+}
+
+struct Answer<'t> {
+    id: usize,
+    /// A machine class that has this answer.
+    class: usize,
+    /// By class of regions.
+    outcomes: Vec<RegionalOutcome>,
+    images: OnceCell<Vec<InRegions<'t, 't>>>,
+}
+
+/// What a class of machine types gets in one image version.
+#[derive(Clone, Copy)]
+pub(crate) struct MapCell<'s, 'm, 't> {
+    slice: &'s VersionSlice<'m, 't>,
+    answer: &'s Answer<'t>,
+}
+
+impl<'m, 't> VersionSlice<'m, 't> {
+    pub(super) fn new(
+        matcher: &'m Matcher<'m, 't>,
+        catalog: &'m Catalog<'m, 't>,
+        version: &'m IndexedImageVersion<'m, 't>,
+        regions: &[&'t str],
+    ) -> Self {
+        let lookup_regions = if catalog.is_regional() { regions } else { &[""] };
+        let candidates = catalog.regional_artifacts(
+            *version.image.name,
+            *version.version.version(),
+            lookup_regions,
+        );
+        let region_classes = if !catalog.is_regional() {
+            vec![regions.to_vec()]
+        } else if catalog.is_by_flavor() {
+            candidates.alike().iter().map(|group| group.regions.clone()).collect()
+        } else {
+            regions.iter().map(|region| vec![*region]).collect()
+        };
+        Self {
+            matcher,
+            catalog,
+            version,
+            regions: regions.to_vec(),
+            candidates,
+            region_classes,
+            answers: vec![OnceCell::new(); matcher.machine_classes()],
+            shared_answers: RefCell::default(),
+        }
+    }
+
+    /// `row` holds the capabilities of the class as the provider extension reads them.
+    pub(super) fn cell(&self, class: usize, row: &CapabilityRow<'t>) -> MapCell<'_, 'm, 't> {
+        let answer = self.answers[class].get_or_init(|| {
+            let mut shared = self.shared_answers.borrow_mut();
+            let id = shared.len();
+            let answer = shared.entry(self.build_key(class, row)).or_insert_with(|| {
+                let outcomes = self.list_outcomes(class, row);
+                Rc::new(Answer { id, class, outcomes, images: OnceCell::new() })
+            });
+            Rc::clone(answer)
+        });
+        MapCell { slice: self, answer }
+    }
+
+    fn build_key(&self, class: usize, row: &CapabilityRow<'t>) -> AnswerKey<'t> {
+        let machine = self.matcher.representative(class);
+        if !self.catalog.is_by_flavor() {
+            return AnswerKey::Architecture(find_architecture(machine));
+        }
+        let preferred = &self.matcher.answer(machine, self.version).selected;
+        let select = |group: &EquivalentRegions<'m, 't, 't>| {
+            let has_all_flavors = !group.rows().is_empty() && group.rows() == self.version.flavors;
+            if has_all_flavors && *row == machine.row && !self.matcher.vocabulary().is_empty() {
+                preferred.clone()
+            } else {
+                self.candidates.select_flavor(group, row)
+            }
+        };
+        let groups = self.candidates.alike();
+        let selections: SmallVec<_> = groups.iter().map(select).collect();
+        let is_incompatible = |(group, selection): (&EquivalentRegions<'_, '_, '_>, _)| {
+            selection == &SelectionOutcome::Nothing && !group.rows().is_empty()
+        };
+        if groups.iter().zip(&selections).any(is_incompatible) {
+            AnswerKey::Class(class)
+        } else {
+            AnswerKey::Selections(preferred.parts().0, selections)
+        }
+    }
+
+    fn list_outcomes(&self, class: usize, row: &CapabilityRow<'t>) -> Vec<RegionalOutcome> {
+        if !self.catalog.is_by_flavor() {
+            let convert = |lookup: Lookup<'t>| {
+                lookup.map_or_else(RegionalOutcome::Missing, |_| RegionalOutcome::Preferred)
+            };
+            return self.look_up(class).into_iter().map(convert).collect();
+        }
+        let answer = self.matcher.answer_of_classes(class, self.version.class);
+        let find_outcome = |group: &EquivalentRegions<'m, 't, 't>| {
+            let selection = self.candidates.select_flavor(group, row);
+            match self.candidates.resolve_first(group, row, &selection) {
+                Err(reason) => RegionalOutcome::Missing(reason),
+                Ok(candidate) => {
+                    let used = candidate.flavor.and(selection.parts().0);
+                    let used = used.map(|index| &group.rows()[index]);
+                    used.and_then(|used| Fallback::find(self.version, &answer.selected, used))
+                        .map_or(RegionalOutcome::Preferred, RegionalOutcome::Fallback)
+                }
+            }
+        };
+        self.candidates.alike().iter().map(find_outcome).collect()
+    }
+
+    /// Returns one result per region, or a single one if the provider images are global.
+    fn look_up(&self, class: usize) -> Vec<Lookup<'t>> {
+        let catalog = self.catalog;
+        let machine = self.matcher.representative(class);
+        let count = if catalog.is_regional() { self.regions.len() } else { 1 };
+        let has_flavors = catalog.is_by_flavor() && !catalog.is_direct();
+        let mut lookups = vec![Err(NoArtifact::Elsewhere); count];
+        self.candidates.of(machine.machine_type, find_architecture(machine), |index, result| {
+            lookups[index] = result.map(|candidate| {
+                if has_flavors {
+                    catalog.artifact(candidate)
+                } else {
+                    catalog.artifact_without_flavors(candidate)
+                }
+            });
+        });
+        lookups
+    }
+}
+
+impl<'s, 't> MapCell<'s, '_, 't> {
+    /// Cells of one version that have the same ID have the same content.
+    pub(crate) fn id(self) -> usize {
+        self.answer.id
+    }
+
+    /// Returns each class of regions with its outcome. A provider with global images has one class,
+    /// even if the profile has no regions.
+    pub(crate) fn outcomes(self) -> impl Iterator<Item = (&'s [&'t str], &'s RegionalOutcome)> {
+        self.slice.region_classes.iter().map(Vec::as_slice).zip(&self.answer.outcomes)
+    }
+
+    /// Returns the flavor that is used in a region instead of the preferred one, if any. `None` stands
+    /// for any region.
+    pub(crate) fn find_fallback(self, region: Option<&str>) -> Option<Fallback> {
+        let mut outcomes = self.outcomes();
+        outcomes.find_map(|(regions, outcome)| match outcome {
+            RegionalOutcome::Fallback(fallback)
+                if region.is_none_or(|region| regions.contains(&region)) =>
+            {
+                Some(*fallback)
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the provider image in each of the map's regions.
+    pub(crate) fn list_by_region(self) -> Vec<Lookup<'t>> {
+        let mut lookups = self.slice.look_up(self.answer.class);
+        if !self.slice.catalog.is_regional() {
+            lookups = vec![lookups.swap_remove(0); self.slice.regions.len()];
+        }
+        lookups
+    }
+
+    /// Returns the distinct provider images and failures, each with its regions.
+    pub(crate) fn images(self) -> &'s [InRegions<'t, 't>] {
+        self.answer.images.get_or_init(|| {
+            let regions = &self.slice.regions;
+            if let [RegionalOutcome::Missing(reason)] = self.answer.outcomes.as_slice() {
+                return vec![InRegions { regions: regions.clone(), found: Err(reason.clone()) }];
+            }
+            let mut lookups = self.slice.look_up(self.answer.class);
+            if self.slice.catalog.is_regional() {
+                InRegions::group(regions.iter().copied().zip(lookups))
+            } else {
+                vec![InRegions { regions: regions.clone(), found: lookups.swap_remove(0) }]
+            }
+        })
+    }
+}
+
+fn find_architecture<'t>(machine: &IndexedMachineType<'_, 't>) -> &'t str {
+    machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE)
+}

@@ -1,0 +1,117 @@
+//! Groups machine types and image versions that have the same results, so that a command needs to
+//! look at only one member of each group.
+
+use super::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::base::grouping::group_by_key;
+
+/// Machine types with equal effective capabilities, or image versions with equal flavors.
+pub(crate) struct Class<'m, T> {
+    /// The `class` of all members. Classes that were split by a further key share it.
+    pub id: usize,
+    pub first: &'m T,
+    /// The members, as indices into the matcher's list. Never empty.
+    pub indices: Vec<usize>,
+    entries: &'m [T],
+}
+
+pub(crate) type MachineClass<'m, 't> = Class<'m, IndexedMachineType<'m, 't>>;
+pub(crate) type VersionClass<'m, 't> = Class<'m, IndexedImageVersion<'m, 't>>;
+
+impl<'m, T> Class<'m, T> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = &'m T> + Clone {
+        self.indices.iter().map(|index| &self.entries[*index])
+    }
+}
+
+impl<'m, 't> MachineClass<'m, 't> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &'t str> + Clone {
+        self.members().map(|machine| *machine.machine_type.name)
+    }
+}
+
+impl<'a, 't> Matcher<'a, 't> {
+    /// Groups the machine types at `indices` by class and by `split`, in order of first appearance.
+    pub(crate) fn classify_machine_types<K: Ord>(
+        &self,
+        indices: impl IntoIterator<Item = usize>,
+        mut split: impl FnMut(usize) -> K,
+    ) -> Vec<MachineClass<'_, 't>> {
+        let machines = self.machines();
+        classify(machines, indices, |index| (machines[index].class, split(index)))
+    }
+
+    /// Groups the versions at `indices` by class and by `split`, in order of first appearance.
+    pub(crate) fn classify_versions<K: Ord>(
+        &self,
+        indices: impl IntoIterator<Item = usize>,
+        mut split: impl FnMut(usize) -> K,
+    ) -> Vec<VersionClass<'_, 't>> {
+        let versions = self.versions();
+        classify(versions, indices, |index| (versions[index].class, split(index)))
+    }
+
+    /// Returns the classes of the machine types that satisfy `filter`, ordered by ID.
+    pub(crate) fn list_machine_classes(
+        &self,
+        filter: impl Fn(&IndexedMachineType<'a, 't>) -> bool,
+    ) -> Vec<MachineClass<'_, 't>> {
+        let machines = self.machines();
+        let mut members = vec![Vec::new(); self.machine_classes()];
+        for (index, machine) in machines.iter().enumerate().filter(|(_, machine)| filter(machine)) {
+            members[machine.class].push(index);
+        }
+        let classes = members.into_iter().enumerate().filter_map(|(id, indices)| {
+            Some(Class { id, first: &machines[*indices.first()?], indices, entries: machines })
+        });
+        classes.collect()
+    }
+
+    /// Returns the classes of the machine types that new worker pools can use, ordered by ID.
+    pub(crate) fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
+        self.list_machine_classes(IndexedMachineType::is_usable)
+    }
+
+    /// Returns the first machine type of a class.
+    pub(crate) fn representative(&self, class: usize) -> &IndexedMachineType<'_, 't> {
+        &self.machines[self.machine_classes[class]]
+    }
+
+    /// Returns the usable machine types of some classes, in profile order.
+    pub(crate) fn list_usable_members(
+        &self,
+        classes: &[usize],
+    ) -> Vec<&IndexedMachineType<'_, 't>> {
+        let mut is_wanted = vec![false; self.machine_classes()];
+        for class in classes {
+            is_wanted[*class] = true;
+        }
+        let machines = self.machines().iter();
+        machines.filter(|machine| is_wanted[machine.class] && machine.is_usable()).collect()
+    }
+
+    /// Returns the names of the machine types at `indices`, in profile order.
+    pub(crate) fn merge_names(&self, mut indices: Vec<usize>) -> Vec<&'t str> {
+        indices.sort_unstable();
+        indices.into_iter().map(|index| *self.machines[index].machine_type.name).collect()
+    }
+
+    /// Returns the index of a version in [`Self::versions`].
+    pub(crate) fn position_of(&self, version: &IndexedImageVersion<'_, '_>) -> usize {
+        self.range_of(version.image_index).start + version.version_index
+    }
+}
+
+fn classify<T, K: Ord>(
+    entries: &[T],
+    indices: impl IntoIterator<Item = usize>,
+    mut key: impl FnMut(usize) -> (usize, K),
+) -> Vec<Class<'_, T>> {
+    let groups = group_by_key(indices.into_iter().map(|index| (key(index), index)));
+    let build = |((id, _), indices): (_, Vec<usize>)| Class {
+        id,
+        first: &entries[indices[0]],
+        indices,
+        entries,
+    };
+    groups.into_iter().map(build).collect()
+}

@@ -1,0 +1,34 @@
+//! The result of a query, together with the flavor map of its profile.
+
+use std::ops::Deref;
+
+use super::MatchView;
+use crate::gardener::flavor_map::{FlavorMap, MapCell};
+
+/// A [`MatchView`] and the provider images in its regions.
+pub(crate) struct MappedView<'v> {
+    pub(super) view: &'v MatchView<'v, 'v, 'v>,
+    map: FlavorMap<'v, 'v>,
+}
+
+impl<'v> Deref for MappedView<'v> {
+    type Target = MatchView<'v, 'v, 'v>;
+
+    fn deref(&self) -> &Self::Target {
+        self.view
+    }
+}
+
+impl<'v> MappedView<'v> {
+    pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>) -> Self {
+        let context = view.decoded_artifacts();
+        let regions = context.map_or(view.regions, |context| context.regions);
+        let catalog = context.map(|context| context.catalog);
+        Self { view, map: FlavorMap::for_regions(view.matcher, catalog, regions.to_vec()) }
+    }
+
+    /// Returns the provider images for a machine type index and a version index, if they are known.
+    pub(crate) fn cell(&self, machine: usize, version: usize) -> Option<MapCell<'_, 'v, 'v>> {
+        self.map.cell(self.matcher.machines()[machine].class, version)
+    }
+}
