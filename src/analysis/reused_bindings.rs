@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::neighbors::Neighbors;
@@ -55,7 +56,7 @@ pub(crate) fn link_reused_bindings(snapshot: &Snapshot<'_>) {
             && let Some(name) =
                 names.get(name_migrated_binding(binding.name).as_str()).or_else(|| names.first())
         {
-            item.reused_binding.get_or_init(|| (*name).into());
+            item.reused_binding.get_or_init(|| Arc::new((*name).to_owned()));
         }
     }
 }

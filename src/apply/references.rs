@@ -8,6 +8,7 @@ use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
 use crate::apply::slots::Slot;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::source::Sources;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::{apply_order, dry_run_order};
@@ -34,12 +35,15 @@ pub(crate) fn check_reference_order(
         let (rule, message) = if user.shares_dry_run(supplier) && !has_server_dry_run {
             (
                 &dry_run_order::RULE,
-                format!("{}. At that point, {name} does not exist", dry_run_order::CAUSE),
+                Message::new(dry_run_order::CAUSE)
+                    .explain(format!("At that point, {name} does not exist")),
             )
         } else if let Some(reason) = describe_delay(user, supplier, sources) {
             (
                 &apply_order::RULE,
-                format!("the new {name} has to be applied first, but is not: {reason}"),
+                Message::new(format!(
+                    "the new {name} has to be applied first, but is not: {reason}"
+                )),
             )
         } else {
             continue;

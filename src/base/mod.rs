@@ -11,6 +11,7 @@ pub mod finding;
 pub(crate) mod grouping;
 pub(crate) mod line_diff;
 pub(crate) mod memo;
+pub(crate) mod message;
 #[allow(missing_docs)]
 pub mod model;
 pub(crate) mod pairing;

@@ -85,7 +85,7 @@ pub(crate) fn print_ambiguous_pairings(
     io: &mut Io<'_>,
 ) -> bool {
     for group in groups {
-        io.complain(&messages::describe_ambiguous_pairing(group, sources));
+        io.complain(&messages::describe_ambiguous_pairing(group, sources).text);
     }
     !groups.is_empty()
 }

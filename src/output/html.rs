@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 use serde::Serialize;
 
-use crate::base::model::time::Time;
 use crate::base::sanitize::escape_prose;
 
 use super::{
@@ -100,25 +99,27 @@ fn render_cell(cell: &TableCell) -> Markup {
     html! {
         @for (index, line) in cell.lines.lines().enumerate() {
             @if index > 0 { br; }
-            (render_with_timestamps(line))
+            (render_unbroken(line))
         }
     }
 }
 
-/// Renders text without line breaks inside dates and timestamps.
-fn render_with_timestamps(text: &str) -> Markup {
-    let is_time = |word: &str| {
-        let word = word.trim_matches([',', ';', '.', '(', ')']);
-        Time::parse(word).is_ok()
-            || word.len() == 10 && Time::parse(&format!("{word}T00:00:00Z")).is_ok()
+/// Renders text without line breaks at the hyphens of short numeric words, such as dates.
+fn render_unbroken(text: &str) -> Markup {
+    const MAX_WORD_LENGTH: usize = 24;
+
+    let is_unbroken = |word: &str| {
+        word.len() <= MAX_WORD_LENGTH
+            && word.contains('-')
+            && word.trim_start_matches('(').starts_with(|first: char| first.is_ascii_digit())
     };
-    if text.contains('`') || !text.split(' ').any(is_time) {
+    if text.contains('`') || !text.split(' ').any(is_unbroken) {
         return render_prose(text);
     }
     html! {
         @for (index, word) in text.split(' ').enumerate() {
             @if index > 0 { " " }
-            @if is_time(word) { span.time { (word) } } @else { (word) }
+            @if is_unbroken(word) { span.time { (word) } } @else { (word) }
         }
     }
 }
@@ -149,8 +150,8 @@ fn render_grid(grid: &Grid) -> Markup {
 
 fn render_span(styled: &StyledText) -> Markup {
     match style_classes(styled.style) {
-        Some(class) => html! { span class=(class) { (render_with_timestamps(&styled.text)) } },
-        None => render_with_timestamps(&styled.text),
+        Some(class) => html! { span class=(class) { (render_unbroken(&styled.text)) } },
+        None => render_unbroken(&styled.text),
     }
 }
 

@@ -111,7 +111,7 @@ pub struct DecodedObject<'t> {
     pub patch: Option<PatchEvidence>,
     /// The existing CredentialsBinding that can replace a Shoot's SecretBinding. Set by
     /// `link_reused_bindings`.
-    pub(crate) reused_binding: OnceLock<Box<str>>,
+    pub(crate) reused_binding: OnceLock<Arc<String>>,
     subject: OnceLock<Arc<Subject>>,
     sizes: OnceLock<Box<JsonSizes>>,
 }

@@ -16,6 +16,7 @@ use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::ambiguity::Tie;
 use crate::base::finding::Subject;
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
@@ -171,15 +172,15 @@ pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
 pub(crate) fn describe_ambiguous_pairing(
     ambiguous: &AmbiguousPairing,
     sources: &Sources,
-) -> String {
+) -> Message {
     let format_places = |places: &[Place]| format_locations(places, sources);
     if let Some(beside) = &ambiguous.beside {
         let candidates = [&ambiguous.old[..], &ambiguous.new].concat();
         let in_file = candidates.iter().all(|place| place.file == beside.file);
         let is_beside = |place: &Place| sources.get(place.file).is_beside(sources.get(beside.file));
         let in_directory = candidates.iter().all(is_beside);
-        return format!(
-            "{} is ambiguous: {} {} the same name as {} in the same {}. Keep only one",
+        return Message::new(format!(
+            "{} is ambiguous: {} {} the same name as {} in the same {}",
             describe_subject(&ambiguous.subject),
             format_places(&candidates),
             if candidates.len() == 1 { "has" } else { "have" },
@@ -188,20 +189,21 @@ pub(crate) fn describe_ambiguous_pairing(
                 (true, _) => "file",
                 (false, true) => "directory",
                 (false, false) => "landscape",
-            },
-        );
+            }
+        ))
+        .explain("Keep only one");
     }
-    format!(
-        "{}: cannot determine which old definition ({}) corresponds to which new one ({}). {}",
+    Message::new(format!(
+        "{}: cannot determine which old definition ({}) corresponds to which new one ({})",
         describe_subject(&ambiguous.subject),
         format_places(&ambiguous.old),
-        format_places(&ambiguous.new),
-        if ambiguous.share_a_file() {
-            "Keep one in each file"
-        } else {
-            "Use the same relative paths in both directories, or compare the files one by one"
-        },
-    )
+        format_places(&ambiguous.new)
+    ))
+    .explain(if ambiguous.share_a_file() {
+        "Keep one in each file"
+    } else {
+        "Use the same relative paths in both directories, or compare the files one by one"
+    })
 }
 
 /// Lists names as `` `a`, `b` and `c` ``, truncating only very long lists.

@@ -520,6 +520,8 @@ pub(crate) struct InputGap {
     /// Identifies the kind of gap in reports, like a rule name.
     pub code: GapCode,
     pub message: String,
+    /// The short form of the message, if it has one.
+    pub summary: Option<String>,
     pub help: String,
     pub effect: GapEffect,
     /// Another landscape has the same gap, and lists it if it does not affect the verdict.
@@ -544,6 +546,7 @@ impl InputGap {
             line,
             code,
             message,
+            summary: None,
             help: help.to_owned(),
             effect: GapEffect::Note,
             is_repeated: false,

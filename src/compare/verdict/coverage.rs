@@ -121,8 +121,8 @@ impl Assessment<'_> {
                 self.add_findings(Category::Existing, [finding]);
                 continue;
             }
-            let message = format!("{}, but no stored object has it", finding.message);
-            let finding = Finding { message, ..finding };
+            let message = finding.to_message().append(", but no stored object has it");
+            let finding = finding.with_message(message);
             self.add_gap(CoverageGap::UnknownStoredState, subject, finding);
         }
     }

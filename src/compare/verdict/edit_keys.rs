@@ -26,6 +26,7 @@ pub(crate) enum EditKey {
     Finding {
         rule: &'static str,
         anchor: String,
+        value: Option<String>,
         message: String,
     },
     /// The removal of an entry, as an error or as the cause of a risk.
@@ -160,6 +161,7 @@ impl EditKey {
                 "" => finding.field.to_string(),
                 anchor => anchor.to_owned(),
             },
+            value: finding.value.clone(),
             message: finding.message.clone(),
         }
     }
@@ -216,6 +218,14 @@ impl EditKey {
     pub(crate) fn message(&self) -> Option<&str> {
         match self {
             Self::Finding { message, .. } => Some(message),
+            _ => None,
+        }
+    }
+
+    /// The rule of a finding, and the value that it rejects.
+    pub(crate) fn rejected_value(&self) -> Option<(&'static str, String)> {
+        match self {
+            Self::Finding { rule, value, .. } => Some((rule, value.clone()?)),
             _ => None,
         }
     }

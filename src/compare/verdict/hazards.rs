@@ -8,6 +8,7 @@ use super::{Assessment, Category, Coverage, DeniedKind, ItemContent, RiskDecisio
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Subject};
+use crate::base::message::Message;
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::AffectedPool;
@@ -36,7 +37,7 @@ pub(crate) struct AssessedHazard<'a> {
     /// `None` if it needs no approval.
     pub risk: Option<(RiskKind, RiskDecision<'a>)>,
     /// The message of the lint warning that reports it.
-    pub reason: Option<String>,
+    pub reason: Option<Message>,
     /// The first of the Shoots.
     pub shoot: &'a Arc<Subject>,
     /// The edit to that Shoot.
@@ -115,7 +116,7 @@ impl<'a> Assessment<'a> {
             self.summary.hazards.add(&harm, name);
             if let Some(shoot) = in_file.or(namesakes.first()) {
                 let hazard = self.assess_harm(*shoot, harm, warning.place);
-                assessed.push(AssessedHazard { reason: Some(warning.message.clone()), ..hazard });
+                assessed.push(AssessedHazard { reason: Some(warning.to_message()), ..hazard });
             }
         }
         // The warning is the entry of a hazard that needs no approval.

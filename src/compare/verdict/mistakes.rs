@@ -13,14 +13,6 @@ use crate::linter::rules::size::near_limit;
 static SUMMARIZED_RULES: [&Rule; 3] =
     [&boolean_values::RULE, &near_limit::RULE, &regional_fallback::RULE];
 
-const MAX_SUMMARY_LENGTH: usize = 140;
-
-/// Returns the first sentence of a message, if it fits into the first line of a report.
-fn summarize_finding(finding: &Finding) -> Option<String> {
-    let sentence = finding.message.split(". ").next()?;
-    (sentence.len() <= MAX_SUMMARY_LENGTH).then(|| sentence.to_owned())
-}
-
 /// What a new warning is about, if it rules out a green verdict. The most important kind sorts first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum LikelyMistake {
@@ -38,7 +30,7 @@ pub(crate) enum LikelyMistake {
 impl LikelyMistake {
     pub(crate) fn from_lint(finding: &Finding) -> Option<Self> {
         if SUMMARIZED_RULES.iter().any(|rule| rule.name == finding.rule) {
-            return summarize_finding(finding).map(Self::Design);
+            return Some(Self::Design(finding.summary().to_owned()));
         }
         let build = match finding.rule {
             rule if rule == shared_artifact::RULE.name => Self::ProviderImage,

@@ -43,7 +43,7 @@ pub(crate) struct EditedShoot {
     pub nodes: NodeTotals,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ShootEdit {
     Added,
     /// `pool` is empty for the control plane.

@@ -121,16 +121,12 @@ pub(crate) fn validate_config(
     let files = landscape::parse_files(sources, &[input]);
     let findings = lint::check_syntax(sources, files.iter());
     if !findings.is_empty() {
-        let errors = findings.into_iter().map(|finding| {
-            // Drop the part about kubectl, which only applies to manifests.
-            let message = finding.message.split_once(": kubectl");
-            let message = message.map(|(problem, _)| problem.to_owned());
-            ConfigProblem {
-                field: String::new(),
-                message: message.unwrap_or(finding.message),
-                help: finding.help,
-                span: finding.place.span,
-            }
+        // The rest of a message is about kubectl, which only applies to manifests.
+        let errors = findings.into_iter().map(|finding| ConfigProblem {
+            field: String::new(),
+            message: finding.summary().to_owned(),
+            help: finding.help,
+            span: finding.place.span,
         });
         return (None, errors.collect());
     }

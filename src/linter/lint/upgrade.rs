@@ -21,7 +21,7 @@ pub(crate) fn take_upgrade_findings(
         "with the new feature gates".to_owned()
     };
     for finding in &mut caused {
-        finding.message = format!("{cause}: {}", finding.message);
+        finding.set_message(finding.to_message().prepend(&format!("{cause}: ")));
     }
     caused
 }

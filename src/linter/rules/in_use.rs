@@ -1,6 +1,7 @@
 //! The check shared by `cloudprofile/in-use` and `namespaced/in-use`.
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::linter::rules::{FindingBuilder, ProfileUsageView, Reporter, messages};
 
@@ -25,11 +26,11 @@ pub(super) fn check(view: &ProfileUsageView<'_>, reporter: &mut Reporter<'_>) {
     };
     let names = messages::truncate_list(shoots.iter().map(describe_shoot), SHOWN, "");
     let (noun, verb) = if shoots.len() == 1 { ("Shoot", "refers") } else { ("Shoots", "refer") };
-    let message = format!(
-        "the {noun} {} {verb} to this {kind}. A finalizer blocks deletion until no Shoot \
-         references the profile",
+    let message = Message::new(format!(
+        "the {noun} {} {verb} to this {kind}",
         messages::join_with_and(&names)
-    );
+    ))
+    .explain("A finalizer blocks deletion until no Shoot references the profile");
     let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
         "keep this profile until no Shoot references it. \
          `cpcap uses` lists what the Shoots use",

@@ -174,11 +174,9 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
             && let Some(architecture) = catalog.machine_at(machine).architecture
             && *defaulted.architecture != Some(architecture)
         {
-            finding.message = format!(
-                "{}; inferring the architecture {}",
-                finding.message,
-                Behavior::InferredArchitecture.requirement()
-            );
+            let requirement = Behavior::InferredArchitecture.requirement();
+            let suffix = format!("; inferring the architecture {requirement}");
+            finding.set_message(finding.to_message().append(suffix));
             finding.help =
                 Some(format!("set `machine.architecture` to {}", messages::quoted(architecture)));
         }

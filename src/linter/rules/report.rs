@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
@@ -17,7 +18,7 @@ use crate::linter::rules::lookalike;
 pub struct FindingBuilder {
     span: Span,
     field: FieldPath,
-    message: String,
+    message: Message,
     error_type: Option<ErrorType>,
     severity: Option<Severity>,
     origin: Option<Origin>,
@@ -34,7 +35,8 @@ impl FindingBuilder {
     /// Starts a finding. `field` is the path as the API server prints it, or empty for a problem
     /// with the file itself.
     #[must_use]
-    pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<String>) -> Self {
+    #[allow(private_bounds, reason = "other crates pass a string")]
+    pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<Message>) -> Self {
         Self {
             span,
             field: field.into(),
@@ -56,7 +58,7 @@ impl FindingBuilder {
     pub(crate) fn for_finding(
         item: &DecodedObject<'_>,
         finding: &Finding,
-        message: impl Into<String>,
+        message: impl Into<Message>,
     ) -> Self {
         let steps = finding.field.below(&item.object.prefix).unwrap_or_default();
         Self::new(finding.place.span, FieldPath::of(steps), message)
@@ -378,16 +380,17 @@ impl<'a> Reporter<'a> {
         let mut message = match relation {
             None | Some(("", _)) => report.message,
             Some((relation, parent)) => {
-                format!("{relation} the parent `{parent}`, {}", report.message)
+                report.message.prepend(&format!("{relation} the parent `{parent}`, "))
             }
         };
         if inherited {
-            message += "; inherited from the parent";
+            message = message.append("; inherited from the parent");
         }
         if let Some(mutation) = self.mutation {
-            message += &mutation.message_suffix(&to_merged_path(report.field.clone()), place);
+            let field = to_merged_path(report.field.clone());
+            message = message.append(mutation.message_suffix(&field, place));
         }
-        self.findings.push(Finding {
+        let finding = Finding {
             rule: self.rule.name,
             severity: report.severity.unwrap_or(self.rule.severity),
             origin,
@@ -400,7 +403,7 @@ impl<'a> Reporter<'a> {
             field: prefixed(report.field),
             error_type: report.error_type,
             value: report.value,
-            message: hide_logins(message),
+            message: String::new(),
             help: self.explain_lookalike(place).or(report.help).map(hide_logins),
             related,
             fix: report.fix,
@@ -411,7 +414,11 @@ impl<'a> Reporter<'a> {
             inherited,
             cause: None,
             afterwards: false,
-        });
+        };
+        self.findings.push(finding.with_message(Message {
+            text: hide_logins(message.text),
+            summary: message.summary.map(hide_logins),
+        }));
     }
 }
 

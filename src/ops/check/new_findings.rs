@@ -8,6 +8,7 @@ use super::reported::ReportedFindings;
 use crate::analysis::source_map::SourceMap;
 use crate::apply::{DeploymentPath, is_rejection};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
@@ -128,17 +129,16 @@ fn apply_condition(error: Finding, condition: Option<Condition>) -> Finding {
     let message = match condition {
         _ if error.severity != Severity::Error => return error,
         // The related locations and the help name the limit.
-        Some(Condition::CreateOnly) => "a new Shoot could no longer use this value. The existing \
-                                        Shoot keeps it, and can still be updated"
-            .to_owned(),
+        Some(Condition::CreateOnly) => Message::new("a new Shoot could no longer use this value")
+            .explain("The existing Shoot keeps it, and can still be updated"),
         Some(Condition::NextApply) => {
-            format!("{}. This takes effect when the object is next applied", error.message)
+            error.to_message().explain("This takes effect when the object is next applied")
         }
         Some(Condition::Simulated | Condition::ParentKept | Condition::NewShoot) | None => {
             return error;
         }
     };
-    Finding { severity: Severity::Warning, error_type: None, message, ..error }
+    Finding { severity: Severity::Warning, error_type: None, ..error.with_message(message) }
 }
 
 /// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.

@@ -159,7 +159,12 @@ fn plan_changes(window: &WindowForecast<'_>, item: &DecodedObject<'_>) -> Vec<Se
     }
     let deployment = item.source.server_settings();
     let mut edits = if has_update(window) {
-        plan_cleanup(manifest, &updated, &deployment, item.reused_binding.get().map(AsRef::as_ref))
+        plan_cleanup(
+            manifest,
+            &updated,
+            &deployment,
+            item.reused_binding.get().map(|name| name.as_str()),
+        )
     } else {
         plan_routine_cleanup(manifest, &updated, &deployment)
     };

@@ -128,7 +128,7 @@ fn require_applicable(
     if !obstacles.is_empty() {
         return Err(MigrationFailure {
             why: format!(
-                "cannot migrate {}, because a selected suggestion is ambiguous:",
+                "cannot migrate {}, because a selected suggestion is ambiguous",
                 messages::describe_object(item)
             ),
             details: obstacles,

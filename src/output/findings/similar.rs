@@ -1,10 +1,9 @@
 //! Groups findings that repeat one mistake across many entries. Machine-readable formats always
 //! list every finding.
 
-use std::collections::BTreeMap;
-
 use crate::analysis::messages::{group_by_key, join_truncated};
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::{ErrorType, Finding, Severity};
+use crate::base::model::path::FieldPath;
 use crate::base::sanitize::escape_text;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -16,8 +15,30 @@ const MAX_LOCATIONS: usize = 6;
 /// The maximum number of additional help texts shown for a group.
 const MAX_HELP_TEXTS: usize = 3;
 
-/// The grouping key: rule, severity, field, message and help, with names and numbers masked.
-type SimilarityKey<'a> = (&'a str, Severity, String, String, Option<String>);
+/// Equal for the findings that repeat one mistake.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct SimilarityKey {
+    rule: &'static str,
+    severity: Severity,
+    error_type: Option<ErrorType>,
+    /// The path without its indices.
+    field: FieldPath,
+    is_deferred: bool,
+    is_inherited: bool,
+}
+
+impl SimilarityKey {
+    fn new(finding: &Finding) -> Self {
+        Self {
+            rule: finding.rule,
+            severity: finding.severity,
+            error_type: finding.error_type,
+            field: finding.field.pattern(),
+            is_deferred: finding.afterwards,
+            is_inherited: finding.inherited,
+        }
+    }
+}
 
 /// A representative finding and its repetitions.
 #[derive(Debug)]
@@ -37,19 +58,15 @@ pub(crate) fn group_similar<'a>(
     let single =
         |index: usize| SimilarFindings { first: findings[index], index, others: Vec::new() };
     let mut groups = Vec::new();
-    let mut by_key: BTreeMap<SimilarityKey<'_>, Vec<usize>> = BTreeMap::new();
+    let mut keyed = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
         if is_separate(index) {
             groups.push(single(index));
-            continue;
+        } else {
+            keyed.push((SimilarityKey::new(finding), index));
         }
-        let field = without_numbers(&finding.field.to_string());
-        let message = without_names(&finding.display_message());
-        let help = finding.help.as_deref().map(without_names);
-        let key = (finding.rule, finding.severity, field, message, help);
-        by_key.entry(key).or_default().push(index);
     }
-    for indexes in by_key.into_values() {
+    for (_, indexes) in group_by_key(keyed) {
         if indexes.len() > MAX_UNGROUPED {
             groups.push(SimilarFindings {
                 others: indexes[1..].iter().map(|index| findings[*index]).collect(),
@@ -142,59 +159,5 @@ impl SimilarFindings<'_> {
             text.push_str(", …");
         }
         text
-    }
-}
-
-/// Replaces numbers and text in backticks with `…`.
-fn without_names(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for (index, part) in text.split('`').enumerate() {
-        if index % 2 == 1 {
-            out.push('…');
-        } else {
-            out.push_str(&without_numbers(part));
-        }
-    }
-    out
-}
-
-/// Replaces numbers and versions with `…`, but keeps digits inside words.
-fn without_numbers(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    let mut before = ' ';
-    let mut in_number = false;
-    for character in text.chars() {
-        in_number = match character {
-            '0'..='9' if in_number => true,
-            '0'..='9' if !before.is_alphanumeric() => {
-                out.push('…');
-                true
-            }
-            '.' if in_number => true,
-            _ => {
-                out.push(character);
-                false
-            }
-        };
-        before = character;
-    }
-    out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{without_names, without_numbers};
-
-    #[test]
-    fn names_and_numbers_tell_no_kinds_apart() {
-        assert_eq!(without_numbers("spec.machineTypes[12].memory"), "spec.machineTypes[…].memory");
-        assert_eq!(
-            without_names("version `1.2` has 8192 bytes, x86 has 1.33.1 of `a b`"),
-            "version … has … bytes, x86 has … of …"
-        );
-        assert_ne!(
-            without_names("Unsupported value: nvme"),
-            without_names("Unsupported value: scsi")
-        );
     }
 }

@@ -311,18 +311,10 @@ impl<'t> ConfigParser<'t, '_> {
         for text in self.scalars(node, field, expected) {
             match check(text.value) {
                 Ok(value) => values.push(Spanned::new(value, text.span)),
-                Err(reason) => self.report_with_inline_help(text.span, field, &reason),
+                Err(reason) => self.problem(text.span, field, &reason),
             }
         }
         values
-    }
-
-    /// Reports a problem of the form `message; help`.
-    fn report_with_inline_help(&mut self, span: Span, field: &str, reason: &str) {
-        match reason.split_once("; ") {
-            Some((message, help)) => self.report(span, field, message.to_owned(), Some(help)),
-            None => self.problem(span, field, reason),
-        }
     }
 
     fn severities(&mut self, map: NodeId, field: &str) -> Vec<Spanned<(String, Severity)>> {
@@ -332,7 +324,7 @@ impl<'t> ConfigParser<'t, '_> {
             let level = self.level(node, &path);
             match ((self.parsers.selector)(key), level) {
                 (Ok(rule), Some(level)) => severities.push(Spanned::new((rule, level.value), span)),
-                (Err(reason), _) => self.report_with_inline_help(span, &path, &reason),
+                (Err(reason), _) => self.problem(span, &path, &reason),
                 (Ok(_), None) => {}
             }
         }
@@ -367,7 +359,7 @@ impl<'t> ConfigParser<'t, '_> {
         match scalar.value.parse::<GardenerRelease>() {
             Ok(release) => Some(Spanned::new(release, scalar.span)),
             Err(error) => {
-                self.report_with_inline_help(scalar.span, field, &error.to_string());
+                self.problem(scalar.span, field, &error.to_string());
                 None
             }
         }
@@ -382,7 +374,7 @@ impl<'t> ConfigParser<'t, '_> {
             name => (self.parsers.provider)(name),
         };
         rules
-            .map_err(|reason| self.report_with_inline_help(scalar.span, field, &reason))
+            .map_err(|reason| self.problem(scalar.span, field, &reason))
             .ok()
             .map(|rules| Spanned::new(rules, scalar.span))
     }

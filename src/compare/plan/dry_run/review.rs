@@ -13,6 +13,7 @@ use crate::analysis::neighbors::object::SHOOT;
 use crate::apply::is_rejection;
 use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::source::{Place, Span};
 use crate::compare::plan::pairing::PairedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
@@ -219,10 +220,10 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             return DryRunOutcome::Rejected;
         }
         let dependency = required.first().map(|other| other.describe()).unwrap_or_default();
-        let message = format!(
-            "the dry run does not see the change to {dependency}, so the simulation decides. The \
-             API server answered: {answer}"
-        );
+        let message = Message::new(format!(
+            "the dry run does not see the change to {dependency}, so the simulation decides"
+        ))
+        .explain(format!("The API server answered: {answer}"));
         self.add_gap(message);
         DryRunOutcome::Inconclusive
     }
@@ -232,8 +233,8 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         if self.confirm_prediction(answer, |error| error.rule == rule) {
             return;
         }
-        let message =
-            format!("{}. The API server rejected the dry run: {answer}", dry_run_order::CAUSE);
+        let message = Message::new(dry_run_order::CAUSE)
+            .explain(format!("The API server rejected the dry run: {answer}"));
         let help = format!("split the change, and merge {dependency} in an earlier pull request");
         self.add_error(rule, self.locate(answer), message, Some(help));
     }
@@ -269,7 +270,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         };
         let error = &mut self.findings[position];
         error.afterwards = false;
-        error.message += &format!(". The API server rejected the dry run too: {reason}");
+        error.explain(format!("The API server rejected the dry run too: {reason}"));
         true
     }
 
@@ -282,7 +283,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             .unwrap_or(self.result.place.span)
     }
 
-    fn build_finding(&self, code: &'static str, message: String) -> Finding {
+    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Finding {
         let place = self.result.place;
         Finding {
             subject: Arc::clone(&self.edit.subject),
@@ -290,12 +291,18 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         }
     }
 
-    fn add_gap(&mut self, message: String) {
+    fn add_gap(&mut self, message: impl Into<Message>) {
         let note = self.build_finding(NO_DRY_RUN, message);
         self.notes.push(Diagnostic::gap(CoverageGap::NoDryRun, note));
     }
 
-    fn add_error(&mut self, code: &'static str, span: Span, message: String, help: Option<String>) {
+    fn add_error(
+        &mut self,
+        code: &'static str,
+        span: Span,
+        message: impl Into<Message>,
+        help: Option<String>,
+    ) {
         let error = Finding {
             severity: Severity::Error,
             origin: Origin::Admission,

@@ -6,6 +6,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::analysis::namesakes::{advise_namespace, lacks_namespace};
 use crate::base::coverage::{CoverageGap, MISSING_NAMESPACE};
+use crate::base::message::Message;
 use crate::base::source::Sources;
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
@@ -44,12 +45,12 @@ pub(crate) fn exclude_unclear_moves(
         }
         excluded.insert(new.object_id());
         if lacks_namespace(new) {
-            let message = format!(
-                "without the namespace {}, cpcap cannot tell whether this is still Shoot {}, so \
-                 the change was not checked against it",
+            let message = Message::new(format!(
+                "without the namespace {}, cpcap cannot tell whether this is still Shoot {}",
                 quoted(old.object.namespace()),
                 quoted(&old.object.qualified())
-            );
+            ))
+            .append(", so the change was not checked against it");
             let help = advise_namespace(new, sources);
             gaps.unknown.push(report_namespace(new, message, help));
             continue;
@@ -99,7 +100,11 @@ pub(crate) fn find_unplaced_shoots(
         .collect()
 }
 
-fn report_namespace(shoot: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
+fn report_namespace(
+    shoot: &DecodedObject<'_>,
+    message: impl Into<Message>,
+    help: &str,
+) -> Diagnostic {
     Diagnostic::gap(
         CoverageGap::UndeterminedValue,
         report_gap(MISSING_NAMESPACE, shoot, message, help),

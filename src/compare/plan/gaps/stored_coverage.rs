@@ -9,6 +9,7 @@ use crate::analysis::namesakes::{StoredNamesakes, advise_key, describe_candidate
 use crate::apply::OutdatedExports;
 use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::source::Sources;
 use crate::compare::plan::pairs::deletions::decide_deletion;
 use crate::compare::plan::pairs::objects::ObjectPair;
@@ -22,7 +23,7 @@ const MAX_LISTED: usize = 3;
 pub(crate) fn report_gap(
     code: &'static str,
     item: &DecodedObject<'_>,
-    message: String,
+    message: impl Into<Message>,
     help: &str,
 ) -> Finding {
     let place = item.name_at();
@@ -97,7 +98,7 @@ fn report_unmatched(
     sources: &Sources,
 ) -> Finding {
     let reason = describe_candidates(shoot, candidates);
-    let message = format!("{reason}, so the change was not checked against it");
+    let message = Message::new(reason).append(", so the change was not checked against it");
     let help = advise_key(shoot, sources);
     Finding {
         related: label_namesakes(candidates),
@@ -170,8 +171,8 @@ pub(crate) fn report_outdated_exports(
         notes.extend(shoot.map(|shoot| as_gap(report_gap(EXPORT_DIFFERS, shoot, message, help))));
     }
     for position in &outdated.reverted {
-        let message = "the change undoes an edit that the stored Shoot does not have. It was \
-                       checked as if that edit was never deployed";
+        let message = Message::new("the change undoes an edit that the stored Shoot does not have")
+            .explain("It was checked as if that edit was never deployed");
         let help = "if it has been deployed, check again with a current export";
         let shoot = changed.get(&exports[*position].key());
         notes.extend(

@@ -165,7 +165,7 @@ pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]
         let count = fields.map_or(0, |fields| fields.len().saturating_sub(named));
         if count > 0 {
             let others = pluralize(count, "more field");
-            error.message = format!("{}. The same applies to {others}", error.message);
+            error.explain(format!("The same applies to {others}"));
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::{CoverageGap, UNRENDERED};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::source::{GapEffect, Place, Sources};
 use crate::compare::impact::ImpactKind;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
@@ -19,11 +20,12 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
         let names = notes.iter().map(|note| sources.get(note.finding.place.file).name());
         let names: Vec<&str> = names.collect();
         notes.truncate(1);
-        notes[0].finding.message = format!(
+        let message = format!(
             "{} files were not rendered or read: {}. The verdict does not take them into account",
             names.len(),
             join_truncated(&names, MAX_LISTED_GAPS, MAX_LISTED_GAPS)
         );
+        notes[0].finding.set_message(message);
     }
     notes
 }
@@ -57,14 +59,14 @@ impl Diff<'_> {
         for gap in &sources.gaps {
             let place =
                 Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
-            let finding = Finding {
+            let mut finding = Finding {
                 help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
                 ..Finding::without_rule(
                     gap.code.name,
                     Severity::Warning,
                     Origin::Input,
                     place,
-                    gap.message.clone(),
+                    Message { text: gap.message.clone(), summary: gap.summary.clone() },
                 )
             };
             let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
@@ -74,16 +76,10 @@ impl Diff<'_> {
                     diagnostics.unknown.push(Diagnostic::gap(kind, finding));
                 }
                 _ if gap.is_repeated => {}
-                GapEffect::MayHideUsers => ignored.push(Diagnostic::with_code(
-                    gap.code,
-                    Finding {
-                        message: format!(
-                            "{}. The verdict does not take this file into account",
-                            gap.message
-                        ),
-                        ..finding
-                    },
-                )),
+                GapEffect::MayHideUsers => {
+                    finding.explain("The verdict does not take this file into account");
+                    ignored.push(Diagnostic::with_code(gap.code, finding));
+                }
                 GapEffect::Note => diagnostics.notes.push(Diagnostic::with_code(gap.code, finding)),
             }
         }
@@ -96,16 +92,13 @@ impl Diff<'_> {
                 && finding.subject.kind() == "Shoot"
                 && unreliable.contains(sources.get(finding.place.file).path())
         });
-        let doubtful = doubtful.map(|finding| Finding {
-            rule: UNRENDERED.name,
-            message: format!(
-                "{}: {}. This error may disappear once the Kustomize patches are applied",
-                sources.place_of(finding.place),
-                finding.message
-            ),
-            help: None,
-            error_type: None,
-            ..finding
+        let doubtful = doubtful.map(|finding| {
+            let message = finding
+                .to_message()
+                .prepend(&format!("{}: ", sources.place_of(finding.place)))
+                .explain("This error may disappear once the Kustomize patches are applied");
+            let finding = finding.with_message(message);
+            Finding { rule: UNRENDERED.name, help: None, error_type: None, ..finding }
         });
         diagnostics
             .unknown

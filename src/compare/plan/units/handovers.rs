@@ -7,6 +7,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::messages::{describe_object, group_by_key, join_truncated};
 use crate::base::coverage::UNIT_CHANGED;
 use crate::base::finding::Finding;
+use crate::base::message::Message;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits, UnitId};
@@ -145,10 +146,11 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
     });
     for (name, objects) in group_by_key(resumed) {
         let (unit, first) = objects[0];
-        let message = format!(
-            "{name} applies {} again. The edits that it skipped until now were not checked",
+        let message = Message::new(format!(
+            "{name} applies {} again",
             name_objects(objects.iter().map(|(_, item)| *item))
-        );
+        ))
+        .explain("The edits that it skipped until now were not checked");
         let help = "to check them, run `cpcap lint --render --live`";
         notes.push(Finding {
             help: Some(help.to_owned()),

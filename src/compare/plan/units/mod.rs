@@ -20,6 +20,7 @@ use crate::base::coverage::{CoverageGap, GapCode, NOT_APPLIED, UNIT_CHANGED};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Label, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::base::source::units::{ApplyUnit, LandscapeUnits, Membership, RevisionUnits};
@@ -187,10 +188,9 @@ impl<'a> UnitEffects<'a> {
                 (false, true) => "does not update this object",
                 (false, false) => "skips this object",
             };
-            let message = format!(
-                "the manifest is not applied, because {} {reason}. Its effect was not checked",
-                unit.id
-            );
+            let message =
+                Message::new(format!("the manifest is not applied, because {} {reason}", unit.id))
+                    .explain("Its effect was not checked");
             self.add_notes(NOT_APPLIED, [report(NOT_APPLIED, new, unit, message)]);
         }
     }
@@ -312,7 +312,12 @@ fn find_scope<'l>(item: &'l DecodedObject<'_>) -> (&'static str, &'l str) {
 }
 
 /// Returns a note about `item` that points to the deployer's object.
-fn report(code: GapCode, item: &DecodedObject<'_>, unit: &ApplyUnit, message: String) -> Finding {
+fn report(
+    code: GapCode,
+    item: &DecodedObject<'_>,
+    unit: &ApplyUnit,
+    message: impl Into<Message>,
+) -> Finding {
     let label = |place| Label { place, text: format!("the {}", unit.id.kind) };
     Finding {
         subject: Arc::clone(item.subject()),

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
@@ -23,11 +24,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 capabilities.span,
                 path.field("capabilities"),
-                format!(
-                    "machine type {} sets {}, but `spec.machineCapabilities` is not defined. API \
-                     server message: must not provide capabilities without global definition",
+                Message::new(format!(
+                    "machine type {} sets {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*machine_type.name),
                     messages::quoted_list(capabilities.iter().map(|capability| *capability.name))
+                ))
+                .explain(
+                    "API server message: must not provide capabilities without global definition",
                 ),
             )
             .error(ErrorType::Forbidden)

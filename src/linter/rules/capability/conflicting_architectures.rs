@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -37,16 +38,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let listed: Vec<&str> = version.architectures.iter().map(|value| value.value).collect();
         let by_flavors: Vec<&str> = supported.iter().copied().collect();
-        let message = format!(
+        let message = Message::new(format!(
             "`architectures` lists {}, but version {} of image {} has no flavor with that \
-             architecture. API server message: architecture field values set ({}) conflict with \
-             the capability architectures ({})",
+             architecture",
             messages::quoted(conflicting.value),
             messages::quoted(*version.version()),
-            messages::quoted(image),
+            messages::quoted(image)
+        ))
+        .explain(format!(
+            "API server message: architecture field values set ({}) conflict with the capability \
+             architectures ({})",
             listed.join(","),
-            by_flavors.join(","),
-        );
+            by_flavors.join(",")
+        ));
         let flavors = if version.capability_flavors.is_empty() {
             view.profile.machine_capabilities.span
         } else {

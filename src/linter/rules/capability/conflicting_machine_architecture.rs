@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
@@ -33,12 +34,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             field.span,
             path.field("architecture"),
-            format!(
+            Message::new(format!(
                 "machine type architecture ({legacy}) conflicts with the capability architecture \
-                 ({}). Machine type {} can have only one architecture",
-                single.value,
+                 ({})",
+                single.value
+            ))
+            .explain(format!(
+                "Machine type {} can have only one architecture",
                 messages::quoted(*machine_type.name)
-            ),
+            )),
         )
         .error(ErrorType::Invalid)
         .value(legacy)

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, paths};
 
 rule! {
@@ -21,8 +22,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(
             definitions.span,
             paths::MACHINE_CAPABILITIES,
-            "machineCapabilities are not allowed with disabled CloudProfileCapabilities feature \
-             gate. The API server supports capabilities only if the gate is enabled",
+            Message::new(
+                "machineCapabilities are not allowed with disabled CloudProfileCapabilities \
+                 feature gate",
+            )
+            .explain("The API server supports capabilities only if the gate is enabled"),
         )
         .error(ErrorType::Forbidden)
         .help(

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
@@ -24,13 +25,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 flavors.span,
                 path.field("capabilityFlavors"),
-                format!(
-                    "version {} of image {} has {}, but `spec.machineCapabilities` is not \
-                     defined. API server message: must not provide capabilities without global \
-                     definition",
+                Message::new(format!(
+                    "version {} of image {} has {}, but `spec.machineCapabilities` is not defined",
                     messages::quoted(*version.version()),
                     messages::quoted(image),
                     messages::pluralize(flavors.len(), "flavor")
+                ))
+                .explain(
+                    "API server message: must not provide capabilities without global definition",
                 ),
             )
             .error(ErrorType::Forbidden)

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::capability::depend_on_unnamed_definition;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
@@ -22,8 +23,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(
         view.profile.machine_capabilities.span,
         paths::MACHINE_CAPABILITIES.field(ARCHITECTURE),
-        "architecture capability is required. Without this capability, images of any architecture \
-         would be compatible with every machine type",
+        Message::new("architecture capability is required").explain(
+            "Without this capability, images of any architecture would be compatible with every \
+             machine type",
+        ),
     )
     .error(ErrorType::Required);
     report = match near.and_then(|near| vocabulary.get(near)) {

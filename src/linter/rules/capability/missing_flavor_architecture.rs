@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -29,8 +30,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 key.map_or(flavor.at, |key| key.values.span),
                 path.field(ARCHITECTURE),
-                "must specify one architecture explicitly as multiple architectures are defined \
-                 in spec.machineCapabilities. This flavor has no architecture",
+                Message::new(
+                    "must specify one architecture explicitly as multiple architectures are \
+                     defined in spec.machineCapabilities",
+                )
+                .explain("This flavor has no architecture"),
             )
             .error(ErrorType::Required)
             .also(definition.values_at, "several architectures are defined here")

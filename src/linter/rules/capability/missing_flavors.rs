@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
@@ -45,12 +46,15 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 version.capability_flavors.span,
                 path.field("capabilityFlavors"),
-                format!(
+                Message::new(
                     "must provide at least one image flavor when multiple architectures are \
-                     defined in spec.machineCapabilities. Version {} of image {} has no flavors",
+                     defined in spec.machineCapabilities",
+                )
+                .explain(format!(
+                    "Version {} of image {} has no flavors",
                     messages::quoted(*version.version()),
                     messages::quoted(image)
-                ),
+                )),
             )
             .error(ErrorType::Required)
             .also(definition.values_at, "several architectures are defined here")

@@ -1,6 +1,7 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
@@ -42,12 +43,12 @@ type UseCounts<'t> = BTreeMap<Option<&'t str>, BTreeMap<&'t str, usize>>;
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for misspelling in find_misspellings(view.profile) {
         let Misspelling { defined, path, used, uses, .. } = misspelling;
-        let message = format!(
-            "{} is probably a misspelling of {}, which {uses} machine types and flavors use. The \
-             API server rejects each of them",
+        let message = Message::new(format!(
+            "{} is probably a misspelling of {}, which {uses} machine types and flavors use",
             messages::quoted(*defined),
-            messages::quoted(used),
-        );
+            messages::quoted(used)
+        ))
+        .explain("The API server rejects each of them");
         let report = FindingBuilder::new(defined.span, path, message)
             .value(*defined)
             .help(format!("write {} here, or rename it everywhere", messages::quoted(used)));

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -32,13 +33,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 field.span,
                 path.field("architecture"),
-                format!(
-                    "machine type {} has architecture `{legacy}`, but its capabilities default \
-                     to the only defined architecture, `{}`. Its machines would get images that \
-                     do not boot",
+                Message::new(format!(
+                    "machine type {} has architecture `{legacy}`, but its capabilities default to \
+                     the only defined architecture, `{}`",
                     messages::quoted(*machine_type.name),
                     only.value
-                ),
+                ))
+                .explain("Its machines would get images that do not boot"),
             )
             .value(legacy)
             .also(only.span, "the only defined architecture")

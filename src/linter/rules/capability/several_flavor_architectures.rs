@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -26,11 +27,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 first.span.to(last.span),
                 path.field(ARCHITECTURE),
-                format!(
-                    "must not define more than one architecture within an image flavor. This \
-                     flavor lists {}, but a provider image is built for one architecture",
-                    messages::quoted_list(names())
-                ),
+                Message::new("must not define more than one architecture within an image flavor")
+                    .explain(format!(
+                        "This flavor lists {}, but a provider image is built for one architecture",
+                        messages::quoted_list(names())
+                    )),
             )
             .error(ErrorType::Invalid)
             .value(names().collect::<Vec<_>>().join(", "))

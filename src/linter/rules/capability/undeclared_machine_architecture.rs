@@ -1,4 +1,5 @@
 use crate::base::finding::Edit;
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineType;
 use crate::edit::{insert_entry_after, is_simple_name};
 use crate::gardener::capability::ARCHITECTURE;
@@ -37,11 +38,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  default to amd64"
             }
         };
-        let message = format!(
-            "machine type {} declares no architecture although the profile defines several. \
-             {consequence}",
+        let message = Message::new(format!(
+            "machine type {} declares no architecture although the profile defines several",
             messages::quoted(*machine_type.name)
-        );
+        ))
+        .explain(consequence);
         let span = if capabilities.is_empty() { machine_type.at } else { capabilities.span };
         let report = FindingBuilder::new(span, path.field("capabilities"), message)
             .also(definition.values_at, "several architectures are defined here");

@@ -1,4 +1,5 @@
 use crate::analysis::landscape::pairing::{AmbiguousGroup, AmbiguousPairing};
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
@@ -19,10 +20,13 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
     };
     let meta = &first.object.meta;
     if let Some(beside) = ambiguous.beside {
-        let message = format!(
-            "{} is defined in two files in this directory. The other definition matches the stored \
-             object, so cpcap validates this one without stored state",
-            messages::describe_object(first),
+        let message = Message::new(format!(
+            "{} is defined in two files in this directory",
+            messages::describe_object(first)
+        ))
+        .explain(
+            "The other definition matches the stored object, so cpcap validates this one without \
+             stored state",
         );
         let report = FindingBuilder::new(meta.name.span, "metadata.name", message)
             .also_in(beside.name_at(), "this definition matches the stored object")
@@ -30,13 +34,13 @@ fn check(ambiguous: &AmbiguousGroup<'_>, reporter: &mut Reporter<'_>) {
         reporter.report(report);
         return;
     }
-    let message = format!(
-        "{} has several definitions ({} old, {} new). cpcap cannot pair them, \
-         so it did not check the update",
+    let message = Message::new(format!(
+        "{} has several definitions ({} old, {} new)",
         messages::describe_object(first),
         ambiguous.old.len(),
-        ambiguous.new.len(),
-    );
+        ambiguous.new.len()
+    ))
+    .explain("cpcap cannot pair them, so it did not check the update");
     let mut report = FindingBuilder::new(meta.name.span, "metadata.name", message).help(
         if AmbiguousPairing::new(ambiguous).share_a_file() {
             "keep one definition in each file"

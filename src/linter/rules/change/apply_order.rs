@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::source::units::ApplyUnit;
 use crate::linter::rules::FindingBuilder;
 
@@ -70,15 +71,16 @@ pub(crate) fn report_deadlock(
     help: &str,
     out: &mut Vec<Finding>,
 ) {
-    let prefix =
-        format!("the rest of the change has to be applied first, but is not: {reason}. Until then");
+    let message = Message::new("the rest of the change has to be applied first, but is not")
+        .append(format!(": {reason}"));
     let report = match rejection {
         Some(rejection) => {
-            let message = format!("{prefix}, {}", rejection.message);
+            let message = message.explain(format!("Until then, {}", rejection.message));
             FindingBuilder::for_finding(item, rejection, message)
         }
         None => {
-            let message = format!("{prefix}, the profile that it refers to does not exist");
+            let message =
+                message.explain("Until then, the profile that it refers to does not exist");
             FindingBuilder::new(item.name_at().span, "", message)
         }
     };

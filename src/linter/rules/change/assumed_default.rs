@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::Finding;
+use crate::base::message::Message;
 use crate::gardener::apply::PopulatedField;
 use crate::linter::rules::FindingBuilder;
 
@@ -20,12 +21,12 @@ pub(crate) fn report(
     value: &str,
     out: &mut Vec<Finding>,
 ) {
-    let message = format!(
-        "cpcap assumes that {} is {}. Otherwise the API server rejects this change, because the \
-         field is immutable",
+    let message = Message::new(format!(
+        "cpcap assumes that {} is {}",
         quoted(value),
         field.describe_default()
-    );
+    ))
+    .explain("Otherwise the API server rejects this change, because the field is immutable");
     let written = field.value_in(shoot.cursor());
     let help = if written.is_set() {
         "compare it with the live Shoot, or pass an export of that Shoot with `--stored FILE`"

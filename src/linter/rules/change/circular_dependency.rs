@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
+use crate::base::message::Message;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -14,11 +15,10 @@ rule! {
 
 /// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
 pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
-    let message = format!(
-        "this change cannot be applied in any order, because the updates to {} and to the \
-         objects that use it depend on each other",
+    let message = Message::new("this change cannot be applied in any order").append(format!(
+        ", because the updates to {} and to the objects that use it depend on each other",
         messages::describe_object(profile)
-    );
+    ));
     let help = if shares_dry_run {
         "split the change into three pull requests: (1) add the new entries to the profile; (2) \
          update the objects that use it; (3) remove the old entries"

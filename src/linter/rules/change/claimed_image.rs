@@ -1,4 +1,5 @@
 use crate::analysis::uses::in_use::ConflictingChange;
+use crate::base::message::Message;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
@@ -26,12 +27,12 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             entry.name.span,
             paths::MACHINE_IMAGES.index(index).field("name"),
-            format!(
-                "the update adds image {}, but {} already {verb} an image with this name: the \
-                 API server rejects the update",
+            Message::new(format!(
+                "the update adds image {}, but {} already {verb} an image with this name",
                 messages::quoted(image),
                 users::format_users(&users)
-            ),
+            ))
+            .append(": the API server rejects the update"),
         )
         .value(image);
         reporter.report(users::label_references(report, &users, "already defined here").help(

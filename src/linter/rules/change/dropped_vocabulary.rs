@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::linter::rules::{
     FindingBuilder, ProfileView, Reporter, StoredProfile, messages, paths, walk,
@@ -29,11 +30,11 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         FindingBuilder::new(
             view.written.machine_capabilities.span,
             paths::MACHINE_CAPABILITIES,
-            format!(
+            Message::new(
                 "the update removes `machineCapabilities`, so the API server silently removes all \
-                 `capabilityFlavors` and `capabilities`{remaining}. Images are then matched by \
-                 architecture only"
-            ),
+                 `capabilityFlavors` and `capabilities`",
+            )
+            .append(format!("{remaining}. Images are then matched by architecture only")),
         )
         .also_in_object(old.item, vocabulary.span, "the stored definitions")
         .help(format!(

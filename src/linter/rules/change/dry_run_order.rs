@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
+use crate::base::message::Message;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::apply_order::describe_steps;
 
@@ -35,16 +36,17 @@ pub(crate) fn report(
 ) {
     let report = match rejection {
         Some(rejection) => {
-            let message = format!("{CAUSE}. At that point, {}", rejection.message);
+            let message =
+                Message::new(CAUSE).explain(format!("At that point, {}", rejection.message));
             FindingBuilder::for_finding(item, rejection, message)
         }
         None => FindingBuilder::new(
             item.name_at().span,
             "",
-            format!(
-                "{CAUSE}. At that point, the profile that {} refers to does not exist",
+            Message::new(CAUSE).explain(format!(
+                "At that point, the profile that {} refers to does not exist",
                 messages::describe_object(item)
-            ),
+            )),
         ),
     };
     RULE.reporter_of(item, out).report(report.help(help));

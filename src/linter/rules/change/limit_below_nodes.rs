@@ -1,4 +1,5 @@
 use crate::analysis::uses::in_use::ConflictingChange;
+use crate::base::message::Message;
 use crate::base::release::Behavior;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter};
@@ -29,12 +30,12 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let (message, help) = if view.stored.release().has(Behavior::LimitBelowPoolMaximum) {
             let nodes = if *limit == 1 { "node" } else { "nodes" };
             (
-                format!(
+                Message::new(format!(
                     "the limit of {limit} {nodes} is too low for {}, whose pool minimums add up to \
                      {}{max_nodes}",
                     users::format_users(&users),
                     if users.len() == 1 { "" } else { "as much as " }
-                ),
+                )),
                 format!(
                     "set the limit to at least {max_nodes}, or first lower the pool minimums; \
                      maximums may exceed the limit"
@@ -42,12 +43,14 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             )
         } else {
             (
-                format!(
-                    "the node limit becomes {limit}, but {} can reach {max_nodes} nodes. A limit \
-                     below the pool maximums {}",
-                    users::format_users(&users),
+                Message::new(format!(
+                    "the node limit becomes {limit}, but {} can reach {max_nodes} nodes",
+                    users::format_users(&users)
+                ))
+                .explain(format!(
+                    "A limit below the pool maximums {}",
                     Behavior::LimitBelowPoolMaximum.requirement()
-                ),
+                )),
                 format!("set the limit to at least {max_nodes}, or shrink the pools first"),
             )
         };

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile};
 
 rule! {
@@ -24,10 +25,11 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
         FindingBuilder::new(
             new.span,
             "spec.limits.maxNodesTotal",
-            format!(
+            Message::new(format!(
                 "the update lowers the node limit from {from} to {to}, but the limit can only be \
-                 raised, because Shoots may already have more than {to} nodes"
-            ),
+                 raised"
+            ))
+            .append(format!(", because Shoots may already have more than {to} nodes")),
         )
         .error(ErrorType::Invalid)
         .value(to)

@@ -1,4 +1,5 @@
 use crate::analysis::uses::in_use::ConflictingChange;
+use crate::base::message::Message;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
@@ -26,12 +27,15 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             view.profile.machine_types.span,
             paths::MACHINE_TYPES,
-            format!(
-                "the machine type {} is removed, but {} still {verb} it. The API server accepts \
-                 the removal, but then fails with an internal error on every update of {owner}",
+            Message::new(format!(
+                "the machine type {} is removed, but {} still {verb} it",
                 messages::quoted(name),
                 users::format_users(&users)
-            ),
+            ))
+            .explain(format!(
+                "The API server accepts the removal, but then fails with an internal error on \
+                 every update of {owner}"
+            )),
         )
         .also_in_object(view.stored, first.at, "defined here before the change");
         reporter.report(users::label_references(report, &users, "still used here").help(

@@ -4,6 +4,7 @@ use super::users;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::finding::{ErrorType, Finding};
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::linter::rules::walk::VersionOwner;
@@ -40,11 +41,12 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
             FindingBuilder::new(
                 version.version.span,
                 path,
-                format!(
+                Message::new(format!(
                     "{} has already been released (it is classified as {was}), so it cannot \
-                     become unavailable: Shoots may be using it",
+                     become unavailable",
                     owner.version(*version.version)
-                ),
+                ))
+                .append(": Shoots may be using it"),
             )
             .error(ErrorType::Forbidden)
             .value(*version.version)

@@ -1,4 +1,5 @@
 use crate::analysis::uses::in_use::ConflictingChange;
+use crate::base::message::Message;
 use crate::linter::rules::change::users;
 use crate::linter::rules::{FindingBuilder, ReferencesView, Reporter, messages, paths};
 
@@ -19,12 +20,14 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let is_certain = pools.iter().all(|pool| pool.written.is_none());
-        let message = format!(
-            "Kubernetes version {} is removed but {} by {}. The API server accepts the removal, \
-             because it does not check worker pool versions",
+        let message = Message::new(format!(
+            "Kubernetes version {} is removed but {} by {}",
             messages::quoted(version),
             if is_certain { "still used" } else { "may still be used" },
             users::format_users(&pools)
+        ))
+        .explain(
+            "The API server accepts the removal, because it does not check worker pool versions",
         );
         let span = view.profile.kubernetes_versions.span;
         let report = FindingBuilder::new(span, paths::KUBERNETES_VERSIONS, message);

@@ -1,4 +1,5 @@
 use crate::analysis::messages::{join_with_and, quoted};
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
@@ -48,13 +49,16 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
     ];
     let (spans, edits): (Vec<_>, Vec<_>) = edits.into_iter().flatten().unzip();
     let span = *spans.first()?;
-    let message = format!(
-        "machine type {} changes {}, but the machines stay the same. The cluster autoscaler plans \
-         with the new values the next time it scales a pool up from zero in {}",
+    let message = Message::new(format!(
+        "machine type {} changes {}",
         quoted(*new.name),
-        join_with_and(&edits),
+        join_with_and(&edits)
+    ))
+    .append(format!(
+        ", but the machines stay the same. The cluster autoscaler plans with the new values the \
+         next time it scales a pool up from zero in {}",
         machine_type.users
-    );
+    ));
     let path = FieldPath::from("spec.machineTypes").index(machine_type.index);
     Some(FindingBuilder::new(span, path, message).value(*new.name).help(
         "keep the new values if they match the provider's catalog; otherwise, add a machine type",

@@ -3,6 +3,7 @@ use std::collections::HashSet;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
 use crate::base::finding::Finding;
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
@@ -70,9 +71,10 @@ pub(crate) fn downgrade_expired_overrides<'a>(
         let report = FindingBuilder::for_finding(
             new,
             &rejection,
-            "the old and the new expiration date are both in the past. The API server may have \
-             dropped this expired version from the live object. If the version is still there, \
-             the change is rejected",
+            Message::new("the old and the new expiration date are both in the past").explain(
+                "The API server may have dropped this expired version from the live object. If \
+                 the version is still there, the change is rejected",
+            ),
         );
         RULE.reporter_of(new, findings).report(
             report.help(
@@ -93,41 +95,43 @@ pub(crate) fn report_dependency(
     let (field, message, help): (FieldPath, _, _) = match dependency {
         StoredDependency::AdoptedValue(field) => (
             field.path.into(),
-            format!(
-                "the live Shoot already has {}, and the field is immutable. The change is \
-                 accepted only if it sets the same value",
+            Message::new(format!(
+                "the live Shoot already has {}, and the field is immutable",
                 field.describe_default()
-            ),
+            ))
+            .explain("The change is accepted only if it sets the same value"),
             EXPORT.to_owned(),
         ),
         StoredDependency::SeedOwner => (
             "spec.seedName".into(),
-            "`seedName` cannot be removed. Server-side apply keeps it only if the scheduler set \
-             it before the manifest did"
-                .to_owned(),
+            Message::new("`seedName` cannot be removed").explain(
+                "Server-side apply keeps it only if the scheduler set it before the manifest did",
+            ),
             "export the live Shoot with `--show-managed-fields`, and pass it with `--stored FILE`"
                 .to_owned(),
         ),
         StoredDependency::NodeMask { max_pods } => (
             "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize".into(),
-            format!(
+            Message::new(format!(
                 "the immutable node mask was derived from `maxPods` when the Shoot was created, \
                  and may be too small for {max_pods} pods"
-            ),
+            )),
             EXPORT.to_owned(),
         ),
         StoredDependency::Overlay => (
             "spec.networking.ipFamilies".into(),
-            "IPv6 is rejected if the live Shoot has an overlay network. The webhook keeps \
-             that setting even after it is removed from the manifest"
-                .to_owned(),
+            Message::new("IPv6 is rejected if the live Shoot has an overlay network").explain(
+                "The webhook keeps that setting even after it is removed from the manifest",
+            ),
             format!("set `networking.providerConfig.overlay.enabled: false`, or {EXPORT}"),
         ),
         StoredDependency::RotationPhase(annotation) => (
             FieldPath::from("metadata.annotations").field(annotation),
-            "the API server accepts this operation only in a particular phase of the \
-             credentials rotation, which only the Shoot's status shows"
-                .to_owned(),
+            Message::new(
+                "the API server accepts this operation only in a particular phase of the \
+                 credentials rotation",
+            )
+            .append(", which only the Shoot's status shows"),
             EXPORT.to_owned(),
         ),
     };
@@ -141,10 +145,8 @@ pub(crate) fn report_assumed_version(
     rejection: &Finding,
     out: &mut Vec<Finding>,
 ) {
-    let message = format!(
-        "a Shoot omits a version. If it runs the default of the old profile, {}",
-        rejection.message
-    );
+    let message = Message::new("a Shoot omits a version")
+        .explain(format!("If it runs the default of the old profile, {}", rejection.message));
     let report = FindingBuilder::for_finding(profile, rejection, message).help(
         "set the version in the Shoot, or pass an export of the live Shoot with `--stored FILE`",
     );

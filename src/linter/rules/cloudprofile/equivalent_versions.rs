@@ -1,5 +1,6 @@
 use std::collections::{BTreeSet, HashMap};
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
@@ -42,11 +43,11 @@ fn check_versions<'t>(
                 VersionOwner::Kubernetes => "Kubernetes".to_owned(),
                 VersionOwner::Image(image) => format!("machine image `{image}`"),
             };
-            let message = format!(
-                "`{}` and `{}` are the same version of {owner}, but Gardener treats the two \
-                 spellings as separate entries",
+            let message = Message::new(format!(
+                "`{}` and `{}` are the same version of {owner}",
                 version.value, first.value
-            );
+            ))
+            .append(", but Gardener treats the two spellings as separate entries");
             reporter.report(
                 FindingBuilder::new(version.span, path.index(index).field("version"), message)
                     .value(version.value)

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
@@ -17,11 +18,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if updates.supported.value != Some(true) || updates.min_version_for_update.is_some() {
             return;
         }
-        let message = format!(
-            "version `{}` of `{image}` supports in-place updates but has no `minVersionForUpdate`: \
-             new worker pools can use it, but existing pools cannot update to it in place",
+        let message = Message::new(format!(
+            "version `{}` of `{image}` supports in-place updates but has no `minVersionForUpdate`",
             *version.version()
-        );
+        ))
+        .append(": new worker pools can use it, but existing pools cannot update to it in place");
         reporter.report(
             FindingBuilder::new(
                 updates.supported.span,

@@ -1,5 +1,6 @@
 use crate::analysis::messages::quoted;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::model::name::qualified_name_faults;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
@@ -20,10 +21,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
     let key = format!("provider.extensions.gardener.cloud/{}", *provider_type);
     for problem in qualified_name_faults(&key) {
-        let message = format!(
-            "the API server derives a label from `spec.type`. The label key {} {problem}",
-            quoted(&key)
-        );
+        let message = Message::new("the API server derives a label from `spec.type`")
+            .explain(format!("The label key {} {problem}", quoted(&key)));
         reporter.report(
             FindingBuilder::new(provider_type.span, "metadata.labels", message)
                 .error(ErrorType::Invalid)

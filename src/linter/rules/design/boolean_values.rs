@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
@@ -39,16 +40,18 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
         (
             definition.values.first()?.span,
             "values",
-            format!("capability {name} is a yes/no flag with the values {values}. {consequence}"),
+            Message::new(format!("capability {name} is a yes/no flag with the values {values}"))
+                .explain(consequence),
         )
     } else if let Some(value) = definition.values.iter().find(|value| is_negated(value.value)) {
         (
             value.span,
             "values",
-            format!(
-                "capability {name} has the negated value {}. {consequence}",
+            Message::new(format!(
+                "capability {name} has the negated value {}",
                 messages::quoted(value.value)
-            ),
+            ))
+            .explain(consequence),
         )
     } else {
         let prefix =
@@ -56,10 +59,10 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
         (
             definition.name.span,
             "name",
-            format!(
-                "capability {name} looks like a yes/no flag because it starts with `{prefix}`. \
-                 {consequence}"
-            ),
+            Message::new(format!(
+                "capability {name} looks like a yes/no flag because it starts with `{prefix}`"
+            ))
+            .explain(consequence),
         )
     };
     let help = "name the feature and list the supported values in order of preference. For \

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
@@ -18,12 +19,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if *other == *image.name {
             return;
         }
-        let message = format!(
-            "images {} and {} differ only in case: Gardener treats them as separate images, and \
-             they are easy to confuse",
+        let message = Message::new(format!(
+            "images {} and {} differ only in case",
             messages::quoted(*other),
             messages::quoted(*image.name)
-        );
+        ))
+        .append(": Gardener treats them as separate images, and they are easy to confuse");
         reporter.report(
             FindingBuilder::new(image.name.span, path.field("name"), message)
                 .value(*image.name)

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -61,12 +62,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if let Some(size) = find_implausible_size(machine_type)
             && find_bytes_without_unit(view.item.text, machine_type).is_none()
         {
-            let message = format!(
-                "machine type {} has {}, which is implausible. The cluster autoscaler plans with \
-                 these values when it scales a pool up from zero, so it adds no nodes or the wrong \
-                 number",
+            let message = Message::new(format!(
+                "machine type {} has {}, which is implausible",
                 messages::quoted(*name),
                 size.description
+            ))
+            .explain(
+                "The cluster autoscaler plans with these values when it scales a pool up from \
+                 zero, so it adds no nodes or the wrong number",
             );
             reporter.report(
                 FindingBuilder::new(size.span, path.field(size.field), message)
@@ -95,8 +98,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                      {usual}"
                 )
             };
-            let message =
-                format!("{conflict}. Pools with the wrong one get an image that does not boot");
+            let message = Message::new(conflict)
+                .explain("Pools with the wrong one get an image that does not boot");
             reporter.report(
                 FindingBuilder::new(name.span, path.field("name"), message)
                     .value(*name)
@@ -117,13 +120,14 @@ fn check_processor(
     let own = find_architecture(view, machine_type)
         .filter(|own| *own != expected && ARCHITECTURES.contains(own))?;
     let name = machine_type.name;
-    let message = format!(
+    let message = Message::new(format!(
         "machine type {} is `{own}`, but the `{}` in its name stands for {} processors, which are \
-         `{expected}`. Its pools get an image that does not boot",
+         `{expected}`",
         messages::quoted(*name),
         processor.letter,
-        processor.name,
-    );
+        processor.name
+    ))
+    .explain("Its pools get an image that does not boot");
     let report = FindingBuilder::new(name.span, path.field("name"), message)
         .value(*name)
         .help(format!("set its architecture to `{expected}`"));

@@ -1,5 +1,6 @@
 use std::collections::{BTreeSet, HashSet};
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, paths};
@@ -66,12 +67,12 @@ fn report<'a>(
     zone: &str,
     known: impl Iterator<Item = &'a str>,
 ) -> FindingBuilder {
-    let message = format!(
-        "zone {} marks {noun} {} as unavailable, but the profile does not list that type. If \
-         this is a typo, the real type is still offered in this zone",
+    let message = Message::new(format!(
+        "zone {} marks {noun} {} as unavailable, but the profile does not list that type",
         messages::quoted(zone),
         messages::quoted(name.value)
-    );
+    ))
+    .explain("If this is a typo, the real type is still offered in this zone");
     let near = messages::closest_match(name.value, known);
     FindingBuilder::new(name.span, path, message).value(name.value).help(format!(
         "{}use a {noun} listed in the profile, or remove the entry",

@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::config::Operation;
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::gardener::merge::{DroppedVersion, DroppedVersions, version_list};
 use crate::linter::rules::shoot::versions;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
@@ -78,10 +79,11 @@ fn check_emptied_list(
     let names =
         messages::quoted_short_list(dropped.iter().map(|dropped| *dropped.version.version), NAMED);
     let now = view.settings.now.date();
-    let message = format!(
-        "no version of {owner} is active as of {now}. On create, the API server drops {names} and \
-         then rejects the profile because no version is left"
-    );
+    let message =
+        Message::new(format!("no version of {owner} is active as of {now}")).explain(format!(
+            "On create, the API server drops {names} and then rejects the profile because no \
+             version is left"
+        ));
     reporter.report(
         FindingBuilder::new(span, version_list(image), message).severity(Severity::Error).help(
             "add an active version. If the CloudProfile already exists, pass it with \

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::stages::visit_validated;
@@ -26,11 +27,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     stage.at,
                     lifecycle.index(k),
-                    format!(
-                        "stage {} of {} has no `startTime`, so the stage would count as already \
-                         started and override all earlier stages",
+                    Message::new(format!(
+                        "stage {} of {} has no `startTime`",
                         messages::quoted(*stage.classification),
                         owner.version(*version.version)
+                    ))
+                    .append(
+                        ", so the stage would count as already started and override all earlier \
+                         stages",
                     ),
                 )
                 .error(ErrorType::Required)

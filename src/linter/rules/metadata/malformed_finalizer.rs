@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::model::name::qualified_name_faults;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
@@ -24,7 +25,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     finalizer.span,
                     "metadata.finalizers",
-                    format!("{message}: the API server rejects the object"),
+                    Message::new(message).append(": the API server rejects the object"),
                 )
                 .error(ErrorType::Invalid)
                 .value(finalizer.value)

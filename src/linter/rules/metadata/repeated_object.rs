@@ -1,4 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
@@ -11,11 +12,11 @@ rule! {
 }
 
 fn check(item: &DecodedObject<'_>, last: &DecodedObject<'_>, reporter: &mut Reporter<'_>) {
-    let message = format!(
-        "{} is defined again later in this file: `kubectl apply` applies both in order, so the \
-         last definition wins",
-        messages::describe_object(item),
-    );
+    let message = Message::new(format!(
+        "{} is defined again later in this file",
+        messages::describe_object(item)
+    ))
+    .append(": `kubectl apply` applies both in order, so the last definition wins");
     reporter.report(
         FindingBuilder::new(item.object.meta.name.span, "metadata.name", message)
             .value(*item.object.meta.name)

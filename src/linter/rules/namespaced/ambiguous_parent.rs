@@ -1,4 +1,5 @@
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
@@ -27,10 +28,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(
         name.span,
         "spec.parent.name",
-        format!(
-            "{} CloudProfiles in the input are named {}. cpcap {}",
+        Message::new(format!(
+            "{} CloudProfiles in the input are named {}",
             lookup.candidates.len(),
-            messages::quoted(*name),
+            messages::quoted(*name)
+        ))
+        .explain(format!(
+            "cpcap {}",
             if is_undecided {
                 "skipped the checks that need the parent, because several different profiles are \
                  equally close in the directory tree"
@@ -39,7 +43,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             } else {
                 "used the profile in the nearest directory as the parent"
             }
-        ),
+        )),
     )
     .severity(if lookup.tied { Severity::Warning } else { Severity::Note })
     .value(*name)

@@ -1,5 +1,6 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
@@ -23,11 +24,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 version.span,
                 rejected.path,
-                format!(
-                    "the update changes {} for {}. The parent also defines this \
-                     version, so an update may only change its expiration date",
+                Message::new(format!(
+                    "the update changes {} for {}",
                     messages::quoted_list(fields.iter().copied()),
-                    rejected.owner.version(*version),
+                    rejected.owner.version(*version)
+                ))
+                .explain(
+                    "The parent also defines this version, so an update may only change its \
+                     expiration date",
                 ),
             )
             .error(ErrorType::Forbidden)

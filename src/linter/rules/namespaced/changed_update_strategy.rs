@@ -1,5 +1,6 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, paths};
 
 rule! {
@@ -29,13 +30,13 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 image.update_strategy.span,
                 paths::MACHINE_IMAGES.index(problem.image).field("updateStrategy"),
-                format!(
-                    "`updateStrategy` of image {} was {} and is now {}. The strategy is \
-                     immutable because the parent also defines this image",
+                Message::new(format!(
+                    "`updateStrategy` of image {} was {} and is now {}",
                     messages::quoted(*image.name),
                     format_strategy(old.value),
                     format_strategy(image.update_strategy.value)
-                ),
+                ))
+                .explain("The strategy is immutable because the parent also defines this image"),
             )
             .error(ErrorType::Forbidden)
             .value(image.update_strategy.unwrap_or_default())

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages, walk};
 
 rule! {
@@ -22,12 +23,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         if *other == *image.name || inherited().any(|parent| *parent.name == *image.name) {
             return;
         }
-        let message = format!(
-            "image {} is added as a separate image instead of extending {}, because names are \
-             case-sensitive",
+        let message = Message::new(format!(
+            "image {} is added as a separate image instead of extending {}",
             messages::quoted(*image.name),
             messages::quoted(*other)
-        );
+        ))
+        .append(", because names are case-sensitive");
         reporter.report(
             FindingBuilder::new(image.name.span, path.field("name"), message)
                 .value(*image.name)

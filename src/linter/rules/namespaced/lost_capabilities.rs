@@ -1,5 +1,6 @@
 use std::collections::BTreeSet;
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::{FieldPath, Path};
@@ -44,11 +45,11 @@ fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(
             first.span,
             path,
-            format!(
-                "{} {verb} dropped because the parent {parent} defines no capabilities. Images are \
-                 matched to machine types by architecture only",
+            Message::new(format!(
+                "{} {verb} dropped because the parent {parent} defines no capabilities",
                 messages::quoted_short_list(names, NAMED)
-            ),
+            ))
+            .explain("Images are matched to machine types by architecture only"),
         )
         .also(
             family.parent.item.object.meta.name.span.elsewhere(),

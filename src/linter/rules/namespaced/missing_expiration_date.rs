@@ -2,6 +2,7 @@ use super::admission::RejectedVersion;
 use super::kubernetes::KubernetesOverrideErrorKind;
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::release::Behavior;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
@@ -37,10 +38,11 @@ fn report<K>(rejected: RejectedVersion<'_, K>) -> FindingBuilder {
     FindingBuilder::new(
         version.version.span,
         rejected.path.field("expirationDate"),
-        format!(
-            "{} must set `expirationDate`{lifecycle}, because it overrides a parent version",
+        Message::new(format!(
+            "{} must set `expirationDate`{lifecycle}",
             rejected.owner.version(*version.version)
-        ),
+        ))
+        .append(", because it overrides a parent version"),
     )
     .help("set `expirationDate`, or remove the entry")
 }

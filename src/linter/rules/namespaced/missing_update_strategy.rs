@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
 rule! {
@@ -21,11 +22,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     image.name.span,
                     path.field("updateStrategy"),
-                    format!(
-                        "image {} must set `updateStrategy`. The field has no default in a \
-                         NamespacedCloudProfile",
+                    Message::new(format!(
+                        "image {} must set `updateStrategy`",
                         messages::quoted(*image.name)
-                    ),
+                    ))
+                    .explain("The field has no default in a NamespacedCloudProfile"),
                 )
                 .error(ErrorType::Required)
                 .help(

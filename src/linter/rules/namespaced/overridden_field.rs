@@ -1,5 +1,6 @@
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
@@ -18,16 +19,17 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         };
         let version_name = rejected.owner.version(*rejected.version.version);
         let message = if derived {
-            format!(
+            Message::new(format!(
                 "this override of {version_name} sets `architectures`, from which the API server \
-                 derives `capabilityFlavors`. A new override cannot set either field"
-            )
+                 derives `capabilityFlavors`"
+            ))
+            .explain("A new override cannot set either field")
         } else {
-            format!(
-                "{version_name} is inherited, but this entry sets {}. A new override can set only \
-                 the expiration date",
+            Message::new(format!(
+                "{version_name} is inherited, but this entry sets {}",
                 messages::quoted(name)
-            )
+            ))
+            .explain("A new override can set only the expiration date")
         };
         let field = if derived { "architectures" } else { name };
         reporter.report(

@@ -1,5 +1,6 @@
 use std::collections::{HashMap, HashSet};
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::version::Version;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
@@ -28,12 +29,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             let Some(parent_version) = same.filter(|_| !spellings.contains(*version)) else {
                 continue;
             };
-            let message = format!(
-                "version {} of image {} equals the parent's {} but is spelled differently. The \
-                 entry adds a separate version instead of overriding the parent's version",
+            let message = Message::new(format!(
+                "version {} of image {} equals the parent's {} but is spelled differently",
                 messages::quoted(*version),
                 messages::quoted(*image.name),
                 messages::quoted(**parent_version)
+            ))
+            .explain(
+                "The entry adds a separate version instead of overriding the parent's version",
             );
             reporter.report(
                 FindingBuilder::new(version.span, list.index(index).field("version"), message)

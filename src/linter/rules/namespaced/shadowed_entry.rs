@@ -4,6 +4,7 @@ use serde_json::{Map, Value as Json};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::base::model::canonical::{self, SerializationPurpose};
 use crate::base::model::cloudprofile::{
     CloudProfile, MachineImageVersion, MachineType, VolumeType,
@@ -200,10 +201,11 @@ fn report(
             format_fields(&dropped)
         ),
     };
-    let message = format!(
-        "{subject} completely replaces the entry in the parent {}{effect}",
+    let message = Message::new(format!(
+        "{subject} completely replaces the entry in the parent {}",
         messages::quoted(*parent.object.meta.name)
-    );
+    ))
+    .append(effect);
     let report = FindingBuilder::new(own.span, path, message)
         .value(*own)
         .also(before.span, "the parent's entry")

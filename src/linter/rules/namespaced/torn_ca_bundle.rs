@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::gardener::merge;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
@@ -20,8 +21,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if !merge::run_together(before, added) {
         return;
     }
-    let message = "this bundle is appended to the parent's bundle, which has no trailing newline. \
-     The END and BEGIN lines are joined, so neither certificate can be parsed";
+    let message = Message::new(
+        "this bundle is appended to the parent's bundle, which has no trailing newline",
+    )
+    .explain("The END and BEGIN lines are joined, so neither certificate can be parsed");
     reporter.report(
         FindingBuilder::new(own.span, "spec.caBundle", message)
             .also(parent.span, "the parent's bundle has no trailing newline")

@@ -1,4 +1,5 @@
 use super::kubernetes::KubernetesOverrideErrorKind;
+use crate::base::message::Message;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, messages};
 
 rule! {
@@ -31,13 +32,15 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         FindingBuilder::new(
             version.version.span,
             rejected.path.field("version"),
-            format!(
-                "the parent does not have Kubernetes version {}. A NamespacedCloudProfile can \
-                 override the expiration dates in its parent {}, but cannot add Kubernetes \
-                 versions",
-                messages::quoted(*version.version),
+            Message::new(format!(
+                "the parent does not have Kubernetes version {}",
+                messages::quoted(*version.version)
+            ))
+            .explain(format!(
+                "A NamespacedCloudProfile can override the expiration dates in its parent {}, but \
+                 cannot add Kubernetes versions",
                 messages::quoted(parent)
-            ),
+            )),
         )
         .value(*version.version)
         .also(inherited.span, "the versions of the parent")

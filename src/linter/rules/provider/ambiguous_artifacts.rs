@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::gardener::capability::{BitLayout, RowCache, Vocabulary};
 use crate::gardener::provider::fault::WebhookErrorKind;
@@ -79,13 +80,15 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             1 => "two",
             _ => "several",
         };
-        let message = format!(
-            "version {} of image {} has {count} provider images for the same machine types{place}. \
-             The {} extension cannot choose between the images. {effect}",
+        let message = Message::new(format!(
+            "version {} of image {} has {count} provider images for the same machine types{place}",
             messages::quoted(name),
-            messages::quoted(image),
+            messages::quoted(image)
+        ))
+        .explain(format!(
+            "The {} extension cannot choose between the images. {effect}",
             view.title()
-        );
+        ));
         let mut report = FindingBuilder::new(second, entry_path(position), message)
             .also(first, "this provider image has the same capabilities after defaulting");
         for (_, other) in regions_by_pair.keys().skip(1).take(MAX_FURTHER_PAIRS) {

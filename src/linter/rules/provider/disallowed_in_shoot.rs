@@ -6,6 +6,7 @@
 
 use std::collections::HashSet;
 
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::gardener::shoot::ShootError;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
@@ -100,7 +101,10 @@ pub(in crate::linter::rules) fn report_removed_image(
 }
 
 fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
-    ShootView::report(error, format!("{problem}; the extension's webhook rejects the Shoot"))
+    ShootView::report(
+        error,
+        Message::new(problem).append("; the extension's webhook rejects the Shoot"),
+    )
 }
 
 fn describe_allowed(allowed: &[&str]) -> String {

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::gardener::provider::checks::ValidatingComponent;
@@ -42,24 +43,27 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
     }
 
     /// Starts the report for the error.
-    pub(super) fn report(&self, message: String) -> FindingBuilder {
+    pub(super) fn report(&self, message: impl Into<Message>) -> FindingBuilder {
         self.report_at(self.error.span, message)
     }
 
     /// Starts the report for the error at a better location.
-    pub(super) fn report_at(&self, span: Span, mut message: String) -> FindingBuilder {
+    pub(super) fn report_at(&self, span: Span, message: impl Into<Message>) -> FindingBuilder {
         let provider = self.view.provided.provider;
         let path = &self.error.field;
         let extension = self.extension();
         let kind = names::object_kind(self.view);
-        match provider.checks.judge {
-            ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {}
-            ValidatingComponent::Controller => message.push_str(&format!(
-                "; the {kind} is admitted, but {extension} reconciles no Shoot that uses it"
-            )),
-            ValidatingComponent::Nobody => message
-                .push_str(&format!("; {extension} has a rule against it, but does not enforce it")),
-        }
+        let message = message.into().append(match provider.checks.judge {
+            ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => String::new(),
+            ValidatingComponent::Controller => {
+                format!(
+                    "; the {kind} is admitted, but {extension} reconciles no Shoot that uses it"
+                )
+            }
+            ValidatingComponent::Nobody => {
+                format!("; {extension} has a rule against it, but does not enforce it")
+            }
+        });
         let error_type = provider.error_type(&self.error.what);
         let absolute =
             provider.checks.relative.then(|| FieldPath::from("spec.providerConfig").join(path));
@@ -77,7 +81,7 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
 
     /// Starts the report for a missing legacy field. If the version has flavors, they would be used
     /// instead had the capability definitions been decoded.
-    pub(super) fn report_legacy_field(&self, message: String) -> FindingBuilder {
+    pub(super) fn report_legacy_field(&self, message: impl Into<Message>) -> FindingBuilder {
         let report = self.report(message);
         let version = self.entries().version;
         if self.view.parent.is_none() && version.is_some_and(|entry| !entry.flavors.is_empty()) {

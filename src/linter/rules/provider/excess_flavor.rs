@@ -3,6 +3,7 @@
 //! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_architecture`]
 //! - [`crate::gardener::provider::child::NamespacedProfileConfig::excess_flavors`]
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -70,17 +71,21 @@ fn report_architecture<'a>(
         names::describe_version(key)
     );
     let core = context.index().core(key);
-    let report = |message: String| context.report(message).value(architecture);
+    let report = |message: Message| context.report(message).value(architecture);
     let Some(version) = core else {
-        return report(format!("{message}, but `spec.machineImages` does not list this version"))
-            .help("add the version to `spec.machineImages`, or remove the entry");
+        return report(Message::new(format!(
+            "{message}, but `spec.machineImages` does not list this version"
+        )))
+        .help("add the version to `spec.machineImages`, or remove the entry");
     };
     // `architectures` defaults to `amd64` only in CloudProfiles.
     if context.view.vocabulary.is_empty() && version.architectures.is_empty() {
-        return report(format!(
-            "{message}, but `spec.machineImages` lists no architectures for that version. \
-             In a NamespacedCloudProfile, `architectures` has no default"
-        ))
+        return report(
+            Message::new(format!(
+                "{message}, but `spec.machineImages` lists no architectures for that version"
+            ))
+            .explain("In a NamespacedCloudProfile, `architectures` has no default"),
+        )
         .also(version.version().span, "this version does not set `architectures`")
         .help(format!(
             "set `architectures: [{architecture}]` on the version in `spec.machineImages`"
@@ -91,11 +96,11 @@ fn report_architecture<'a>(
     } else {
         (version.capability_flavors.span, "the flavors of the version")
     };
-    report(format!(
-        "{message}, which {list} do not include: {} rejects the {}",
+    report(Message::new(format!("{message}, which {list} do not include")).append(format!(
+        ": {} rejects the {}",
         context.extension(),
         names::object_kind(context.view)
-    ))
+    )))
     .also(span, "listed here")
     .help(format!(
         "add {name} to `spec.machineImages`, or remove the provider image (its `architecture` \

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -25,13 +26,15 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             if !declared_values(&flavor.capabilities, ARCHITECTURE).is_empty() {
                 continue;
             }
-            let message = format!(
-                "a flavor of version {} of image {} has no architecture: the webhooks accept \
-                     this, but the {} extension then fails to create machines",
+            let message = Message::new(format!(
+                "a flavor of version {} of image {} has no architecture",
                 messages::quoted(*version.version),
-                messages::quoted(*image.name),
+                messages::quoted(*image.name)
+            ))
+            .append(format!(
+                ": the webhooks accept this, but the {} extension then fails to create machines",
                 view.title()
-            );
+            ));
             let path =
                 entry_path(position).field("capabilityFlavors").index(index).field("capabilities");
             let report = FindingBuilder::new(flavor.capabilities.span, path, message)

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::provider::mapping::MappedVersion::forbid_flavors`].
 
+use crate::base::message::Message;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::FindingBuilder;
 
@@ -24,11 +25,14 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         None => "the provider image",
     };
     let report = |definer: &str| {
-        context.report(format!(
-            "{} has `capabilityFlavors` in `providerConfig`, but {definer} defines no \
-             capabilities, so no flavor can be selected",
-            names::describe_version(key)
-        ))
+        context.report(
+            Message::new(format!(
+                "{} has `capabilityFlavors` in `providerConfig`, but {definer} defines no \
+                 capabilities",
+                names::describe_version(key)
+            ))
+            .append(", so no flavor can be selected"),
+        )
     };
     Some(match context.view.parent {
         Some(_) => report(&format!("the parent {}", names::quote_parent(context.view))).help(

@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::message::Message;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderVersion};
 use crate::gardener::provider::mapping::index_versions;
 use crate::gardener::provider::merge::{self, LostEntry};
@@ -96,11 +97,12 @@ fn report_child_losses(
     } else {
         ("these entries", "the dropped entries'")
     };
-    let message = format!(
-        "merging with the parent drops {entries} of {version}. {reason}. Shoots that use this \
-         NamespacedCloudProfile cannot find {owner} provider images{}",
-        describe_architectures(view, losses)
-    );
+    let message = Message::new(format!("merging with the parent drops {entries} of {version}"))
+        .explain(format!(
+            "{reason}. Shoots that use this NamespacedCloudProfile cannot find {owner} provider \
+             images{}",
+            describe_architectures(view, losses)
+        ));
     let mut report =
         FindingBuilder::new(first.version.version.span, entry_path(first.position), message)
             .value(*first.version.version);
@@ -130,13 +132,16 @@ fn report_parent_losses(
         }
         None => "the parent lists the image twice, and only the last entry is kept",
     };
-    let message = format!(
-        "merging drops the parent's entries for {} of image {}: {reason}. Shoots that use this \
-         NamespacedCloudProfile cannot find the dropped provider images{}",
+    let message = Message::new(format!(
+        "merging drops the parent's entries for {} of image {}",
         names::describe_names("version", versions, NAMED),
-        messages::quoted(image),
+        messages::quoted(image)
+    ))
+    .append(format!(
+        ": {reason}. Shoots that use this NamespacedCloudProfile cannot find the dropped provider \
+         images{}",
         describe_architectures(view, losses)
-    );
+    ));
     let report = match own {
         Some((index, own)) => {
             let path = super::image_path(index).field("name");

@@ -1,5 +1,6 @@
 //! Decided by the callers of [`crate::gardener::provider::fault::WebhookErrors::add_missing`].
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Cursor;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
 use crate::gardener::provider::part::CONFIG_KIND;
@@ -51,10 +52,8 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     } else {
         ("", format!("{header} and `kind: {CONFIG_KIND}`"))
     };
-    let message = format!(
-        "{extension} requires `spec.providerConfig`{purpose}. The {kind} is rejected without this \
-         field"
-    );
+    let message = Message::new(format!("{extension} requires `spec.providerConfig`{purpose}"))
+        .explain(format!("The {kind} is rejected without this field"));
     let help = format!("add `spec.providerConfig` with {fields}");
     Some(context.report(message).help(help))
 }

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::provider::regional::require_regions`].
 
+use crate::base::message::Message;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -37,13 +38,15 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let region = regions.first.first()?;
     let several = regions.count() > 1;
     let names = messages::quoted_list_with_rest(&regions.first, regions.more);
-    let message = format!(
-        "{subject} of {} has no provider image in region{} {names}. All variants of a version \
-         must cover the same regions, or {} rejects the profile",
+    let message = Message::new(format!(
+        "{subject} of {} has no provider image in region{} {names}",
         names::describe_version(key),
-        if several { "s" } else { "" },
+        if several { "s" } else { "" }
+    ))
+    .explain(format!(
+        "All variants of a version must cover the same regions, or {} rejects the profile",
         context.extension()
-    );
+    ));
     let help = if several {
         "add the missing provider images for these regions to `providerConfig`, or remove the \
          regions from the other variants"

@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
@@ -173,12 +174,13 @@ fn report<'a>(
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
     let version_names = versions.iter().map(|version| *version.version.version());
-    let message = format!(
-        "{} of image {} {compatible} {}{place}, but {reason}. As a result, {effect}",
+    let message = Message::new(format!(
+        "{} of image {} {compatible} {}{place}, but {reason}",
         names::describe_names("version", version_names, NAMED),
         messages::quoted(*first.image.name),
         names::describe_names("machine type", machines, NAMED)
-    );
+    ))
+    .explain(format!("As a result, {effect}"));
     // The indices refer to the effective profile.
     let spec =
         FieldPath::from(if view.parent.is_some() { "status.cloudProfileSpec" } else { "spec" });

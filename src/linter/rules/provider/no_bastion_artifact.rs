@@ -1,6 +1,7 @@
 use std::collections::HashSet;
 
 use crate::analysis::messages::{self, artifacts, bastion as bastion_messages};
+use crate::base::message::Message;
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 use crate::gardener::provider::lookup::NoArtifact;
 use crate::linter::rules::selection::names;
@@ -75,13 +76,16 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             "anywhere".to_owned()
         };
-        let message = format!(
-            "no bastion can start {place}, because {}. The bastion uses {} and {} ({})",
-            artifacts::describe_lookup_failure(&error),
+        let message = Message::new(format!(
+            "no bastion can start {place}, because {}",
+            artifacts::describe_lookup_failure(&error)
+        ))
+        .explain(format!(
+            "The bastion uses {} and {} ({})",
             bastion_messages::describe_machine_type(machine),
             names::format_versions(&[version]),
-            bastion_messages::describe_criterion(chosen.by),
-        );
+            bastion_messages::describe_criterion(chosen.by)
+        ));
         let help = if text == written {
             "add the provider image, or set `spec.bastion` to a machine type and image version \
              that have a provider image in every region"

@@ -3,6 +3,7 @@
 //! - [`crate::gardener::provider::child::NamespacedProfileConfig::entries`]
 //! - [`crate::gardener::provider::azure::validate_machine_types`]
 
+use crate::base::message::Message;
 use crate::base::model::version::Version;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView};
@@ -31,13 +32,12 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         UnlistedEntry::Version(key) => find_other_spelling(context.view, key),
         UnlistedEntry::Image(_) | UnlistedEntry::MachineType(_) => entry.suggestion(context.view),
     };
-    let message = format!(
-        "`providerConfig` has {}, which is not in this NamespacedCloudProfile's `{}`: {} rejects \
-         unused entries",
+    let message = Message::new(format!(
+        "`providerConfig` has {}, which is not in this NamespacedCloudProfile's `{}`",
         entry.describe(),
-        entry.list(),
-        context.extension()
-    );
+        entry.list()
+    ))
+    .append(format!(": {} rejects unused entries", context.extension()));
     Some(unlisted::report(context, entry, near, message))
 }
 

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
 
+use crate::base::message::Message;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -29,11 +30,11 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     };
     let architectures = context.view.vocabulary.architectures();
     let architectures = messages::quoted_list(architectures.iter().map(|value| value.value));
-    let message = format!(
-        "a flavor{} {problem}. Each flavor represents one provider image, so it must have exactly \
-         one of {architectures}",
-        context.owner_suffix()
-    );
+    let message =
+        Message::new(format!("a flavor{} {problem}", context.owner_suffix())).explain(format!(
+            "Each flavor represents one provider image, so it must have exactly one of \
+             {architectures}"
+        ));
     let help = if count == 0 {
         "add the provider image's `architecture` to the flavor's `capabilities`"
     } else {

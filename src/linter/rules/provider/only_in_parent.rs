@@ -3,6 +3,7 @@
 //! - [`crate::gardener::provider::openstack::allow_only_images`]
 //! - [`crate::gardener::provider::azure::forbid_parent_fields`]
 
+use crate::base::message::Message;
 use crate::gardener::provider::fault::WebhookErrorKind;
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -32,11 +33,11 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         }
         _ => return None,
     };
-    let message = format!(
-        "{} reads {fields} only from the parent {}: a NamespacedCloudProfile must not override the \
-         parent's settings",
+    let message = Message::new(format!(
+        "{} reads {fields} only from the parent {}",
         context.extension(),
         names::quote_parent(context.view)
-    );
+    ))
+    .append(": a NamespacedCloudProfile must not override the parent's settings");
     Some(context.report(message).help(help))
 }

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -55,13 +56,16 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     ),
                 )
             };
-            let message = format!(
-                "the {} webhook {verb} the flavors of version {} of image {}{effective}. The \
-                 flavors written here have no effect, and GitOps tools will always report drift",
+            let message = Message::new(format!(
+                "the {} webhook {verb} the flavors of version {} of image {}",
                 view.title(),
                 messages::quoted(*before.version()),
-                messages::quoted(*written.name),
-            );
+                messages::quoted(*written.name)
+            ))
+            .append(format!(
+                "{effective}. The flavors written here have no effect, and GitOps tools will \
+                 always report drift"
+            ));
             let mut report = FindingBuilder::new(
                 before.capability_flavors.span,
                 path.field("capabilityFlavors"),

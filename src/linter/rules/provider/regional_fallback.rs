@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use crate::base::message::Message;
 use crate::base::short_strings::strings_equal;
 use crate::gardener::flavor_map::RegionalResult;
 use crate::gardener::image_selection::Fallback;
@@ -95,15 +96,17 @@ fn report<'a>(
     let machines = view.matcher.list_usable_members(&users.classes);
     let machines = machines.iter().map(|machine| *machine.machine_type.name);
     let regions = Vec::from_iter(users.regions.iter().copied());
-    let message = format!(
-        "flavor {} of {} has no provider image in {}. There, the less preferred flavor {} is used \
-         for {}",
+    let message = Message::new(format!(
+        "flavor {} of {} has no provider image in {}",
         name(fallback.preferred),
         messages::image_version(*version.image.name, *version.version.version()),
-        names::describe_names("region", regions.iter().copied(), NAMED),
+        names::describe_names("region", regions.iter().copied(), NAMED)
+    ))
+    .explain(format!(
+        "There, the less preferred flavor {} is used for {}",
         name(fallback.used),
-        names::describe_names("machine type", machines, NAMED),
-    );
+        names::describe_names("machine type", machines, NAMED)
+    ));
     let report = FindingBuilder::new(flavor.regions.span, path.field("regions"), message)
         .help("add the missing provider image to this list");
     Some(region_gaps::label_misspelling(report, view, version, &regions))

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
+use crate::base::message::Message;
 use crate::base::short_strings::strings_equal;
 use crate::base::source::Span;
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
@@ -46,11 +47,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         if let Some(first) =
             record_first(&mut images, *image.name, image.name.span).filter(|_| !is_lost)
         {
-            let message = format!(
-                "`providerConfig` has image {} twice: the webhook compares the profile with the \
-                 last entry, and {used_image}",
+            let message = Message::new(format!(
+                "`providerConfig` has image {} twice",
                 messages::quoted(*image.name)
-            );
+            ))
+            .append(format!(
+                ": the webhook compares the profile with the last entry, and {used_image}"
+            ));
             let report = FindingBuilder::new(image.name.span, image_path(image_index), message)
                 .value(*image.name);
             reporter.report(
@@ -78,12 +81,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     }
                     _ => "the webhook validates the last entry",
                 };
-                let message = format!(
-                    "`providerConfig` has version {} of image {} twice: {webhook}, and \
-                     {used_versions}",
+                let message = Message::new(format!(
+                    "`providerConfig` has version {} of image {} twice",
                     messages::quoted(*version.version),
                     messages::quoted(*image.name)
-                );
+                ))
+                .append(format!(": {webhook}, and {used_versions}"));
                 let report = FindingBuilder::new(
                     version.version.span,
                     entry_path((image_index, index)),
@@ -132,12 +135,12 @@ fn check_regions(
         } else {
             format!("a different provider image, {}", messages::quoted(*first.reference))
         };
-        let message = format!(
-            "region {} has two entries for architecture {}, and only the last entry is used. The \
-             first entry has {first_image}",
+        let message = Message::new(format!(
+            "region {} has two entries for architecture {}, and only the last entry is used",
             messages::quoted(*region.name),
             messages::quoted(region.architecture())
-        );
+        ))
+        .explain(format!("The first entry has {first_image}"));
         let path = MappingPosition { flavor, index }.to_path(entry_path(entry));
         let report = FindingBuilder::new(region.name.span, path.field("name"), message)
             .value(*region.name)

@@ -92,6 +92,6 @@ fn downgrade(finding: &mut Finding, unknown_field: &str) {
     finding.stage = None;
     finding.fix = None;
     finding.afterwards = false;
-    finding.message =
-        format!("unless the unknown field `{unknown_field}` lifts this rule, {}", finding.message);
+    let condition = format!("unless the unknown field `{unknown_field}` lifts this rule, ");
+    finding.set_message(finding.to_message().prepend(&condition));
 }

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookError, WebhookErrorKind};
 use crate::linter::rules::provider::names;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -22,11 +23,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         let Some((problem, help)) = describe_error(view, &error) else {
             continue;
         };
-        let message = format!(
-            "{problem}. Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
+        let message = Message::new(problem).explain(format!(
+            "Note that {} rejects this mistake in a CloudProfile, but accepts it in a \
              NamespacedCloudProfile",
             names::describe_extension(view)
-        );
+        ));
         reporter.report(FindingBuilder::new(error.span, error.field, message).help(help));
     }
 }

@@ -1,5 +1,6 @@
 //! `providerConfig` entries that have no counterpart in the profile.
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::gardener::provider::fault::ImageVersionName;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, edit, messages};
@@ -66,7 +67,7 @@ pub(super) fn report(
     context: &ErrorContext<'_, '_>,
     entry: UnlistedEntry<'_>,
     near: Option<&str>,
-    message: String,
+    message: impl Into<Message>,
 ) -> FindingBuilder {
     let value = entry.value();
     let report = context.report(message).value(value).help(format!(

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capabilities;
 use crate::gardener::provider::config::{ArchitectureAt, RegionMapping};
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
@@ -46,12 +47,12 @@ fn report_flavor<'a>(
         context.index().core(key).is_some_and(|version| !version.capability_flavors.is_empty());
     let implied =
         if lists_flavors { "" } else { " (implied because the version lists no flavors)" };
-    let message = format!(
-        "{} of {} has no exact match in `providerConfig`{implied}{}",
+    let message = Message::new(format!(
+        "{} of {} has no exact match in `providerConfig`{implied}",
         names::describe_flavor(flavor),
-        names::describe_version(key),
-        context.index_note()
-    );
+        names::describe_version(key)
+    ))
+    .append(context.index_note());
     let report = context.report(message);
     let entries = context.index().entries(key);
     let add = "`providerConfig` needs a flavor with exactly the same capability values and an \
@@ -84,12 +85,12 @@ fn report_architecture(
     key: ImageVersionName<'_>,
     architecture: &str,
 ) -> FindingBuilder {
-    let message = format!(
-        "`providerConfig` has no provider image of {} for architecture {}{}",
+    let message = Message::new(format!(
+        "`providerConfig` has no provider image of {} for architecture {}",
         names::describe_version(key),
-        messages::quoted(architecture),
-        context.consequence_suffix()
-    );
+        messages::quoted(architecture)
+    ))
+    .append(context.consequence_suffix());
     let report = context.report(message).value(architecture);
     let entries = context.index().entries(key);
     let fields = &context.view.provided.provider.fields;

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::provider::mapping::validate_flavor`].
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::declared_values;
 use crate::gardener::provider::fault::WebhookErrorKind;
@@ -69,13 +70,14 @@ fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> Find
     let near = messages::closest_unused_match(value, known(), |near| {
         listed.iter().any(|value| value.value == near)
     });
-    let message = format!(
+    let message = Message::new(format!(
         "a flavor{} has value {} for capability {}, but `spec.machineCapabilities` does not \
-         define this value, so no valid machine type would match",
+         define this value",
         context.owner_suffix(),
         messages::quoted(value),
         messages::quoted(name)
-    );
+    ))
+    .append(", so no valid machine type would match");
     if let Some(misspelling) = context.index().misspellings.find(Some(name), value) {
         return misspelling.explain(context.report(message).value(value));
     }

@@ -3,6 +3,7 @@
 //! - [`crate::gardener::provider::metal::shoots::check_pools`]
 //! - [`crate::gardener::provider::openstack::shoots::check_server_group`]
 
+use crate::base::message::Message;
 use crate::gardener::shoot::ShootError;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
@@ -42,5 +43,8 @@ pub(in crate::linter::rules) fn report_zones(
 }
 
 fn report(error: &ShootError<'_>, problem: &str) -> FindingBuilder {
-    ShootView::report(error, format!("{problem}. The extension's webhook rejects the Shoot"))
+    ShootView::report(
+        error,
+        Message::new(problem).explain("The extension's webhook rejects the Shoot"),
+    )
 }

@@ -1,4 +1,5 @@
 use crate::base::finding::Edit;
+use crate::base::message::Message;
 use crate::base::model::shape::ShapeProblem;
 use crate::base::yaml::{NodeId, NodeKind, Tree};
 use crate::edit::nest_entries;
@@ -37,11 +38,11 @@ fn report(
     let text = view.item.text;
     let names = || problems.iter().filter_map(|problem| problem.key).map(|key| tree.key(key));
     let shown = names().next().unwrap_or("architecture");
-    let message = format!(
-        "a `providerConfig` flavor must nest {} under `capabilities`; only flavors in \
-         `spec.machineImages` list capabilities directly",
+    let message = Message::new(format!(
+        "a `providerConfig` flavor must nest {} under `capabilities`",
         messages::quoted_short_list(names(), 3)
-    );
+    ))
+    .append("; only flavors in `spec.machineImages` list capabilities directly");
     let report = FindingBuilder::new(first.span, &first.field, message)
         .value(shown)
         .intended_field(flavor_path(&first.field).unwrap_or_default().field("capabilities"))

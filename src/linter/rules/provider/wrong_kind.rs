@@ -1,4 +1,5 @@
 use crate::base::finding::Edit;
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Span;
 use crate::edit::{prepend_entries, replace_scalar};
@@ -61,10 +62,9 @@ fn report_api_version(
         }
         None => format!("apiVersion {} is unknown", messages::quoted(version)),
     };
-    let message = format!(
-        "{problem}, so {} cannot decode it. cpcap did not check the rest of `providerConfig`",
-        names::describe_extension(view)
-    );
+    let message =
+        Message::new(format!("{problem}, so {} cannot decode it", names::describe_extension(view)))
+            .explain("cpcap did not check the rest of `providerConfig`");
     let type_span = view
         .parent
         .map_or(view.core.provider_type.span, |parent| parent.profile.provider_type.span);

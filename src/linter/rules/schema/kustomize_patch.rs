@@ -39,7 +39,7 @@ pub(crate) fn warn_about_unchecked_upgrade(findings: &mut [Finding]) {
     for finding in findings {
         if finding.rule == RULE.name && finding.subject.kind() == "Shoot" {
             finding.severity = Severity::Warning;
-            finding.message += ". Settings that block the Kubernetes upgrade were not checked";
+            finding.explain("Settings that block the Kubernetes upgrade were not checked");
         }
     }
 }

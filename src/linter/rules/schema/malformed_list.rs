@@ -1,4 +1,5 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
+use crate::base::message::Message;
 use crate::base::model::object::ListFault;
 use crate::base::yaml;
 use crate::linter::rules::{FindingBuilder, Reporter};
@@ -37,8 +38,9 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         ListFault::OtherItems => FindingBuilder::new(
             span,
             "items",
-            "the objects of a List must be under `items`: kubectl does not find them under this \
-             key, and cpcap did not check them",
+            Message::new("the objects of a List must be under `items`").append(
+                ": kubectl does not find them under this key, and cpcap did not check them",
+            ),
         )
         .help("write `items:`"),
         ListFault::NoObject => FindingBuilder::new(
@@ -55,8 +57,11 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         ListFault::NoList => FindingBuilder::new(
             span,
             "",
-            "this looks like a list of objects, but it lacks the `apiVersion` or `kind` of a \
-             List: kubectl rejects the document, and cpcap checked none of its objects",
+            Message::new(
+                "this looks like a list of objects, but it lacks the `apiVersion` or `kind` of a \
+                 List",
+            )
+            .append(": kubectl rejects the document, and cpcap checked none of its objects"),
         )
         .help("write `apiVersion: v1` and `kind: List`"),
         ListFault::Nested => FindingBuilder::new(

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::shape::ShapeKind;
 use crate::gardener::field_support::join_advice;
 use crate::linter::rules::schema::location::enclosing_objects;
@@ -30,33 +31,25 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         let workaround = describe_workaround(view, problem);
         let (message, help) = match origin {
             CorrectLocation::Parent if is_definitions => (
-                format!(
-                    "a NamespacedCloudProfile has no field `{name}`: it inherits its parent's \
-                     capability definitions"
-                ),
+                Message::new(format!("a NamespacedCloudProfile has no field `{name}`"))
+                    .append(": it inherits its parent's capability definitions"),
                 "define capabilities in `spec.machineCapabilities` of the parent CloudProfile. \
                  This profile can then use them"
                     .to_owned(),
             ),
             CorrectLocation::Parent => (
-                format!(
-                    "a NamespacedCloudProfile has no field `{name}`: only its parent CloudProfile \
-                     sets it"
-                ),
+                Message::new(format!("a NamespacedCloudProfile has no field `{name}`"))
+                    .append(": only its parent CloudProfile sets it"),
                 format!("set `spec.{name}` in the parent CloudProfile, and remove it here"),
             ),
             CorrectLocation::Child => (
-                format!(
-                    "a CloudProfile has no field `{name}`: only a NamespacedCloudProfile has a \
-                     parent"
-                ),
+                Message::new(format!("a CloudProfile has no field `{name}`"))
+                    .append(": only a NamespacedCloudProfile has a parent"),
                 "write `kind: NamespacedCloudProfile`, or remove the field".to_owned(),
             ),
             CorrectLocation::Path(path) => (
-                format!(
-                    "the field `{name}` belongs at `{}`: {}",
-                    path.pattern(),
-                    describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+                Message::new(format!("the field `{name}` belongs at `{}`", path.pattern())).append(
+                    format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)),
                 ),
                 if enclosing_objects(view, &path).1.is_some() {
                     format!("remove it here: `{path}` already has a value")

@@ -1,4 +1,5 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
+use crate::base::message::Message;
 use crate::base::model::object::API_VERSION;
 use crate::linter::rules::{FindingBuilder, Reporter};
 
@@ -19,8 +20,10 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     let foreign = match &other.what {
         OtherKind::Foreign(foreign) if foreign.looks_like_ours || foreign.is_fragment => foreign,
         OtherKind::List(span) => {
-            let message = "the document is a list without `apiVersion` and `kind`, so kubectl \
-             rejects it. cpcap still checks the objects in the list";
+            let message = Message::new(
+                "the document is a list without `apiVersion` and `kind`, so kubectl rejects it",
+            )
+            .explain("cpcap still checks the objects in the list");
             let help = "put each object into its own document, or write `apiVersion: v1`, `kind: \
                 List`, and the list below `items`";
             return reporter.report(FindingBuilder::new(*span, "", message).help(help));

@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
@@ -60,9 +61,8 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         if *crowd {
-            let message = format!(
-                "`{name}` is one of many unknown fields: {}",
-                describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
+            let message = Message::new(format!("`{name}` is one of many unknown fields")).append(
+                format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)),
             );
             reporter.report(
                 FindingBuilder::new(problem.span, &problem.field, message)
@@ -162,10 +162,8 @@ fn report(
     };
     let with_workaround =
         |advice: String| join_advice(Some(advice), workaround.clone()).unwrap_or_default();
-    let message = format!(
-        "{owner} has no field `{name}`{release}: {}",
-        describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)
-    );
+    let message = Message::new(format!("{owner} has no field `{name}`{release}"))
+        .append(format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)));
     let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
     let tree = &view.item.document.tree;
     if let Some(help) = lookalike::suggest_replacement(name) {

@@ -1,4 +1,5 @@
 use crate::analysis::messages::{QuoteStyle, maintenance};
+use crate::base::message::Message;
 use crate::gardener::maintenance::{ImagesFault, Outcome};
 use crate::gardener::shoot::fields::WORKERS;
 use crate::linter::rules::shoot::planned_updates::{pending_updates, upgrade_path_help};
@@ -21,13 +22,15 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         };
         let obstacle = update.explain_failure(*failure);
         let help = upgrade_path_help(*failure);
-        let message = format!(
-            "maintenance will fail for {}, which runs {}. This version must be replaced because \
-             {}. However, {obstacle}",
+        let message = Message::new(format!(
+            "maintenance will fail for {}, which runs {}",
             update.describe_component(),
-            update.describe_version(),
+            update.describe_version()
+        ))
+        .explain(format!(
+            "This version must be replaced because {}. However, {obstacle}",
             update.describe_cause(cause)
-        );
+        ));
         let mut report = update.report(message).help(help);
         if let Some(listed) = update.find_profile_entry(update.index) {
             report = view.label_in_profile(

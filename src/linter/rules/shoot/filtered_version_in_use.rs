@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::gardener::maintenance::{Absence, UpdateCause};
 use crate::linter::rules::shoot::planned_updates::pending_updates;
 use crate::linter::rules::{Reporter, ShootView, messages};
@@ -21,14 +22,13 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         };
         let although =
             if update.is_automatic() { "" } else { ", although automatic updates are off" };
-        let message = format!(
-            "the next maintenance window force-updates {} from {} to {}{although}. The current \
-             version {}",
+        let message = Message::new(format!(
+            "the next maintenance window force-updates {} from {} to {}{although}",
             update.describe_component(),
             update.describe_version(),
-            messages::quoted(to.to),
-            update.describe_filter(filter)
-        );
+            messages::quoted(to.to)
+        ))
+        .explain(format!("The current version {}", update.describe_filter(filter)));
         let mut report = update.report(message).help(
             "if the current version does support this pool, correct its entry in the profile. \
              Otherwise, update the pool before the next maintenance window",

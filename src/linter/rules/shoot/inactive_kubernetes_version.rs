@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::admission::validate_kubernetes_version`].
 
+use crate::base::message::Message;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::versions;
@@ -21,12 +22,13 @@ pub(crate) fn report(
 ) -> Option<FindingBuilder> {
     let version = view.catalog().and_then(|catalog| catalog.kubernetes(view.value()))?;
     let new = if view.old.is_some() { "worker pool" } else { "Shoot" };
-    let message = format!(
-        "Kubernetes version {} of {} {}, so a new {new} cannot use it",
+    let message = Message::new(format!(
+        "Kubernetes version {} of {} {}",
         view.quoted_value(),
         view.profile_name(),
         versions::describe_state(state, Some(version), view.settings.now)
-    );
+    ))
+    .append(format!(", so a new {new} cannot use it"));
     let mut help = versions::describe_choices(view, supported);
     if view.old.is_none() {
         help.push_str(

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`].
 
+use crate::base::message::Message;
 use crate::gardener::capability::WorkerRequirements;
 use crate::linter::rules::selection::names;
 use crate::linter::rules::shoot::images;
@@ -37,15 +38,14 @@ pub(crate) fn report(
             names::describe_conflicts(clashes)
         )
     });
-    let message = format!(
-        "{} uses machine type {}, whose capabilities are incompatible with version {} of \
-         image {}. {}",
+    let message = Message::new(format!(
+        "{} uses machine type {}, whose capabilities are incompatible with version {} of image {}",
         view.describe_pool(),
         messages::quoted(*machine.machine_type.name),
         view.quoted_value(),
-        messages::quoted(*version.image.name),
-        messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "),
-    );
+        messages::quoted(*version.image.name)
+    ))
+    .explain(messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "));
     let help = images::describe_compatible_versions(
         view,
         version.image_index,

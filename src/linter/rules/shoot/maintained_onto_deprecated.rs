@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::gardener::maintenance::UpdateMethod;
 use crate::linter::rules::shoot::planned_updates::pending_updates;
@@ -37,19 +38,22 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             format!(" and expires after {}", messages::format_date(date))
         });
         let forced_suffix = if cause.forces() { " (forced)" } else { "" };
-        let message = format!(
+        let message = Message::new(format!(
             "the next maintenance window updates {} from {} to {}{forced_suffix}, which is \
-             deprecated{until}. Reason for the update: {}{}",
+             deprecated{until}",
             update.describe_component(),
             update.describe_version(),
-            messages::quoted(to.to),
+            messages::quoted(to.to)
+        ))
+        .explain(format!(
+            "Reason for the update: {}{}",
             update.describe_cause(cause),
             if to.how == UpdateMethod::Capped {
                 ", and a pool cannot be newer than its control plane"
             } else {
                 ""
             }
-        );
+        ));
         let mut report = update
             .report(message)
             .help("choose a version that is not deprecated, or add one to the profile");

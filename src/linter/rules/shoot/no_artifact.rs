@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::{self, artifacts};
 use crate::base::finding::{Origin, Severity};
+use crate::base::message::Message;
 use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
@@ -35,9 +36,9 @@ pub(crate) fn report(
         artifacts::describe_lookup_failure(reason),
     );
     let message = if rejected {
-        format!("{problem}. The provider's webhook rejects the Shoot")
+        Message::new(problem).explain("The provider's webhook rejects the Shoot")
     } else {
-        format!("{problem}. The API server admits the Shoot, but machine creation fails")
+        Message::new(problem).explain("The API server admits the Shoot, but machine creation fails")
     };
     let mut report = view.report(message).help(suggest_remedy(reason));
     if !rejected {

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::admission::validate`].
 
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -14,13 +15,13 @@ rule! {
 }
 
 pub(crate) fn report(view: &ErrorView<'_>, profile: &str, span: Span) -> FindingBuilder {
-    let message = format!(
-        "the Shoot has provider type {}, but {} has type {}; cpcap did not check the worker pools \
-         against the profile",
+    let message = Message::new(format!(
+        "the Shoot has provider type {}, but {} has type {}",
         view.quoted_value(),
         view.profile_name(),
         messages::quoted(profile)
-    );
+    ))
+    .append("; cpcap did not check the worker pools against the profile");
     let report = view.report(message).help(format!(
         "write `type: {profile}`, or refer to a profile with the Shoot's provider type"
     ));

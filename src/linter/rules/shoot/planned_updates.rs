@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::maintenance::{self, PoolContext};
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::FieldPath;
 use crate::gardener::maintenance::{
@@ -64,7 +65,7 @@ pub(super) fn pending_updates<'v, 'a>(view: &'v ShootView<'a>) -> Vec<PendingUpd
 
 impl<'a> PendingUpdate<'_, 'a> {
     /// Starts a report at the version field.
-    pub(crate) fn report(&self, message: String) -> FindingBuilder {
+    pub(crate) fn report(&self, message: Message) -> FindingBuilder {
         let shoot = &self.view.judged.shoot;
         let (span, path) = match self.pool {
             None => (shoot.kubernetes_version.span, FieldPath::from(KUBERNETES)),

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
@@ -94,14 +95,16 @@ fn report(
     written: Spanned<&str>,
     resolved: &str,
 ) -> FindingBuilder {
-    let message = format!(
-        "{subject} resolves to version {} instead of {}. The requested version has more than three \
-         dot-separated parts, so the API server treats it as a prefix. It selects the highest \
-          eligible version in {} with the same major number",
+    let message = Message::new(format!(
+        "{subject} resolves to version {} instead of {}",
         messages::quoted(resolved),
-        messages::quoted(*written),
-        view.profile_name(),
-    );
+        messages::quoted(*written)
+    ))
+    .explain(format!(
+        "The requested version has more than three dot-separated parts, so the API server treats \
+         it as a prefix. It selects the highest eligible version in {} with the same major number",
+        view.profile_name()
+    ));
     let help =
         format!("use an exact version from the profile, such as {}", messages::quoted(resolved));
     FindingBuilder::new(written.span, path, message).value(*written).help(help)

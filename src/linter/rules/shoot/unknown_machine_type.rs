@@ -3,6 +3,7 @@
 //! - [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`]
 //! - [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`]
 
+use crate::base::message::Message;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -50,12 +51,15 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
 /// Reports an existing pool whose machine type was removed from the profile.
 pub(crate) fn report_removed(view: &ErrorView<'_>) -> Option<FindingBuilder> {
     let machine_type = view.pool().map_or("", |worker| *worker.machine_type);
-    let message = format!(
-        "{} still uses machine type {}, which {} no longer lists: the API server's capability \
-         check fails with an internal error, so every update of this Shoot is rejected",
+    let message = Message::new(format!(
+        "{} still uses machine type {}, which {} no longer lists",
         view.describe_pool(),
         messages::quoted(machine_type),
         view.profile_name()
+    ))
+    .append(
+        ": the API server's capability check fails with an internal error, so every update of \
+         this Shoot is rejected",
     );
     let help = "add the machine type to the profile again, or change the machine type of the pool";
     view.is_changed().then(|| view.report(message).value(machine_type).help(help))

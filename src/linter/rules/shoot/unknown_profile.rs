@@ -1,4 +1,5 @@
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
@@ -65,11 +66,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     };
     let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
     let kind = by_kind.as_str();
-    let message = format!(
-        "the {kind} {} {problem}, so cpcap did not check the Shoot against the profile's \
-         versions, machine types, images, zones and limits",
-        messages::quoted(*reference.name)
-    );
+    let message =
+        Message::new(format!("the {kind} {} {problem}", messages::quoted(*reference.name))).append(
+            ", so cpcap did not check the Shoot against the profile's versions, machine types, \
+             images, zones and limits",
+        );
     let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
         .value(*reference.name);
     let pass =

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::mutate::resolve_version_prefix`].
 
+use crate::base::message::Message;
 use crate::base::model::lifecycle::Classification;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -16,13 +17,13 @@ rule! {
 pub(crate) fn report(view: &ErrorView<'_>, malformed: bool) -> FindingBuilder {
     let written = view.quoted_value();
     let message = if malformed {
-        format!("{written} is neither a Kubernetes version nor a version prefix")
+        Message::new(format!("{written} is neither a Kubernetes version nor a version prefix"))
     } else {
-        format!(
-            "no supported version in {} matches the prefix {written}; a prefix never resolves to \
-             a preview, deprecated or expired version",
+        Message::new(format!(
+            "no supported version in {} matches the prefix {written}",
             view.profile_name()
-        )
+        ))
+        .append("; a prefix never resolves to a preview, deprecated or expired version")
     };
     let catalog = view.catalog();
     let supported = catalog.into_iter().flat_map(|catalog| {

@@ -7,6 +7,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::base::config::Settings;
+use crate::base::message::Message;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
@@ -124,7 +125,7 @@ impl<'a> ShootView<'a> {
     /// Starts a report for an admission error.
     pub(in crate::linter::rules) fn report(
         problem: &ShootError<'_>,
-        message: impl Into<String>,
+        message: impl Into<Message>,
     ) -> FindingBuilder {
         let mut report = FindingBuilder::new(problem.span, &problem.path, message);
         if let Some(error) = problem.error {
@@ -244,7 +245,7 @@ impl<'a> ErrorView<'a> {
     }
 
     /// Starts the report for the error.
-    pub(super) fn report(&self, message: impl Into<String>) -> FindingBuilder {
+    pub(super) fn report(&self, message: impl Into<Message>) -> FindingBuilder {
         ShootView::report(self.error, message)
     }
 

@@ -1,5 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity};
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
@@ -53,12 +54,14 @@ pub(crate) fn excessive_size(item: &DecodedObject<'_>) -> Option<u64> {
 }
 
 fn report_annotations_size(item: &DecodedObject<'_>, size: u64) -> FindingBuilder {
-    let message = format!(
-        "client-side `kubectl apply` fails because it keeps a copy of the object in an \
-         annotation. The annotations would total {}, which exceeds their limit of {}",
+    let message = Message::new(
+        "client-side `kubectl apply` fails because it keeps a copy of the object in an annotation",
+    )
+    .explain(format!(
+        "The annotations would total {}, which exceeds their limit of {}",
         ByteSize(size),
         ByteSize(ANNOTATIONS_LIMIT)
-    );
+    ));
     report_size(item, size, message)
 }
 

@@ -1,5 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::gardener::merge;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter};
 
@@ -37,18 +38,16 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         ByteSize(size)
     );
     let (severity, message) = if size > LIMIT {
-        let message = format!(
-            "{whole}, which exceeds the etcd limit of {}. The status cannot be written, so no \
-             Shoot can use the profile",
-            ByteSize(LIMIT)
-        );
+        let message =
+            Message::new(format!("{whole}, which exceeds the etcd limit of {}", ByteSize(LIMIT)))
+                .explain("The status cannot be written, so no Shoot can use the profile");
         (Severity::Error, message)
     } else {
-        let message = format!(
+        let message = Message::new(format!(
             "{whole}, which is {}% of the etcd limit of {}",
             size * 100 / LIMIT,
             ByteSize(LIMIT)
-        );
+        ));
         (Severity::Warning, message)
     };
     reporter.report(

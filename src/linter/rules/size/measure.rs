@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Cursor;
 use crate::base::sort::StableSort as _;
@@ -109,7 +110,7 @@ fn measure_parts(item: &DecodedObject<'_>) -> Vec<MeasuredPart> {
 pub(super) fn report_size(
     item: &DecodedObject<'_>,
     size: u64,
-    mut message: String,
+    message: impl Into<Message>,
 ) -> FindingBuilder {
     let parts = measure_parts(item);
     let total = item.size();
@@ -120,8 +121,9 @@ pub(super) fn report_size(
         .take(NAMED)
         .map(|part| format!("{} ({})", part.name, ByteSize(part.size)))
         .collect();
+    let mut message = message.into();
     if !largest.is_empty() {
-        message += &format!(". Largest parts of the manifest: {}", largest.join(", "));
+        message = message.explain(format!("Largest parts of the manifest: {}", largest.join(", ")));
     }
     let (span, field) =
         parts.first().map_or((item.cursor().at(), ""), |part| (part.span, part.field));

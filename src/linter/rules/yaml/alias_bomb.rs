@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
@@ -17,7 +18,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 problem.span,
                 "",
-                "excessive alias expansion: kubectl rejects the document",
+                Message::new("excessive alias expansion").append(": kubectl rejects the document"),
             )
             .help(
                 "write out the repeated parts, or generate the file with a tool, and use anchors \

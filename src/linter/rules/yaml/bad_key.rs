@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
@@ -30,7 +31,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 problem.span,
                 "",
-                format!("{reason}: kubectl rejects the document"),
+                Message::new(reason).append(": kubectl rejects the document"),
             )
             .help(help),
         );

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
@@ -29,7 +30,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             problem.span,
             "",
-            "`<<` can only merge a map or a list of maps: kubectl rejects the document",
+            Message::new("`<<` can only merge a map or a list of maps")
+                .append(": kubectl rejects the document"),
         )
         .help(
             "point the alias at a map; to reuse any other value, write `key: *alias` without `<<`",

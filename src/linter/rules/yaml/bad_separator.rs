@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::edit::layout::detect_newline;
 use crate::linter::rules::yaml::select_problems;
@@ -20,8 +21,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            "only a comment may follow `---`: kubectl stops reading here and does not apply the \
-             preceding document",
+            Message::new("only a comment may follow `---`")
+                .append(": kubectl stops reading here and does not apply the preceding document"),
         )
         .help("write exactly three dashes, and move any content to the next line");
         let dashes = problem.span.start as usize + line.len() - rest.len();

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
@@ -31,10 +32,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 problem.span,
                 "",
-                format!(
-                    "the value is tagged `!!{name}` but is not {expected}: kubectl rejects the \
-                     document"
-                ),
+                Message::new(format!("the value is tagged `!!{name}` but is not {expected}"))
+                    .append(": kubectl rejects the document"),
             )
             .value(raw)
             .help("remove the tag, or use a matching value; Kubernetes manifests rarely need tags"),

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
@@ -18,10 +19,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let code = u32::from(character);
-        let message = format!(
-            "the control character U+{code:04X} is not allowed in YAML: kubectl rejects the \
-             document"
-        );
+        let message =
+            Message::new(format!("the control character U+{code:04X} is not allowed in YAML"))
+                .append(": kubectl rejects the document");
         let help = if code > 0xFF {
             "delete the character; it is invisible".to_owned()
         } else {

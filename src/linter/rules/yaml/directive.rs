@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, edit};
@@ -19,10 +20,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            format!(
-                "`{word}` directives are not supported: kubectl splits the file at `---` before \
-                 parsing it"
-            ),
+            Message::new(format!("`{word}` directives are not supported"))
+                .append(": kubectl splits the file at `---` before parsing it"),
         )
         .help("remove the line: Kubernetes manifests need no directives");
         if word == "%YAML" {

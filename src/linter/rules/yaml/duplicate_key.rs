@@ -1,6 +1,7 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::separators;
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
@@ -30,19 +31,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         }
         let shown = view.text.get(problem.span.range()).unwrap_or(key);
         let message = if *random {
-            format!(
-                "`{shown}` and an earlier key both mean `{key}`: the API server gets one of the \
-                 two values at random"
-            )
+            Message::new(format!("`{shown}` and an earlier key both mean `{key}`"))
+                .append(": the API server gets one of the two values at random")
         } else if view.document.json {
-            format!(
-                "this object has `{key}` twice: the API server rejects JSON with duplicate fields"
-            )
+            Message::new(format!("this object has `{key}` twice"))
+                .append(": the API server rejects JSON with duplicate fields")
         } else {
-            format!(
-                "this map has `{key}` twice: kubectl sends the last one and silently drops the \
-                 first"
-            )
+            Message::new(format!("this map has `{key}` twice"))
+                .append(": kubectl sends the last one and silently drops the first")
         };
         let mut report = FindingBuilder::new(problem.span, "", message);
         report = match problem

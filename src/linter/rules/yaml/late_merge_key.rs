@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, messages};
@@ -24,10 +25,11 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             problem.span,
             "",
-            format!(
+            Message::new(format!(
                 "the merge key `<<` comes after {key_list}, so kubectl overwrites your explicit \
-                 values. Other YAML parsers keep them"
-            ),
+                 values"
+            ))
+            .explain("Other YAML parsers keep them"),
         )
         .help("move `<<` to the top of the map, so that the explicit keys win everywhere");
         reporter.report(report.maybe_also(problem.related, "the merge overrides this key"));

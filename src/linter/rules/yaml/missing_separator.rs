@@ -1,5 +1,6 @@
 use crate::analysis::landscape::separators;
 use crate::base::finding::Edit;
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::edit::layout::detect_newline;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
@@ -30,8 +31,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     let mut report = FindingBuilder::new(
         first.key,
         "",
-        "a second manifest begins here without a separator: kubectl reads both as one object and \
-         keeps the last value of each duplicate key",
+        Message::new("a second manifest begins here without a separator").append(
+            ": kubectl reads both as one object and keeps the last value of each duplicate key",
+        ),
     )
     .help("add a `---` line between the two manifests")
     .also(first.earlier, "the first manifest begins here")

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::{ProblemKind, TextError};
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
@@ -20,21 +21,24 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let convert = "save the file as UTF-8, or convert it with `iconv -f ISO-8859-1 -t UTF-8`";
         let (message, help) = match error {
             TextError::Utf8 { .. } if view.text.contains('\0') => (
-                "the file is not text: it contains NUL bytes",
+                Message::new("the file is not text: it contains NUL bytes"),
                 "pass a YAML or JSON file, or exclude this one",
             ),
             TextError::Utf8 { .. } if view.text.starts_with('\u{feff}') => (
-                "invalid UTF-8 in a file with a UTF-8 byte order mark; the file was not validated",
+                Message::new("invalid UTF-8 in a file with a UTF-8 byte order mark")
+                    .append("; the file was not validated"),
                 "retype the character and save the file as UTF-8",
             ),
             TextError::Utf8 { .. } => (
-                "invalid UTF-8 outside a comment: kubectl would replace the invalid bytes with \
-                 U+FFFD. The file was not validated",
+                Message::new("invalid UTF-8 outside a comment").append(
+                    ": kubectl would replace the invalid bytes with U+FFFD. The file was not \
+                     validated",
+                ),
                 convert,
             ),
             TextError::Utf16 { .. } => (
-                "the file is UTF-16, but is malformed or has no byte order mark; it was not \
-                 validated",
+                Message::new("the file is UTF-16, but is malformed or has no byte order mark")
+                    .append("; it was not validated"),
                 "save the file as UTF-8",
             ),
         };

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
@@ -20,10 +21,11 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             problem.span,
             "",
-            format!(
+            Message::new(format!(
                 "the alias `*{name}` is inside its own anchor `&{name}`, so the value would \
-                 contain itself: kubectl rejects the document"
-            ),
+                 contain itself"
+            ))
+            .append(": kubectl rejects the document"),
         )
         .help("write out the inner value, or move the anchor to the part that you want to repeat");
         reporter.report(report.maybe_also(problem.related, "the anchor is defined here"));

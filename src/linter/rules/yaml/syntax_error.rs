@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::base::yaml::{ProblemKind, YamlDocument};
 use crate::linter::rules::yaml::parser_messages::{self, SyntaxExplanation};
@@ -31,15 +32,15 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 for other in
                     find_rejected_tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other))
                 {
-                    let message = format!("{clause} here, too: kubectl rejects the document");
+                    let message = Message::new(format!("{clause} here, too"))
+                        .append(": kubectl rejects the document");
                     reporter.report(FindingBuilder::new(other, "", message).help(help));
                 }
                 if let Some(UnclosedDelimiter { span, reason: (clause, help), end }) =
                     unclosed::find_in_yaml(reason, view.text, offset)
                 {
-                    let message = format!(
-                        "{clause}: kubectl rejects the document, and cpcap read only a part of it"
-                    );
+                    let message = Message::new(clause)
+                        .append(": kubectl rejects the document, and cpcap read only a part of it");
                     reporter.report(
                         FindingBuilder::new(span, "", message)
                             .help(help)
@@ -51,8 +52,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     span,
                     "",
-                    format!(
-                        "{clause}: kubectl rejects the document, and cpcap read it only up to here"
+                    Message::new(clause).append(
+                        ": kubectl rejects the document, and cpcap read it only up to here",
                     ),
                 )
                 .help(help)

@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use crate::base::message::Message;
 use crate::base::model::spelling::{near, unique_closest_match};
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
@@ -37,10 +38,10 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let mut report = FindingBuilder::new(
             problem.span,
             "",
-            format!(
-                "the alias `*{name}` has no anchor `&{name}` before it in this document: kubectl \
-                 rejects the document"
-            ),
+            Message::new(format!(
+                "the alias `*{name}` has no anchor `&{name}` before it in this document"
+            ))
+            .append(": kubectl rejects the document"),
         );
         report = match (
             anchors.get(name.as_str()),

@@ -2,6 +2,7 @@ use crate::analysis::embedded::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITH
 use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
@@ -28,20 +29,22 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         );
     }
     let (severity, message, help) = if template.broken {
-        let message = format!(
-            "this is {engine}, which is not YAML until you render it: cpcap did not check this \
-             document{}",
-            describe_other_markers(template.more, "document")
-        );
+        let message =
+            Message::new(format!("this is {engine}, which is not YAML until you render it"))
+                .append(format!(
+                    ": cpcap did not check this document{}",
+                    describe_other_markers(template.more, "document")
+                ));
         let help = "render it with your own tool, and pass the result to `cpcap check --rendered` or \
                     `cpcap lint -`. To skip it, add it to `exclude` in .cpcap.yaml";
         (Severity::Error, message, help)
     } else {
-        let message = format!(
-            "kubectl sends this placeholder as text unless something replaces it. cpcap did not \
-             check this value{}",
-            describe_other_markers(template.more, "line")
-        );
+        let message =
+            Message::new("kubectl sends this placeholder as text unless something replaces it")
+                .explain(format!(
+                    "cpcap did not check this value{}",
+                    describe_other_markers(template.more, "line")
+                ));
         (Severity::Warning, message, PLACEHOLDER_HELP)
     };
     reporter.report(

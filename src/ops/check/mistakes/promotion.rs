@@ -8,6 +8,7 @@ use crate::analysis::messages::quoted;
 use crate::analysis::messages::rejections::format_version;
 use crate::base::coverage::UNCHECKED_PROMOTION;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
@@ -212,18 +213,18 @@ impl<'a> Promotion<'a> {
                 Some(state) if state == Classification::Expired => "has it only as expired",
                 _ => "does not offer it",
             };
-            let message = format!(
-                "{}, although the earlier stage {stage} {state}. Maintenance can update Shoots to \
-                 it from then on",
+            let message = Message::new(format!(
+                "{}, although the earlier stage {stage} {state}",
                 self.describe()
-            );
+            ))
+            .explain("Maintenance can update Shoots to it from then on");
             return mistakes
                 .skipped_stages
                 .push(SkippedStage { finding: self.build_finding("check/risk", message) });
         }
     }
 
-    fn build_finding(&self, code: &'static str, message: String) -> Finding {
+    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Finding {
         let manifest = self.profile.new;
         let place = manifest.place(self.entry.version.span);
         Finding {

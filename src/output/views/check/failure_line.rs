@@ -8,8 +8,6 @@ const FIRST_LINE_CHARS: usize = 90;
 const SECOND_LINE_CHARS: usize = 98;
 /// A cause gets this much room even after a long effect.
 const MIN_CAUSE_CHARS: usize = 50;
-/// A message can end before any of these, and still be true.
-const CLAUSE_ENDS: [&str; 4] = [": ", "; ", ", so ", ", because "];
 
 /// What a change does, and why. `link` is the text between the two.
 pub(super) enum FailureLine {
@@ -29,9 +27,7 @@ pub(super) enum FailureLine {
 
 impl FailureLine {
     pub(super) fn effect_first(effect: String, link: &'static str, cause: &str) -> Self {
-        let line = cause.lines().next().unwrap_or_default();
-        let sentence = line.split(". ").next().unwrap_or_default();
-        Self::EffectFirst { effect, link, cause: sentence.to_owned() }
+        Self::EffectFirst { effect, link, cause: cause.to_owned() }
     }
 
     pub(super) fn cause_first(cause: String, link: &'static str, effect: String) -> Self {
@@ -55,7 +51,7 @@ impl FailureLine {
     /// Joins the parts, and takes `excess` characters from the cause.
     fn join(&self, excess: usize) -> String {
         let trim = |cause: &str| {
-            shorten(cause, cause.chars().count().saturating_sub(excess).max(MIN_CAUSE_CHARS))
+            elide(cause, cause.chars().count().saturating_sub(excess).max(MIN_CAUSE_CHARS))
         };
         match self {
             Self::EffectFirst { effect, link, cause } => format!("{effect}{link}{}", trim(cause)),
@@ -79,23 +75,14 @@ pub(super) fn add_location(line: String, location: &str) -> String {
     if location.is_empty() || count_overflow(&located) > 0 { line } else { located }
 }
 
-/// Returns as many clauses or words as fit.
-fn shorten(sentence: &str, max_chars: usize) -> String {
-    let Some((limit, _)) = sentence.char_indices().nth(max_chars) else {
-        return sentence.to_owned();
+/// Puts a text on one line, and replaces the words that do not fit with `…`.
+pub(super) fn elide(text: &str, max_chars: usize) -> String {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let Some((limit, _)) = line.char_indices().nth(max_chars) else {
+        return line;
     };
-    let clause_end = CLAUSE_ENDS
-        .iter()
-        .flat_map(|end| sentence.match_indices(end))
-        .map(|(index, _)| index)
-        .filter(|index| (limit / 3..=limit).contains(index))
-        .filter(|index| sentence[..*index].matches('`').count().is_multiple_of(2))
-        .max();
-    if let Some(end) = clause_end {
-        return sentence[..end].to_owned();
-    }
-    let words = sentence[..limit].rfind(' ').unwrap_or(limit);
-    format!("{} …", &sentence[..words])
+    let words = line[..limit].rfind(' ').unwrap_or(limit);
+    format!("{} …", &line[..words])
 }
 
 #[cfg(test)]
@@ -103,11 +90,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shortens_to_a_sentence_a_clause_or_words() {
-        let line = FailureLine::effect_first("rejected".to_owned(), ": ", "1.33 is gone. Add it");
-        assert_eq!(line.format(""), "rejected: 1.33 is gone");
-        assert_eq!(shorten("the zone is gone, so the pool is invalid", 30), "the zone is gone");
-        assert_eq!(shorten("the key `a: b` is not known here", 20), "the key `a: b` is …");
-        assert_eq!(shorten("ääääää", 3), "äää …");
+    fn elides_whole_words() {
+        assert_eq!(elide("1.33 is gone.\n  Add it", 20), "1.33 is gone. Add it");
+        assert_eq!(elide("the key `a: b` is not known here", 20), "the key `a: b` is …");
+        assert_eq!(elide("ääääää", 3), "äää …");
     }
 }

@@ -1,5 +1,6 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
+use super::clause::{Clauses, Topic};
 use super::failure_line::{FailureLine, add_location};
 use super::passing_line::PassingLine;
 use crate::analysis::messages::pluralize;
@@ -81,21 +82,22 @@ impl CheckOutcome<'_> {
     }
 
     fn describe_pass(self, lead: &str) -> String {
-        let mut warnings = Vec::new();
-        if self.summary.count(Category::Blocker) > 0 {
-            warnings.push("an existing error blocks the deployment".to_owned());
+        let summary = self.summary;
+        let mut clauses = Clauses::default();
+        clauses.add(Topic::Hazard, describe_hazards(summary));
+        if summary.count(Category::Blocker) > 0 {
+            clauses.add(Topic::Blocker, ["an existing error blocks the deployment".to_owned()]);
         }
-        let accepted = self.failures.most_important_accepted();
-        warnings.extend(accepted.map(|(kind, scope)| self.format_consequence(kind, scope, "")));
-        warnings.extend(self.summary.mistakes.first().map(describe_mistake));
+        if let Some((kind, scope)) = self.failures.most_important_accepted() {
+            clauses.add(Topic::AcceptedRisk, [self.format_consequence(kind, scope, "")]);
+        }
+        clauses.add(Topic::Mistake, summary.mistakes.first().map(describe_mistake));
         let line = PassingLine {
-            summary: self.summary,
+            summary,
             entries: self.entries,
-            hazards: describe_hazards(self.summary),
-            warnings,
             all_clear: (self.status() == ReportStatus::Passed).then(|| self.describe_all_clear()),
         };
-        line.describe(lead)
+        line.describe(lead, clauses)
     }
 
     fn describe_all_clear(self) -> &'static str {

@@ -1,5 +1,6 @@
 //! The report of `cpcap check`, which combines the assessments of all landscapes.
 
+mod clause;
 mod dry_run;
 mod failure_line;
 mod files;

@@ -2,21 +2,19 @@
 
 use std::collections::HashSet;
 
-use super::shoot_edits::{describe_neighbors, describe_shoots};
+use super::clause::{Clauses, Topic};
+use super::shoot_edits::{describe_neighbors, describe_reviews, describe_shoots};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::compare::verdict::{Category, EventKind, RecordedGap, ShootEdit, Summary};
 use crate::output::views::diff::{
     ReportEntry, describe_effects, describe_gaps, describe_maintenance, describe_restarts,
+    describe_side_effect,
 };
 
 pub(super) struct PassingLine<'a> {
     pub summary: &'a Summary,
     pub entries: &'a [ReportEntry],
-    /// The clauses about harm to a Shoot.
-    pub hazards: Vec<String>,
-    /// The clauses about blockers, accepted risks and likely mistakes.
-    pub warnings: Vec<String>,
     /// What a green check says if there is nothing else.
     pub all_clear: Option<&'static str>,
 }
@@ -28,54 +26,48 @@ pub(super) fn belongs_in_footer(summary: &Summary, gap: &RecordedGap) -> bool {
 }
 
 impl PassingLine<'_> {
-    /// Continues `lead`, such as `Passed`.
-    pub(super) fn describe(&self, lead: &str) -> String {
+    /// Continues `lead`, such as `Passed`. `clauses` are those about hazards, risks and mistakes.
+    pub(super) fn describe(&self, lead: &str, mut clauses: Clauses) -> String {
         let summary = self.summary;
-        let mut reviews = describe_neighbors(&summary.shoots.neighbors);
-        reviews.extend(describe_shoots(&summary.shoots.for_review));
-        let mut clauses = [self.hazards.as_slice(), &self.warnings, &reviews].concat();
-        let consequences = self.describe_consequences();
-        // An edit that also drains nodes is named once.
-        clauses.retain(|clause| {
-            let continued = format!("{clause}, ");
-            !consequences.iter().any(|other| other.starts_with(&continued))
-        });
-        clauses.extend(consequences);
-        // A clause about drift does not say which Shoot is edited.
-        if clauses.len() == usize::from(summary.side_effect.is_some()) {
-            clauses.splice(..0, self.describe_routine_edits());
+        let shoots = &summary.shoots;
+        clauses.add(Topic::Review, describe_neighbors(&shoots.neighbors));
+        clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
+        self.add_consequences(&mut clauses);
+        if clauses.has_only(Topic::Drift) {
+            clauses.add(Topic::Routine, self.describe_routine_edits());
         }
         let is_listed = self.select_gaps();
         let is_partial = summary
             .gaps()
             .iter()
             .any(|gap| is_listed(gap) && gap.kind != CoverageGap::ChangedPolicy);
-        let label = if !self.hazards.is_empty() {
+        let label = if clauses.has(Topic::Hazard) {
             Some("with a hazard")
-        } else if !reviews.is_empty() {
+        } else if !shoots.neighbors.is_empty() || !shoots.for_review.is_empty() {
             Some("review by hand")
-        } else if is_partial && summary.shoots.has_manifests() && !clauses.is_empty() {
+        } else if is_partial && shoots.has_manifests() && !clauses.is_empty() {
             Some("partly checked")
         } else {
             None
         };
-        let gaps = describe_gaps(summary, is_listed);
-        let separator = if clauses.is_empty() && !gaps.is_empty() { ", but" } else { ":" };
-        clauses.extend(gaps);
+        clauses.add(Topic::Gap, describe_gaps(summary, is_listed));
+        let is_caveat = clauses.has(Topic::Gap) && clauses.has_only(Topic::Gap);
+        let separator = if is_caveat { ", but" } else { ":" };
         let lacks_profile = |gap: &RecordedGap| {
             gap.kind == CoverageGap::MissingProfile && belongs_in_footer(summary, gap)
         };
         if summary.gaps().iter().any(lacks_profile) {
-            clauses.push("not looked up in the profile, which the input lacks".to_owned());
+            let text = "not looked up in the profile, which the input lacks";
+            clauses.add(Topic::Gap, [text.to_owned()]);
         }
         if clauses.is_empty() {
             let all_clear = self.all_clear.map(str::to_owned);
-            clauses.extend(describe_restarts(&summary.timeline).or(all_clear));
+            clauses.add(Topic::AllClear, describe_restarts(&summary.timeline).or(all_clear));
         }
         let reason = if clauses.is_empty() {
             String::new()
         } else {
-            format!("{separator} {}", clauses.join("; "))
+            format!("{separator} {}", clauses.join())
         };
         match (label, self.count_findings()) {
             (Some(label), Some(counts)) => format!("{lead}, {label}{reason} ({counts})"),
@@ -85,16 +77,16 @@ impl PassingLine<'_> {
         }
     }
 
-    fn describe_consequences(&self) -> Vec<String> {
+    fn add_consequences(&self, clauses: &mut Clauses) {
         let summary = self.summary;
-        let mut clauses = Vec::new();
-        let effects = describe_effects(summary, &summary.shoots.other_nodes);
+        let mut effects = describe_effects(summary, &summary.shoots.other_nodes);
+        let topic = if effects.is_empty() { Topic::Drift } else { Topic::Effect };
+        effects.extend(summary.side_effect.map(describe_side_effect));
         if !effects.is_empty() {
-            clauses.push(format!("the change {}", join_with_and(&effects)));
+            clauses.add(topic, [format!("the change {}", join_with_and(&effects))]);
         }
-        clauses.extend(describe_shoots(&summary.shoots.draining));
-        clauses.extend(describe_maintenance(&summary.timeline));
-        clauses
+        clauses.add(Topic::Draining, describe_shoots(&summary.shoots.draining));
+        clauses.add(Topic::Maintenance, describe_maintenance(&summary.timeline));
     }
 
     fn describe_routine_edits(&self) -> Vec<String> {

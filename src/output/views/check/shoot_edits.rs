@@ -1,6 +1,7 @@
 //! The clauses of the first line that have Shoots as their subject and an edit as their predicate.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
@@ -63,6 +64,18 @@ pub(super) fn describe_shoots(shoots: &[EditedShoot]) -> Vec<String> {
         _ => clauses.push(build_clause(&subject, &[Predicate::new("change", "too")], &rest)),
     }
     clauses
+}
+
+/// Like [`describe_shoots`], without the Shoots that `draining` names with the same edits.
+pub(super) fn describe_reviews(shoots: &[EditedShoot], draining: &[EditedShoot]) -> Vec<String> {
+    let draining: BTreeMap<_, _> = draining.iter().map(|shoot| (&shoot.id, &shoot.edits)).collect();
+    let is_named = |shoot: &EditedShoot| {
+        draining.get(&shoot.id).is_some_and(|named| {
+            shoot.edits.iter().all(|edit| named.contains(edit))
+                && named.iter().all(|edit| shoot.edits.contains(edit))
+        })
+    };
+    describe_shoots(&Vec::from_iter(shoots.iter().filter(|shoot| !is_named(shoot)).cloned()))
 }
 
 /// Returns clauses such as `garden-shop/web changes its audit policy`.

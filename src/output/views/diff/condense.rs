@@ -24,12 +24,12 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
     entries
 }
 
-/// Lists an error once if several sections of an object repeat it, as with a renamed capability.
+/// Lists an error once if several sections of a profile have its value, such as a renamed capability.
 fn fold_repeated_errors(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
-        let error = entry.edits.first().filter(|_| entry.section == Category::Error);
-        let error = error
-            .and_then(|key| Some((key.rule()?, key.message()?.split(". ").next()?.to_owned())));
+        let is_profile = entry.subject.as_ref().is_some_and(|subject| !subject.is_shoot());
+        let error = entry.edits.first().filter(|_| is_profile && entry.section == Category::Error);
+        let error = error.and_then(EditKey::rejected_value);
         ((entry.object.clone(), error.ok_or(index)), entry)
     });
     group_by_key(keyed)

@@ -2,11 +2,11 @@
 
 use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause};
-use super::messages::{advise_on_missing_shoots, describe_question, object_name};
+use super::messages::{advise_on_missing_shoots, object_name};
 use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
-use crate::analysis::messages::join_truncated;
+use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
@@ -28,7 +28,7 @@ pub(crate) fn summarize_cause<'a>(
             summarize_gap(finding, sources)
         }
         ItemContent::Finding(finding) if finding.rule == DELETED_IN_USE => {
-            format!("{} {}", name_subject(&finding.subject), finding.message)
+            format!("{} {}", name_subject(&finding.subject), finding.summary())
         }
         ItemContent::Question(question) => summarize_question(question, sources),
         ItemContent::Change(object, _) if object.is_removed_in_use() => {
@@ -36,11 +36,11 @@ pub(crate) fn summarize_cause<'a>(
             let users = join_truncated(&users, 1, 2);
             format!("{} is still the profile of {users}", object_name(object.item))
         }
-        ItemContent::Finding(finding) => finding.message.clone(),
+        ItemContent::Finding(finding) => finding.summary().to_owned(),
         ItemContent::Risk(risk) => summarize_risk(risk, effect.unwrap_or(&risk.effects[0])),
         ItemContent::NodeRisk(node) => nodes::summarize_cause(&node.risk),
         ItemContent::Hazard(hazard) => hazards::summarize_cause(hazard).to_owned(),
-        ItemContent::SkippedStage(stage, _) => stage.finding.message.clone(),
+        ItemContent::SkippedStage(stage, _) => stage.finding.summary().to_owned(),
         ItemContent::Change(object, change) => describe_edit(*object, change),
         ItemContent::Object(_)
         | ItemContent::NodeStep(_)
@@ -50,15 +50,14 @@ pub(crate) fn summarize_cause<'a>(
 }
 
 fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
-    let Finding { subject, message, .. } = finding;
-    if subject.kind.is_some() {
-        return format!("for {}, {message}", name_subject(subject));
+    let summary = finding.summary();
+    if finding.subject.kind.is_some() {
+        format!("for {}, {summary}", name_subject(&finding.subject))
+    } else if is_about_repository(finding) {
+        summary.to_owned()
+    } else {
+        format!("at {}, {summary}", shorten_path(&sources.place_of(finding.place)))
     }
-    if is_about_repository(finding) {
-        let file = sources.get(finding.place.file).name();
-        return message.replacen(file, &shorten_path(file), 1);
-    }
-    format!("at {}, {message}", shorten_path(&sources.place_of(finding.place)))
 }
 
 fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
@@ -83,7 +82,10 @@ fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
             "{subject} depends on a placeholder or an unreadable value in {}",
             join_truncated(fields, 1, 2)
         ),
-        OpenReason::Pairing(_) | OpenReason::Reference => describe_question(question, sources),
+        OpenReason::Pairing(pairing) => {
+            describe_ambiguous_pairing(pairing, sources).summary().to_owned()
+        }
+        OpenReason::Reference => format!("{subject} refers to a profile with several definitions"),
     }
 }
 

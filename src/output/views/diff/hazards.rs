@@ -7,6 +7,7 @@ use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::message::Message;
 use crate::compare::plan::Harm;
 use crate::compare::verdict::{AssessedHazard, AssessedItem, HazardTotals, Summary};
 use crate::gardener::shoot::validation::HazardKind;
@@ -96,7 +97,7 @@ pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
         Harm::AudienceChanged => "`audiences` or `clientID` changes",
         Harm::IssuersDropped(_) => "`serviceAccountConfig` drops the issuer",
         Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
-        Harm::Setting(_) => hazard.reason.as_deref().unwrap_or("a setting changes"),
+        Harm::Setting(_) => hazard.reason.as_ref().map_or("a setting changes", Message::summary),
         Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
         Harm::AllPoolsTainted => "the last pool without a taint gets one",
     }
@@ -130,7 +131,7 @@ pub(super) fn describe_hazard(
     if hazard.pools.len() > MAX_NAMED {
         entry.add_affected(&hazard.pools, context.sources, context.expand);
     }
-    entry.add_detail("reason", hazard.reason.clone());
+    entry.add_detail("reason", hazard.reason.as_ref().map(|reason| reason.text.clone()));
     entry.add_detail("help", suggest_remedy(&hazard.harm).map(str::to_owned));
     if let Some((kind, decision)) = &hazard.risk {
         entry.add_detail("risk", Some(kind.code().to_owned()));

@@ -23,7 +23,9 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
     let users = format_locations(&question.users, sources);
     let count_users = |noun| pluralize(question.users.len(), noun);
     match &question.why {
-        OpenReason::Pairing(ambiguous) => messages::describe_ambiguous_pairing(ambiguous, sources),
+        OpenReason::Pairing(ambiguous) => {
+            messages::describe_ambiguous_pairing(ambiguous, sources).text
+        }
         OpenReason::NoShoots { removed, elsewhere } => {
             let text = describe_missing_shoots(*removed, *elsewhere, sources);
             format!("{subject} ({places}): {text}")

@@ -55,7 +55,7 @@ pub(crate) use report::{
 pub(crate) use secrets::redact_values;
 pub(crate) use siblings::collect_distinct;
 pub(crate) use status::{EntryMarker, ReportStatus};
-pub(crate) use summary::describe_effects;
+pub(crate) use summary::{describe_effects, describe_side_effect};
 pub(crate) use timeline::{EventJson, TimelineTable, describe_maintenance, describe_restarts};
 
 /// How much of the report the text format prints.

@@ -65,22 +65,25 @@ pub(crate) fn describe_effects(summary: &Summary, drained: &NodeTotals) -> Vec<S
     }
     effects.extend(nodes::describe_totals(&summary.nodes));
     effects.extend(nodes::describe_node_counts(drained));
-    effects.extend(summary.side_effect.map(|effect| {
-        String::from(match effect {
-            SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
-            SideEffect::RejectedOnReapply => "would be rejected if you applied it again",
-            SideEffect::VersionDrift => "would overwrite the version that a Shoot is running",
-            SideEffect::LikelyDrift => "includes a Shoot manifest that is probably out of date",
-        })
-    }));
     effects
+}
+
+/// Continues `the change …`.
+pub(crate) fn describe_side_effect(effect: SideEffect) -> String {
+    String::from(match effect {
+        SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
+        SideEffect::RejectedOnReapply => "would be rejected if you applied it again",
+        SideEffect::VersionDrift => "would overwrite the version that a Shoot is running",
+        SideEffect::LikelyDrift => "includes a Shoot manifest that is probably out of date",
+    })
 }
 
 /// The verdict on a change that the API server accepts, including what was not checked.
 fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     let summary = &assessment.summary;
     let objects = &assessment.comparison.diff.objects;
-    let effects = describe_effects(summary, &summary.nodes);
+    let mut effects = describe_effects(summary, &summary.nodes);
+    effects.extend(summary.side_effect.map(describe_side_effect));
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }

@@ -52,9 +52,7 @@ impl MigrationReport {
         let failure = plan
             .refused
             .first()
-            .map(|(input, rejection)| {
-                format!("{}: {}", file(*input), rejection.why.trim_end_matches(':'))
-            })
+            .map(|(input, rejection)| format!("{}: {}", file(*input), rejection.why))
             .or_else(|| plan.profiles.iter().find_map(describe_failure))
             .or_else(|| describe_changed_pools(plan))
             .or_else(|| {
@@ -141,9 +139,9 @@ fn describe_failure(profile: &ProfileMigration) -> Option<String> {
         let change = describe_difference(difference);
         return Some(format!("migrating {title} changes the image of {change}"));
     }
-    let error = proof.update.first().or(proof.create.first())?;
-    let sentence = error.split(". ").next()?;
-    Some(format!("the API server would reject the migrated {title}: {sentence}"))
+    let count = if proof.update.is_empty() { proof.create.len() } else { proof.update.len() };
+    let errors = pluralize(count, "error");
+    (count > 0).then(|| format!("the API server would reject the migrated {title} with {errors}"))
 }
 
 fn describe_changed_pools(plan: &MigrationPlan) -> Option<String> {

@@ -6,6 +6,7 @@ use crate::base::source::{GapEffect, InputGap};
 use crate::input::landscapes::deployers::UnitGap;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::output::views::diff::shorten_path;
 
 impl ManifestLoader<'_> {
     /// Records that `path` was not rendered.
@@ -37,6 +38,7 @@ impl ManifestLoader<'_> {
             gap.effect = effect;
             gap.is_template = false;
             gap.message = format!("{name} {problem}");
+            gap.summary = Some(format!("{} {problem}", shorten_path(&name)));
             gap.help = match code {
                 NOT_APPLIED => help.to_owned(),
                 _ => format!("{help}. To ignore this file, add it to `exclude` in {NAME}"),
