@@ -2,7 +2,7 @@
 
 /// The text of a finding, and the summary of it that the first line of a report shows.
 ///
-/// The summary is what the message was created with.
+/// The summary is what the message was created with, unless [`Self::summarize`] replaces it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Message {
     pub text: String,
@@ -38,6 +38,11 @@ impl Message {
             summary.insert_str(0, prefix);
         }
         self
+    }
+
+    /// Sets a summary that is worded independently of the text. It must name its subject.
+    pub(crate) fn summarize(self, summary: impl Into<String>) -> Self {
+        Self { summary: Some(summary.into()), ..self }
     }
 
     pub(crate) fn summary(&self) -> &str {

@@ -66,7 +66,7 @@ fn rebuild_kind(finding: &Finding) -> DiagnosticKind {
         coverage::NO_DRY_RUN => Some(CoverageGap::NoDryRun),
         name => codes.iter().find(|code| code.name == name).and_then(|code| code.gap),
     };
-    gap.map_or_else(|| rules::find_diagnostic_kind(finding), DiagnosticKind::Gap)
+    gap.map_or_else(|| rules::find_diagnostic_kind(finding.rule), DiagnosticKind::Gap)
 }
 
 fn rebuild_unknown(finding: &Finding) -> Diagnostic {

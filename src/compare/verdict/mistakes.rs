@@ -1,45 +1,35 @@
-//! Likely mistakes in a profile that the API server accepts, and that no forecast shows.
+//! Likely mistakes that the API server accepts, and that no forecast shows.
 
-use super::{Assessment, Category, ItemContent, RiskDecision};
+use super::{Assessment, Category, ItemContent, RiskDecision, name_subject};
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
-use crate::linter::rules::Rule;
-use crate::linter::rules::design::{boolean_values, implausible_machine_type};
-use crate::linter::rules::provider::{misnamed_artifact, regional_fallback, shared_artifact};
-use crate::linter::rules::schema::memory_without_unit;
-use crate::linter::rules::size::near_limit;
+use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
+use crate::base::finding::{Finding, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::linter::rules::find_diagnostic_kind;
 
-/// The rules whose warnings are summarized by their first sentence.
-static SUMMARIZED_RULES: [&Rule; 3] =
-    [&boolean_values::RULE, &near_limit::RULE, &regional_fallback::RULE];
-
-/// What a new warning is about, if it rules out a green verdict. The most important kind sorts first.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LikelyMistake {
-    ProviderImage(String),
-    MachineType(String),
-    /// The number in a machine type's `memory`.
-    MemoryWithoutUnit(String),
-    EmptyRegion(String),
-    /// The name of an image or Kubernetes, and the version.
-    EarlyPromotion(String),
-    /// The summary of a warning about the design of capabilities, a regional gap or the size limit.
-    Design(String),
+/// Something that rules out a green verdict, although nothing rejects it.
+#[derive(Clone, Debug)]
+pub(crate) struct LikelyMistake {
+    pub kind: MistakeKind,
+    /// A clause for the first line of the report. It names its subject.
+    pub summary: String,
 }
 
 impl LikelyMistake {
-    pub(crate) fn from_lint(finding: &Finding) -> Option<Self> {
-        if SUMMARIZED_RULES.iter().any(|rule| rule.name == finding.rule) {
-            return Some(Self::Design(finding.summary().to_owned()));
-        }
-        let build = match finding.rule {
-            rule if rule == shared_artifact::RULE.name => Self::ProviderImage,
-            rule if rule == misnamed_artifact::RULE.name => Self::ProviderImage,
-            rule if rule == implausible_machine_type::RULE.name => Self::MachineType,
-            rule if rule == memory_without_unit::RULE.name => Self::MemoryWithoutUnit,
-            _ => return None,
+    /// Returns the mistake that a new finding stands for, if its rule declares one.
+    pub(crate) fn from_finding(finding: &Finding) -> Option<Self> {
+        let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
+            return None;
         };
-        finding.value.clone().map(build)
+        let subject = &finding.subject;
+        // An edit to CloudProfiles usually has the same mistake in all of them.
+        let summary =
+            if subject.name.is_none() || subject.kind() == ObjectKind::CloudProfile.as_str() {
+                finding.summary().to_owned()
+            } else {
+                format!("in {}, {}", name_subject(subject), finding.summary())
+            };
+        (finding.severity > Severity::Note).then_some(Self { kind, summary })
     }
 }
 

@@ -36,6 +36,7 @@ use crate::compare::plan::{
     OpenQuestion, OpenReason,
 };
 use crate::linter::rules::yaml::unrendered_template;
+use crate::linter::rules::{self, Rule};
 
 pub(crate) use crate::compare::plan::SideEffect;
 pub(crate) use causes::{CauseId, RiskEffect};
@@ -205,10 +206,18 @@ impl<'a> Assessment<'a> {
                     Category::Unknown
                 }
                 DiagnosticKind::Gap(_) => Category::Gap,
+                DiagnosticKind::Mistake(_)
+                    if rules::find(note.finding.rule).is_some_and(Rule::needs_stored) =>
+                {
+                    Category::Advice
+                }
                 DiagnosticKind::SideEffect(_)
+                | DiagnosticKind::Drift
                 | DiagnosticKind::ApplyOrder
                 | DiagnosticKind::Advice => Category::Advice,
-                DiagnosticKind::Remark => Category::Note,
+                DiagnosticKind::Mistake(_) | DiagnosticKind::Hazard | DiagnosticKind::Remark => {
+                    Category::Note
+                }
                 DiagnosticKind::NoShoots => continue,
             };
             assessment.add_diagnostic(category, note.clone());

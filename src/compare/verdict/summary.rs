@@ -1,6 +1,6 @@
 //! The counts of one or more assessments, and the verdict that follows from them.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, HazardTotals, LikelyMistake,
@@ -54,7 +54,8 @@ pub(crate) struct Summary {
     pub may_harm_others: bool,
     pub hazards: HazardTotals,
     pub side_effect: Option<SideEffect>,
-    pub mistakes: BTreeSet<LikelyMistake>,
+    /// Of two mistakes of one kind, the first line names the earlier one.
+    pub mistakes: Vec<LikelyMistake>,
     /// Whether the objects must be applied in a particular order.
     pub needs_order: bool,
     pub changed_objects: usize,

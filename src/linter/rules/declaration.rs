@@ -1,4 +1,4 @@
-//! The macro with which each rule declares itself.
+//! The macros with which each rule and each group declares itself.
 
 /// Declares the file's `RULE`. The fields must be in this order.
 ///
@@ -9,9 +9,13 @@
 /// | `since` | The first cpcap version that has the rule |
 /// | `origin` | An [`Origin`](crate::base::finding::Origin): who objects, such as the API server or cpcap |
 /// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
+/// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark` |
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
 /// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
 /// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
+///
+/// Without `verdict`, an error that is reported as a warning is a `Mistake(Unusable)`, and a note is a
+/// `Remark`.
 ///
 /// A rule that only words an error has no function. Its `check` is `ShootError` or `ProviderError`,
 /// and its file starts with a link to the code that decides the error.
@@ -22,6 +26,7 @@ macro_rules! rule {
         since: $since:literal,
         origin: $origin:ident,
         severity: $severity:ident,
+        $(verdict: $verdict:expr,)?
         check: $check:expr,
         $(scope: $scope:ident,)?
         $(reads: $reads:expr,)?
@@ -47,6 +52,43 @@ macro_rules! rule {
                 check: $check,
             }
         };
+
+        pub(super) const VERDICT: $crate::base::diagnostic::DiagnosticKind = {
+            #[allow(unused_imports)]
+            use $crate::base::{
+                coverage::CoverageGap::*,
+                diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
+            };
+            verdict!($severity $(, $verdict)?)
+        };
+    };
+}
+
+/// Expands to a rule's `verdict`, or else to the default for its severity.
+macro_rules! verdict {
+    ($severity:ident, $verdict:expr) => {
+        $verdict
+    };
+    (Error) => {
+        Mistake(Unusable)
+    };
+    (Warning) => {
+        compile_error!("a warning must declare in `verdict` whether it rules out a green verdict")
+    };
+    (Note) => {
+        Remark
+    };
+}
+
+/// Lists a group's rules by their modules, in listing order.
+macro_rules! rules {
+    ($($module:ident),* $(,)?) => {
+        /// The group's rules, in listing order.
+        pub static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
+
+        /// The `verdict` of each of the `RULES`. The released `Rule` cannot gain a field.
+        pub(super) static VERDICTS: &[$crate::base::diagnostic::DiagnosticKind] =
+            &[$($module::VERDICT),*];
     };
 }
 

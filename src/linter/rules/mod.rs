@@ -366,25 +366,27 @@ pub struct StoredProfile<'a> {
     pub profile: &'a CloudProfile<'a>,
 }
 
+/// The rules of each group, and what each declares as its `verdict`.
+static GROUPS: &[(&[&Rule], &[DiagnosticKind])] = &[
+    (yaml::RULES, yaml::VERDICTS),
+    (schema::RULES, schema::VERDICTS),
+    (metadata::RULES, metadata::VERDICTS),
+    (cloudprofile::RULES, cloudprofile::VERDICTS),
+    (capability::RULES, capability::VERDICTS),
+    (selection::RULES, selection::VERDICTS),
+    (lifecycle::RULES, lifecycle::VERDICTS),
+    (namespaced::RULES, namespaced::VERDICTS),
+    (shoot::RULES, shoot::VERDICTS),
+    (provider::RULES, provider::VERDICTS),
+    (change::RULES, change::VERDICTS),
+    (design::RULES, design::VERDICTS),
+    (size::RULES, size::VERDICTS),
+    (suppression::RULES, suppression::VERDICTS),
+];
+
 /// All rules, by group and in the order in which they are listed.
 pub fn all() -> impl Iterator<Item = &'static Rule> {
-    let groups = [
-        yaml::RULES,
-        schema::RULES,
-        metadata::RULES,
-        cloudprofile::RULES,
-        capability::RULES,
-        selection::RULES,
-        lifecycle::RULES,
-        namespaced::RULES,
-        shoot::RULES,
-        provider::RULES,
-        change::RULES,
-        design::RULES,
-        size::RULES,
-        suppression::RULES,
-    ];
-    groups.into_iter().flatten().copied()
+    GROUPS.iter().flat_map(|(rules, _)| *rules).copied()
 }
 
 /// Returns the rules whose check satisfies `wanted`.
@@ -425,13 +427,10 @@ pub fn role(name: &str) -> Option<RuleRole> {
         .map(|(role, _)| *role)
 }
 
-/// Returns the kind that the rule of a warning or note declares.
-pub(crate) fn find_diagnostic_kind(finding: &Finding) -> DiagnosticKind {
-    [change::KINDS, namespaced::KINDS, provider::KINDS, shoot::KINDS]
-        .into_iter()
-        .flatten()
-        .find(|(rule, _)| rule.name == finding.rule)
-        .map_or(DiagnosticKind::Remark, |(_, kind)| *kind)
+/// Returns the `verdict` that the named rule declares. Any other name is that of a remark.
+pub(crate) fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
+    let mut kinds = GROUPS.iter().flat_map(|(rules, kinds)| rules.iter().zip(*kinds));
+    kinds.find(|(rule, _)| rule.name == name).map_or(DiagnosticKind::Remark, |(_, kind)| *kind)
 }
 
 /// Looks up a rule by name.
@@ -451,6 +450,19 @@ impl Rule {
     #[must_use]
     pub fn group(&self) -> &'static str {
         self.name.split_once('/').map_or(self.name, |(group, _)| group)
+    }
+
+    /// The rule's documentation. For a warning, it ends with the effect on the verdict of `check`.
+    pub(crate) fn page(&self) -> String {
+        let effect = match find_diagnostic_kind(self.name) {
+            _ if self.severity != Severity::Warning => return self.docs.to_owned(),
+            DiagnosticKind::Gap(_) | DiagnosticKind::Drift => {
+                "This warning turns `✓` into `!` if it bears on the change."
+            }
+            kind if kind.rules_out_tick() => "A change that adds this warning gets `!`, not `✓`.",
+            _ => "A change that adds this warning can still get `✓`.",
+        };
+        format!("{}\n## In `cpcap check`\n\n{effect}\n", self.docs)
     }
 
     /// Whether the rule can run on an object that may be truncated.

@@ -64,6 +64,12 @@ impl FindingBuilder {
         Self::new(finding.place.span, FieldPath::of(steps), message)
     }
 
+    /// Words the short form of the message, which the first line of `check` shows.
+    pub(crate) fn summary(mut self, summary: impl Into<String>) -> Self {
+        self.message = self.message.summarize(summary);
+        self
+    }
+
     /// The API server would report a field error of this type here.
     #[must_use]
     pub fn error(mut self, error_type: ErrorType) -> Self {

@@ -12,7 +12,7 @@ use crate::base::message::Message;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
-use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy};
+use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy, LikelyMistake};
 use crate::linter::lint::Condition;
 use crate::linter::rules::schema::unknown_field;
 
@@ -23,6 +23,8 @@ pub(crate) struct LintComparison {
     pub errors: Vec<Finding>,
     /// New findings of a lower severity in changed files.
     pub warnings: Vec<Finding>,
+    /// The mistakes among the new warnings, including those that the comparison reports.
+    pub mistakes: Vec<LikelyMistake>,
     /// Findings that would fail the check if the base did not have them too.
     pub existing: Vec<Finding>,
     /// The existing errors that keep the change from being deployed.
@@ -80,8 +82,14 @@ impl LintComparison {
                 result.existing.push(finding);
             } else if finding.severity >= request.deny {
                 result.errors.push(finding);
-            } else if !reported.has_note(&finding) {
-                result.warnings.push(finding);
+            } else {
+                // A value that only new Shoots cannot use is how a profile phases something out.
+                if condition != Some(Condition::CreateOnly) {
+                    result.mistakes.extend(LikelyMistake::from_finding(&finding));
+                }
+                if !reported.has_note(&finding) {
+                    result.warnings.push(finding);
+                }
             }
         }
         let rejections = &comparison.diff.refused;
@@ -118,6 +126,7 @@ impl LintComparison {
         assessment.add_findings(Category::Warning, self.warnings);
         assessment.add_findings(Category::Blocker, self.blockers);
         assessment.add_existing(self.existing, sources);
+        assessment.summary.mistakes = self.mistakes;
         assessment.summary.linted_objects = self.objects;
         assessment.summary.unlisted_findings = self.unlisted;
         assessment

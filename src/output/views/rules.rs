@@ -4,7 +4,8 @@ use comfy_table::presets::ASCII_MARKDOWN;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::linter::rules::Rule;
+use crate::base::finding::Severity;
+use crate::linter::rules::{Rule, find_diagnostic_kind};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 /// Incremented when a field is removed or changes its meaning, but not when one is added.
@@ -62,7 +63,7 @@ pub fn names(rules: &[&Rule]) -> String {
 pub fn markdown(rules: &[&Rule]) -> String {
     let mut table = comfy_table::Table::new();
     table.load_style(ASCII_MARKDOWN);
-    table.set_header(["Rule", "Origin", "Severity", "Since", "Description"]);
+    table.set_header(["Rule", "Origin", "Severity", "Verdict", "Since", "Description"]);
     for rule in rules {
         let link = format!("[`{0}`](rules/{0}.md)", rule.name);
         let summary = rule.summary.replace('|', "\\|");
@@ -70,11 +71,21 @@ pub fn markdown(rules: &[&Rule]) -> String {
             link.as_str(),
             rule.origin.as_str(),
             rule.severity.as_str(),
+            name_verdict(rule),
             rule.since,
             summary.as_str(),
         ]);
     }
     format!("{table}\n")
+}
+
+/// The best verdict of a change that adds a warning of the rule.
+fn name_verdict(rule: &Rule) -> &'static str {
+    match rule.severity {
+        Severity::Warning if find_diagnostic_kind(rule.name).rules_out_tick() => "`!`",
+        Severity::Warning => "`✓`",
+        Severity::Error | Severity::Note => "",
+    }
 }
 
 /// Builds the JSON output.

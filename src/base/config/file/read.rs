@@ -359,7 +359,7 @@ impl<'t> ConfigParser<'t, '_> {
         match scalar.value.parse::<GardenerRelease>() {
             Ok(release) => Some(Spanned::new(release, scalar.span)),
             Err(error) => {
-                self.problem(scalar.span, field, &error.to_string());
+                self.problem(scalar.span, field, error.to_string());
                 None
             }
         }

@@ -41,7 +41,7 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             .unwrap_or_else(|| "run `cpcap rules` or `cpcap explain risks` for a list".to_owned());
         return Err(CliError::usage(format!("unknown rule, group or risk `{name}`; {hint}")));
     };
-    print_page(args, rule.summary, rule.docs, io)
+    print_page(args, rule.summary, &rule.page(), io)
 }
 
 fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) -> CliResult {

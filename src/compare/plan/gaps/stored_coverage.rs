@@ -176,7 +176,7 @@ pub(crate) fn report_outdated_exports(
         let help = "if it has been deployed, check again with a current export";
         let shoot = changed.get(&exports[*position].key());
         notes.extend(
-            shoot.map(|shoot| as_gap(report_gap(UNDEPLOYED_EDIT, shoot, message.to_owned(), help))),
+            shoot.map(|shoot| as_gap(report_gap(UNDEPLOYED_EDIT, shoot, message.clone(), help))),
         );
     }
     notes

@@ -170,7 +170,7 @@ pub(crate) fn partition_findings(
     let classify = |finding: Finding| {
         let kind = match drifted_versions.get(&finding) {
             Some(drift) => DiagnosticKind::SideEffect(drift),
-            None => rules::find_diagnostic_kind(&finding),
+            None => rules::find_diagnostic_kind(finding.rule),
         };
         Diagnostic { finding, kind }
     };

@@ -15,6 +15,7 @@ rule! {
     since: "1.0.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: CloudProfile(check),
 }
 

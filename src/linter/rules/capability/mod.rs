@@ -26,37 +26,36 @@ pub(super) mod unsupported_architecture;
 pub(super) mod unsupported_legacy_architecture;
 
 use crate::gardener::capability::worker::{self, WorkerCapability};
-use crate::linter::rules::{FieldDependencies, FindingBuilder, ProfileView, Rule, paths};
+use crate::linter::rules::{FieldDependencies, FindingBuilder, ProfileView, paths};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec.machineCapabilities"]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &disabled_gate::RULE,
-    &duplicate_definition::RULE,
-    &reserved_name::RULE,
-    &missing_architecture::RULE,
-    &unsupported_architecture::RULE,
-    &malformed_definition::RULE,
-    &misspelled_definition::RULE,
-    &unregistered_name::RULE,
-    &unregistered_value::RULE,
-    &unsupported_legacy_architecture::RULE,
-    &missing_flavors::RULE,
-    &missing_flavor_architecture::RULE,
-    &several_flavor_architectures::RULE,
-    &conflicting_architectures::RULE,
-    &incomplete_architectures::RULE,
-    &several_machine_architectures::RULE,
-    &conflicting_machine_architecture::RULE,
-    &flavors_without_vocabulary::RULE,
-    &capabilities_without_vocabulary::RULE,
-    &repeated_value::RULE,
-    &undeclared_machine_architecture::RULE,
-    &overruled_machine_architecture::RULE,
-    &empty_value_list::RULE,
-];
+rules! {
+    disabled_gate,
+    duplicate_definition,
+    reserved_name,
+    missing_architecture,
+    unsupported_architecture,
+    malformed_definition,
+    misspelled_definition,
+    unregistered_name,
+    unregistered_value,
+    unsupported_legacy_architecture,
+    missing_flavors,
+    missing_flavor_architecture,
+    several_flavor_architectures,
+    conflicting_architectures,
+    incomplete_architectures,
+    several_machine_architectures,
+    conflicting_machine_architecture,
+    flavors_without_vocabulary,
+    capabilities_without_vocabulary,
+    repeated_value,
+    undeclared_machine_architecture,
+    overruled_machine_architecture,
+    empty_value_list,
+}
 
 /// Looks up a built-in worker capability, which can be used without a definition when the preview
 /// is enabled.

@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Documented,
     severity: Warning,
+    verdict: Remark,
     check: CloudProfile(check),
     scope: Part,
 }

@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Documented,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: CloudProfile(check),
 }
 

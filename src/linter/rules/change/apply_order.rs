@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: ApplyOrder,
     check: Apply,
 }
 

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView};
@@ -8,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(NoEffect),
     check: Shoot(check),
 }
 
@@ -26,10 +28,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             let path = FieldPath::from("spec.provider.workers")
                 .index(index)
                 .join(&"machine.image.providerConfig".into());
-            let message = format!(
+            let message = Message::new(format!(
                 "the API server discards this change: updating only `providerConfig` {}",
                 Behavior::ImageConfigUpdate.requirement()
-            );
+            ))
+            .summarize("the API server discards the change to an image's `providerConfig`");
             reporter.report(
                 FindingBuilder::new(config.at, path, message)
                     .help("change the image version in the same update"),

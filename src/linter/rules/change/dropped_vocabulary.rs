@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: ProfileUpdate(check),
 }
 

@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    verdict: Advice,
     check: Apply,
 }
 

@@ -15,6 +15,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    verdict: Advice,
     check: Apply,
 }
 

@@ -6,5 +6,6 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Apply,
 }

@@ -28,41 +28,38 @@ pub(crate) mod unknown_stored_state;
 mod users;
 pub(crate) mod version_drift;
 
-use crate::base::coverage::CoverageGap;
-use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &ambiguous_object::RULE,
-    &immutable_metadata::RULE,
-    &lowered_node_limit::RULE,
-    &made_unavailable::RULE,
-    &removed_in_use::RULE,
-    &pool_version_in_use::RULE,
-    &claimed_image::RULE,
-    &limit_below_nodes::RULE,
-    &machine_type_in_use::RULE,
-    &resized_machine_type::RULE,
-    &landscape_mismatch::RULE,
-    &dropped_vocabulary::RULE,
-    &first_migration::RULE,
-    &discarded_image_config::RULE,
-    &apply_order::RULE,
-    &circular_dependency::RULE,
-    &dry_run_order::RULE,
-    &field_conflict::RULE,
-    &version_drift::RULE,
-    &implicit_update::RULE,
-    &rejected_on_reapply::RULE,
-    &exported_metadata::RULE,
-    &repeated_merge_key::RULE,
-    &assumed_default::RULE,
-    &unknown_stored_state::RULE,
-];
+rules! {
+    ambiguous_object,
+    immutable_metadata,
+    lowered_node_limit,
+    made_unavailable,
+    removed_in_use,
+    pool_version_in_use,
+    claimed_image,
+    limit_below_nodes,
+    machine_type_in_use,
+    resized_machine_type,
+    landscape_mismatch,
+    dropped_vocabulary,
+    first_migration,
+    discarded_image_config,
+    apply_order,
+    circular_dependency,
+    dry_run_order,
+    field_conflict,
+    version_drift,
+    implicit_update,
+    rejected_on_reapply,
+    exported_metadata,
+    repeated_merge_key,
+    assumed_default,
+    unknown_stored_state,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
@@ -97,21 +94,4 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
         ],
     ),
     (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),
-];
-
-/// What the warnings of these rules mean for the verdict of a change.
-pub(super) static KINDS: &[(&Rule, DiagnosticKind)] = &[
-    (&apply_order::RULE, DiagnosticKind::ApplyOrder),
-    (&assumed_default::RULE, DiagnosticKind::Advice),
-    (&circular_dependency::RULE, DiagnosticKind::Advice),
-    (&dry_run_order::RULE, DiagnosticKind::Advice),
-    (&exported_metadata::RULE, DiagnosticKind::Advice),
-    (&field_conflict::RULE, DiagnosticKind::Advice),
-    (&implicit_update::RULE, DiagnosticKind::SideEffect(SideEffect::ImplicitUpdate)),
-    (&landscape_mismatch::RULE, DiagnosticKind::Advice),
-    (&rejected_on_reapply::RULE, DiagnosticKind::SideEffect(SideEffect::RejectedOnReapply)),
-    (&repeated_merge_key::RULE, DiagnosticKind::Advice),
-    (&resized_machine_type::RULE, DiagnosticKind::Advice),
-    (&unknown_stored_state::RULE, DiagnosticKind::Gap(CoverageGap::UnknownStoredState)),
-    (&version_drift::RULE, DiagnosticKind::Advice),
 ];

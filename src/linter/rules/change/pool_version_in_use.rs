@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: References(check),
 }
 

@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: SideEffect(RejectedOnReapply),
     check: Apply,
 }
 

@@ -14,6 +14,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(NoEffect),
     check: Apply,
 }
 

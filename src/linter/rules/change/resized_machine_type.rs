@@ -15,6 +15,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Apply,
 }
 

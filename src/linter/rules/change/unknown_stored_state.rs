@@ -17,6 +17,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Gap(UnknownStoredState),
     check: Apply,
 }
 

@@ -16,6 +16,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Warning,
+    verdict: Drift,
     check: Apply,
 }
 

@@ -13,6 +13,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: CloudProfile(check),
     scope: Part,
 }

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Note,
+    verdict: Mistake(WrongValue),
     check: CloudProfile(check),
     scope: Part,
 }

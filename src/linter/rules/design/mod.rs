@@ -20,19 +20,18 @@ const READS: FieldDependencies = FieldDependencies::Section(&[
     "spec.volumeTypes",
 ]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &boolean_values::RULE,
-    &single_value_capability::RULE,
-    &unknown_unavailable_type::RULE,
-    &type_available_nowhere::RULE,
-    &implausible_machine_type::RULE,
-    &image_names_in_other_case::RULE,
-    &capability_in_version_suffix::RULE,
-    &version_of_many_parts::RULE,
-    &redundant_all_values::RULE,
-    &heavy_flavors::RULE,
-];
+rules! {
+    boolean_values,
+    single_value_capability,
+    unknown_unavailable_type,
+    type_available_nowhere,
+    implausible_machine_type,
+    image_names_in_other_case,
+    capability_in_version_suffix,
+    version_of_many_parts,
+    redundant_all_values,
+    heavy_flavors,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] =

@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Remark,
     check: Effective(check),
 }
 

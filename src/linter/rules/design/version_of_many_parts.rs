@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Remark,
     check: Object(check),
     scope: Part,
 }

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::path::Path;
 use crate::gardener::maintenance::{
@@ -13,6 +14,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Warning,
+    verdict: Mistake(WrongUpdate),
     check: CloudProfile(check),
 }
 
@@ -79,10 +81,11 @@ fn report(
             (format!("because there is no newer supported {missing}"), missing)
         }
     };
-    let message = format!(
-        "maintenance updates {subject} from {names} (supported) to the deprecated {}, {reason}",
+    let message = Message::new(format!(
+        "maintenance updates {subject} from {names} (supported) to the deprecated {}",
         owner.version(*to.version)
-    );
+    ))
+    .append(format!(", {reason}"));
     let mut report =
         FindingBuilder::new(to.version.span, path, message).value(*to.version).help(format!(
             "add a newer supported {addition}. If no Shoot runs the deprecated version, you can \

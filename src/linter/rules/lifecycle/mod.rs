@@ -23,25 +23,24 @@ use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &disabled_gate::RULE,
-    &unknown_classification::RULE,
-    &written_expired::RULE,
-    &mixed_lifecycle::RULE,
-    &repeated_stage::RULE,
-    &disordered_stages::RULE,
-    &missing_start_time::RULE,
-    &disordered_start_times::RULE,
-    &several_supported::RULE,
-    &expiring_latest_version::RULE,
-    &several_effectively_supported::RULE,
-    &no_lasting_version::RULE,
-    &no_upgrade_path::RULE,
-    &unsupported_kubernetes::RULE,
-    &deprecated_above_supported::RULE,
-    &dropped_on_create::RULE,
-];
+rules! {
+    disabled_gate,
+    unknown_classification,
+    written_expired,
+    mixed_lifecycle,
+    repeated_stage,
+    disordered_stages,
+    missing_start_time,
+    disordered_start_times,
+    several_supported,
+    expiring_latest_version,
+    several_effectively_supported,
+    no_lasting_version,
+    no_upgrade_path,
+    unsupported_kubernetes,
+    deprecated_above_supported,
+    dropped_on_create,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[

@@ -16,25 +16,24 @@ use crate::base::config::Operation;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::object::ObjectKind;
 use crate::edit::replace_scalar;
-use crate::linter::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter, Rule};
+use crate::linter::rules::{FieldDependencies, FindingBuilder, ObjectView, Reporter};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &missing_name::RULE,
-    &malformed_name::RULE,
-    &missing_namespace::RULE,
-    &malformed_namespace::RULE,
-    &unexpected_namespace::RULE,
-    &malformed_label::RULE,
-    &malformed_annotation::RULE,
-    &annotations_too_long::RULE,
-    &malformed_finalizer::RULE,
-    &malformed_owner_reference::RULE,
-    &repeated_object::RULE,
-];
+rules! {
+    missing_name,
+    malformed_name,
+    missing_namespace,
+    malformed_namespace,
+    unexpected_namespace,
+    malformed_label,
+    malformed_annotation,
+    annotations_too_long,
+    malformed_finalizer,
+    malformed_owner_reference,
+    repeated_object,
+}
 
 /// The help for invalid label and annotation keys.
 const KEY_HELP: &str = "write `name` or `prefix/name`. The name has at most 63 letters, digits, \

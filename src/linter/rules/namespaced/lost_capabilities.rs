@@ -13,6 +13,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Admission(check),
 }
 

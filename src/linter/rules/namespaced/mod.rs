@@ -31,41 +31,38 @@ pub(super) mod unknown_kubernetes_version;
 mod unknown_parent;
 pub(super) mod unsupported_parent_kind;
 
-use crate::base::coverage::CoverageGap;
-use crate::base::diagnostic::DiagnosticKind;
 use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =
     FieldDependencies::Section(&["spec.parent", "spec.machineCapabilities"]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &unsupported_parent_kind::RULE,
-    &missing_parent_name::RULE,
-    &classified_kubernetes_version::RULE,
-    &changed_parent::RULE,
-    &unknown_parent::RULE,
-    &ambiguous_parent::RULE,
-    &unknown_kubernetes_version::RULE,
-    &missing_expiration_date::RULE,
-    &expired_override::RULE,
-    &changed_update_strategy::RULE,
-    &changed_override::RULE,
-    &overridden_field::RULE,
-    &missing_cri::RULE,
-    &missing_architectures::RULE,
-    &missing_update_strategy::RULE,
-    &shadowed_entry::RULE,
-    &override_without_effect::RULE,
-    &respelt_version::RULE,
-    &lost_capabilities::RULE,
-    &image_name_in_other_case::RULE,
-    &torn_ca_bundle::RULE,
-    &dropped_on_create::RULE,
-    &required_verbs::RULE,
-    &in_use::RULE,
-];
+rules! {
+    unsupported_parent_kind,
+    missing_parent_name,
+    classified_kubernetes_version,
+    changed_parent,
+    unknown_parent,
+    ambiguous_parent,
+    unknown_kubernetes_version,
+    missing_expiration_date,
+    expired_override,
+    changed_update_strategy,
+    changed_override,
+    overridden_field,
+    missing_cri,
+    missing_architectures,
+    missing_update_strategy,
+    shadowed_entry,
+    override_without_effect,
+    respelt_version,
+    lost_capabilities,
+    image_name_in_other_case,
+    torn_ca_bundle,
+    dropped_on_create,
+    required_verbs,
+    in_use,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
@@ -78,10 +75,6 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Shadow, &[&shadowed_entry::RULE]),
     (RuleRole::Unused, &[&override_without_effect::RULE]),
 ];
-
-/// What the warnings of these rules mean for the verdict of a change.
-pub(super) static KINDS: &[(&Rule, DiagnosticKind)] =
-    &[(&unknown_parent::RULE, DiagnosticKind::Gap(CoverageGap::MissingProfile))];
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {

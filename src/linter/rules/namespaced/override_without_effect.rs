@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Remark,
     check: Admission(check),
 }
 

@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: Admission(check),
 }
 

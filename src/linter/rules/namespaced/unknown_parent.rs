@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Warning,
+    verdict: Gap(MissingProfile),
     check: Admission(check),
 }
 

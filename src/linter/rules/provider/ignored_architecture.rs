@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -11,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Provided(check),
     scope: Part,
 }
@@ -51,7 +53,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 mapping_position.to_path(entry_path(position)).field("architecture"),
                 message,
             );
-            reporter.report(report.value("ignore").help(help));
+            reporter.report(
+                report
+                    .summary("`architecture: ignore` is treated as unset")
+                    .value("ignore")
+                    .help(help),
+            );
         }
     }
 }
@@ -73,14 +80,16 @@ fn check_legacy_versions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<
                 continue;
             };
             let path = path.index(index);
-            let message = format!(
+            let message = Message::new(format!(
                 "version {} of image {} lists {}, but without `machineCapabilities` {} supports \
-                 only {DEFAULT_ARCHITECTURE}: every pool gets the region's first provider image, \
-                 regardless of architecture",
+                 only {DEFAULT_ARCHITECTURE}",
                 messages::quoted(*version.version()),
                 messages::quoted(*image.name),
                 messages::quoted(architecture.value),
-                view.title(),
+                view.title()
+            ))
+            .append(
+                ": every pool gets the region's first provider image, regardless of architecture",
             );
             let report = FindingBuilder::new(
                 architecture.span,

@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Provided(check),
 }
 
@@ -83,6 +84,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         );
         reporter.report(
             FindingBuilder::new(name.span, entry_path(position), message)
+                .summary(messages::describe_doubtful_image(*name))
                 .value(*name)
                 .also(neighbor, "this name states the version of its entry")
                 .help("use the image built for this version"),

@@ -58,8 +58,6 @@ pub(super) mod unwrapped_flavor;
 pub mod view;
 mod wrong_kind;
 
-use crate::base::coverage::CoverageGap;
-use crate::base::diagnostic::DiagnosticKind;
 use crate::base::model::path::FieldPath;
 use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
 
@@ -68,10 +66,6 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Update, &[&changed_setting::RULE]),
     (RuleRole::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
 ];
-
-/// What the warnings of these rules mean for the verdict of a change.
-pub(super) static KINDS: &[(&Rule, DiagnosticKind)] =
-    &[(&uncertain_rejection::RULE, DiagnosticKind::Gap(CoverageGap::UndeterminedValue))];
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[
@@ -83,55 +77,54 @@ const READS: FieldDependencies = FieldDependencies::Section(&[
     "spec.providerConfig",
 ]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &unknown_type::RULE,
-    &missing_config::RULE,
-    &wrong_kind::RULE,
-    &incomplete_entry::RULE,
-    &missing_artifact::RULE,
-    &both_formats::RULE,
-    &flavors_without_vocabulary::RULE,
-    &unwrapped_flavor::RULE,
-    &unknown_architecture::RULE,
-    &unregistered_capability::RULE,
-    &not_one_architecture::RULE,
-    &unmapped_image::RULE,
-    &unmapped_version::RULE,
-    &unmapped_flavor::RULE,
-    &missing_region::RULE,
-    &excess_flavor::RULE,
-    &already_in_parent::RULE,
-    &not_in_child::RULE,
-    &only_in_parent::RULE,
-    &not_in_profile::RULE,
-    &unusable_zone::RULE,
-    &malformed_setting::RULE,
-    &repeated_setting::RULE,
-    &conflicting_settings::RULE,
-    &changed_setting::RULE,
-    &overwritten_flavors::RULE,
-    &no_artifact::RULE,
-    &no_bastion_artifact::RULE,
-    &ambiguous_artifacts::RULE,
-    &shared_artifact::RULE,
-    &misnamed_artifact::RULE,
-    &flavor_without_architecture::RULE,
-    &regional_fallback::RULE,
-    &unknown_region::RULE,
-    &region_without_setting::RULE,
-    &malformed_pattern::RULE,
-    &unused_entry::RULE,
-    &unused_setting::RULE,
-    &repeated_entry::RULE,
-    &lost_in_merge::RULE,
-    &unchecked_in_child::RULE,
-    &ignored_architecture::RULE,
-    &networking_never_accelerated::RULE,
-    &disallowed_in_shoot::RULE,
-    &unsupported_pool_setting::RULE,
-    &uncertain_rejection::RULE,
-];
+rules! {
+    unknown_type,
+    missing_config,
+    wrong_kind,
+    incomplete_entry,
+    missing_artifact,
+    both_formats,
+    flavors_without_vocabulary,
+    unwrapped_flavor,
+    unknown_architecture,
+    unregistered_capability,
+    not_one_architecture,
+    unmapped_image,
+    unmapped_version,
+    unmapped_flavor,
+    missing_region,
+    excess_flavor,
+    already_in_parent,
+    not_in_child,
+    only_in_parent,
+    not_in_profile,
+    unusable_zone,
+    malformed_setting,
+    repeated_setting,
+    conflicting_settings,
+    changed_setting,
+    overwritten_flavors,
+    no_artifact,
+    no_bastion_artifact,
+    ambiguous_artifacts,
+    shared_artifact,
+    misnamed_artifact,
+    flavor_without_architecture,
+    regional_fallback,
+    unknown_region,
+    region_without_setting,
+    malformed_pattern,
+    unused_entry,
+    unused_setting,
+    repeated_entry,
+    lost_in_merge,
+    unchecked_in_child,
+    ignored_architecture,
+    networking_never_accelerated,
+    disallowed_in_shoot,
+    unsupported_pool_setting,
+    uncertain_rejection,
+}
 
 /// The lookup budget per rule. Realistic profiles stay far below it.
 const COMPARISONS: usize = 30_000_000;

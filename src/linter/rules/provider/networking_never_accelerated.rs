@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(NoEffect),
     check: Provided(check),
 }
 
@@ -45,6 +46,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         view.title()
     );
     let report = FindingBuilder::new(span, path.field("acceleratedNetworking"), message)
+        .summary(format!(
+            "`acceleratedNetworking` has no effect without the capability `{NETWORKING}`"
+        ))
         .help(format!(
             "define `{{name: {NETWORKING}, values: [accelerated, basic]}}`, and set the capability \
              to `[basic]` on machine types that do not support acceleration"

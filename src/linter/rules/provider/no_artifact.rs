@@ -1,6 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
@@ -18,6 +17,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: Provided(check),
 }
 
@@ -174,13 +174,15 @@ fn report<'a>(
         (false, false) => "machine creation fails there, and deleting an affected Shoot may hang",
     };
     let version_names = versions.iter().map(|version| *version.version.version());
-    let message = Message::new(format!(
-        "{} of image {} {compatible} {}{place}, but {reason}",
-        names::describe_names("version", version_names, NAMED),
-        messages::quoted(*first.image.name),
-        names::describe_names("machine type", machines, NAMED)
-    ))
-    .explain(format!("As a result, {effect}"));
+    let version_names = names::describe_names("version", version_names, NAMED);
+    let image = messages::quoted(*first.image.name);
+    let machines = names::describe_names("machine type", machines, NAMED);
+    let message = format!(
+        "{version_names} of image {image} {compatible} {machines}{place}, but {reason}. As a \
+         result, {effect}"
+    );
+    let summary =
+        format!("there is no provider image of {image} {version_names} for {machines}{place}");
     // The indices refer to the effective profile.
     let spec =
         FieldPath::from(if view.parent.is_some() { "status.cloudProfileSpec" } else { "spec" });
@@ -192,7 +194,7 @@ fn report<'a>(
             .then_some(entry.version.span)
     });
     let region = regions.first().and_then(|name| view.find_region(name));
-    let report = FindingBuilder::new(first.version.version().span, path, message);
+    let report = FindingBuilder::new(first.version.version().span, path, message).summary(summary);
     let report = match flavor {
         Some(flavor) => report
             .help(select_help(view, LookupFailureKind::Region))

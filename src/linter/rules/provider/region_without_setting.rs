@@ -1,5 +1,6 @@
 use std::collections::HashSet;
 
+use crate::base::message::Message;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::linter::rules::provider::{region_setting, unknown_region};
@@ -13,6 +14,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: Provided(check),
 }
 
@@ -51,13 +53,13 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let regions = lacking.iter().map(|region| *region.name);
-        let message = format!(
-            "{} {} not in `{}`: {}",
+        let message = Message::new(format!(
+            "{} {} not in `{}`",
             names::describe_names("region", regions, NAMED),
             names::is_or_are(lacking.len()),
-            list.name,
-            list.lack
-        );
+            list.name
+        ))
+        .append(format!(": {}", list.lack));
         let help = match list.otherwise {
             Some(field) => format!(
                 "add an entry for each region, or set `{field}` as the default for unlisted regions"

@@ -15,6 +15,7 @@ rule! {
     since: "1.0.0",
     origin: Selection,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Provided(check),
 }
 

@@ -16,6 +16,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Provided(check),
 }
 

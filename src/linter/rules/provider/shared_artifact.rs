@@ -16,6 +16,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongImage),
     check: Provided(check),
 }
 
@@ -119,6 +120,7 @@ fn check_architectures(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_
             );
             let label = format!("the same image is used for {other} machines here");
             let report = FindingBuilder::new(artifact.span, entry_path(position), message)
+                .summary(messages::describe_doubtful_image(*artifact))
                 .value(*artifact)
                 .also(first.artifact.span, label)
                 .help("use the image built for each architecture");
@@ -217,6 +219,7 @@ impl Reuse<'_> {
         }
         let label = format!("the same image is used for {other} here");
         FindingBuilder::new(artifact.span, entry_path(position), message)
+            .summary(messages::describe_doubtful_image(*artifact))
             .value(*artifact)
             .also(self.first.usage.artifact.span, label)
     }

@@ -16,6 +16,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Warning,
+    verdict: Gap(UndeterminedValue),
     check: ProviderError,
     scope: Part,
 }

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: Provided(check),
 }
 

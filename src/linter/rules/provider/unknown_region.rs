@@ -18,6 +18,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Remark,
     check: Provided(check),
 }
 

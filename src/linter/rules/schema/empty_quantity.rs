@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Object(check),
     scope: Part,
 }
@@ -37,6 +38,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 format!("`{text}` has a unit but no number: the API server reads it as 0");
             reporter.report(
                 FindingBuilder::new(tree.span(visit.node), visit.path, message)
+                    .summary(format!("`{}` has a unit but no number", visit.path))
                     .value(text)
                     .help(format!("write the number, such as `8{text}`, or `0`")),
             );

@@ -1,3 +1,4 @@
+use crate::analysis::messages::quoted;
 use crate::base::model::cloudprofile::MachineType;
 use crate::edit::quote_like;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, edit, walk};
@@ -8,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Object(check),
     scope: Part,
 }
@@ -36,6 +38,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                     "memory without a unit means bytes, and no machine has only {number} bytes"
                 ),
             )
+            .summary(format!(
+                "machine type {} has {number} bytes of memory",
+                quoted(*machine_type.name)
+            ))
             .value(number)
             .help(format!("write the unit, such as `{number}{unit}`"))
             .unsafe_fix(format!("write `{number}{unit}`"), edit::replace_span(span, replacement)),

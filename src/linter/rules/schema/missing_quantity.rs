@@ -1,4 +1,5 @@
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::base::yaml::NodeValue;
 use crate::edit::insert_entry_after;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, messages, walk};
@@ -9,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Object(check),
 }
 
@@ -31,10 +33,13 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
             return;
         }
-        let message = format!(
-            "the machine type has no {}: the API server stores missing quantities as 0",
-            messages::quoted_list(missing.iter().copied())
-        );
+        let fields = messages::quoted_list(missing.iter().copied());
+        let summary =
+            format!("machine type {} has no {fields}", messages::quoted(*machine_type.name));
+        let message = Message::new(format!(
+            "the machine type has no {fields}: the API server stores missing quantities as 0"
+        ))
+        .summarize(summary);
         let report = FindingBuilder::new(machine_type.at, path, message);
         if missing != ["gpu"] {
             reporter.report(report.help(

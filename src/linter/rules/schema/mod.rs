@@ -36,29 +36,28 @@ use crate::linter::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &unknown_version::RULE,
-    &unknown_kind::RULE,
-    &missing_kind::RULE,
-    &malformed_list::RULE,
-    &retired_group::RULE,
-    &unknown_group::RULE,
-    &unknown_field::RULE,
-    &renamed_field::RULE,
-    &misplaced_field::RULE,
-    &wrong_type::RULE,
-    &wrapped_flavor::RULE,
-    &malformed_time::RULE,
-    &malformed_duration::RULE,
-    &malformed_quantity::RULE,
-    &number_out_of_range::RULE,
-    &empty_quantity::RULE,
-    &missing_quantity::RULE,
-    &memory_without_unit::RULE,
-    &null_entry::RULE,
-    &kustomize_patch::RULE,
-];
+rules! {
+    unknown_version,
+    unknown_kind,
+    missing_kind,
+    malformed_list,
+    retired_group,
+    unknown_group,
+    unknown_field,
+    renamed_field,
+    misplaced_field,
+    wrong_type,
+    wrapped_flavor,
+    malformed_time,
+    malformed_duration,
+    malformed_quantity,
+    number_out_of_range,
+    empty_quantity,
+    missing_quantity,
+    memory_without_unit,
+    null_entry,
+    kustomize_patch,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Outdated, &[&retired_group::RULE])];

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Object(check),
 }
 
@@ -47,6 +48,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 visit.path,
                 format!("this list entry is null, which the API server reads as {decoded}"),
             )
+            .summary(format!("`{}` is null", visit.path))
             .help("remove the entry, or complete it"),
         );
     });

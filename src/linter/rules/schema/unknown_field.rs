@@ -24,6 +24,7 @@ rule! {
     since: "0.1.0",
     origin: Decode,
     severity: Error,
+    verdict: Remark,
     check: Object(check),
     scope: Part,
 }

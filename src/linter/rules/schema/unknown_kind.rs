@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Decode,
     severity: Error,
+    verdict: Remark,
     check: Other(check),
     scope: Part,
 }

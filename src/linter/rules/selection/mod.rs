@@ -30,22 +30,21 @@ const READS: FieldDependencies = FieldDependencies::Section(&[
     "spec.machineTypes",
 ]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &ambiguous_flavors::RULE,
-    &indistinguishable_flavors::RULE,
-    &unreachable_flavor::RULE,
-    &machine_type_without_image::RULE,
-    &machine_type_without_supported_image::RULE,
-    &version_without_machine_type::RULE,
-    &documented_tie_break_differs::RULE,
-    &preference_of_absent_value::RULE,
-    &dead_vocabulary::RULE,
-    &preference_only_value::RULE,
-    &default_image_fails::RULE,
-    &bastion_fails::RULE,
-    &unavailable_bastion_machine_type::RULE,
-];
+rules! {
+    ambiguous_flavors,
+    indistinguishable_flavors,
+    unreachable_flavor,
+    machine_type_without_image,
+    machine_type_without_supported_image,
+    version_without_machine_type,
+    documented_tie_break_differs,
+    preference_of_absent_value,
+    dead_vocabulary,
+    preference_only_value,
+    default_image_fails,
+    bastion_fails,
+    unavailable_bastion_machine_type,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] =

@@ -14,6 +14,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: Effective(check),
 }
 

@@ -6,5 +6,6 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Warning,
+    verdict: Mistake(Unusable),
     check: ShootError,
 }

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
 use crate::gardener::shoot::{ProfileReferenceError, ShootErrorReason};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
@@ -8,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Warning,
+    verdict: Mistake(WrongValue),
     check: Shoot(check),
 }
 
@@ -39,13 +41,13 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     } else {
         "removes `cloudProfileName`"
     };
-    let message = format!(
-        "`cloudProfileName` is {}, but `cloudProfile` refers to the {} {}: the API server uses \
-         `cloudProfile` and silently {effect}",
+    let message = Message::new(format!(
+        "`cloudProfileName` is {}, but `cloudProfile` refers to the {} {}",
         messages::quoted(name_text),
         kind.as_str(),
         messages::quoted(*reference.name)
-    );
+    ))
+    .append(format!(": the API server uses `cloudProfile` and silently {effect}"));
     reporter.report(
         FindingBuilder::new(name.span, "spec.cloudProfileName", message)
             .value(name_text)

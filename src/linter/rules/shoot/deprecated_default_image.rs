@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Warning,
+    verdict: Remark,
     check: Shoot(check),
 }
 

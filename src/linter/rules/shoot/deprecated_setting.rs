@@ -6,6 +6,7 @@ rule! {
     since: "0.1.0",
     origin: Documented,
     severity: Warning,
+    verdict: Remark,
     check: ShootError,
     scope: Part,
 }

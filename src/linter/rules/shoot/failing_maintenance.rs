@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Warning,
+    verdict: Mistake(WrongUpdate),
     check: Shoot(check),
 }
 

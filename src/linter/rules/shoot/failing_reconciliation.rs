@@ -6,6 +6,7 @@ rule! {
     since: "0.1.0",
     origin: Documented,
     severity: Warning,
+    verdict: Hazard,
     check: ShootError,
     scope: Part,
 }

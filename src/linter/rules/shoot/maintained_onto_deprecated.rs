@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Warning,
+    verdict: Remark,
     check: Shoot(check),
 }
 

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Warning,
+    verdict: Gap(MissingProfile),
     check: Shoot(check),
 }
 

@@ -9,11 +9,14 @@ mod too_large;
 
 pub(crate) use budget::add_size_budgets;
 
-use crate::linter::rules::{FieldDependencies, Rule};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 
-/// The rules in documentation order.
-pub static RULES: &[&Rule] =
-    &[&too_large::RULE, &near_limit::RULE, &client_side_apply::RULE, &large_status::RULE];
+rules! {
+    too_large,
+    near_limit,
+    client_side_apply,
+    large_status,
+}

@@ -10,9 +10,12 @@ use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] =
-    &[&unused::RULE, &malformed_comment::RULE, &missing_reason::RULE, &outdated_baseline::RULE];
+rules! {
+    unused,
+    malformed_comment,
+    missing_reason,
+    outdated_baseline,
+}
 
 /// The group's rules by [`RuleRole`].
 pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Unused, &[&unused::RULE])];

@@ -6,6 +6,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Warning,
+    verdict: Remark,
     check: Baseline(check),
     scope: Part,
 }

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Warning,
+    verdict: Remark,
     check: Silence(check),
     scope: Part,
 }

@@ -31,28 +31,27 @@ use crate::linter::rules::{DocumentView, FieldDependencies, Rule};
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
 
-/// The group's rules, in listing order.
-pub static RULES: &[&Rule] = &[
-    &not_utf8::RULE,
-    &unrendered_template::RULE,
-    &syntax_error::RULE,
-    &unportable_syntax::RULE,
-    &control_character::RULE,
-    &too_deep::RULE,
-    &bad_separator::RULE,
-    &missing_separator::RULE,
-    &ignored_content::RULE,
-    &directive::RULE,
-    &duplicate_key::RULE,
-    &bad_key::RULE,
-    &late_merge_key::RULE,
-    &bad_merge::RULE,
-    &unknown_anchor::RULE,
-    &self_reference::RULE,
-    &alias_bomb::RULE,
-    &bad_tag::RULE,
-    &not_finite_number::RULE,
-];
+rules! {
+    not_utf8,
+    unrendered_template,
+    syntax_error,
+    unportable_syntax,
+    control_character,
+    too_deep,
+    bad_separator,
+    missing_separator,
+    ignored_content,
+    directive,
+    duplicate_key,
+    bad_key,
+    late_merge_key,
+    bad_merge,
+    unknown_anchor,
+    self_reference,
+    alias_bomb,
+    bad_tag,
+    not_finite_number,
+}
 
 /// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled
 /// separately.

@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Error,
+    verdict: Remark,
     check: Document(check),
     scope: Part,
 }

@@ -2,14 +2,14 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::MistakeFinding;
+use super::build_warning;
 use super::landscapes::{LandscapeProfile, ProfileManifest};
-use crate::analysis::messages::{group_by_key, image_version, pluralize, quoted};
+use crate::analysis::messages::{self, group_by_key, image_version, pluralize, quoted};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
+use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::template;
-use crate::compare::verdict::LikelyMistake;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::lookup::references::{
     ReferenceUse, are_different_releases, list_references,
@@ -62,7 +62,7 @@ struct Mismatch<'a> {
 pub(super) fn compare_images<'a>(
     profile: &LandscapeProfile<'a>,
     others: &[LandscapeProfile<'a>],
-) -> Vec<MistakeFinding> {
+) -> Vec<Finding> {
     let own = ImageIndex::new(*profile);
     if !own.images.iter().any(|image| image.is_new) {
         return Vec::new();
@@ -79,9 +79,8 @@ pub(super) fn compare_images<'a>(
     });
     let warn = |(_, mismatches): (_, Vec<Mismatch<'_>>)| {
         let first = mismatches.first()?;
-        let mistake = LikelyMistake::ProviderImage((*first.own.usage.artifact).to_owned());
         let report = first.report(mismatches.len());
-        MistakeFinding::new(mistake, &landscape_mismatch::RULE, profile.new.item, report)
+        build_warning(&landscape_mismatch::RULE, profile.new.item, report)
     };
     group_by_key(mismatches).into_iter().filter_map(warn).collect()
 }
@@ -245,6 +244,7 @@ impl Mismatch<'_> {
         let path = FieldPath::from("spec.providerConfig.machineImages").index(image);
         let place = self.profile.new.place(self.other.usage.artifact.span);
         FindingBuilder::new(artifact.span, path.field("versions").index(version), message)
+            .summary(messages::describe_doubtful_image(*artifact))
             .value(*artifact)
             .also_in(place, format!("the entry in landscape {landscape}"))
             .help("compare the image references of the version in both landscapes")

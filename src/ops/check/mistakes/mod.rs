@@ -13,59 +13,54 @@ use super::CheckRequest;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Finding;
 use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
-use crate::linter::rules::{FindingBuilder, Rule};
+use crate::linter::rules::{self, FindingBuilder, Rule};
 use crate::linter::suppress::{SuppressionIndex, set_anchors};
 
 pub(crate) use comparison::compare_landscapes;
 pub(crate) use landscapes::LandscapeFiles;
 
-/// A warning, and what the first line of the report says about it.
-struct MistakeFinding {
-    mistake: LikelyMistake,
-    finding: Finding,
-}
-
 /// What the other landscapes reveal about the change to one.
 #[derive(Default)]
 pub(crate) struct LandscapeMistakes {
-    warnings: Vec<MistakeFinding>,
+    warnings: Vec<Finding>,
     skipped_stages: Vec<SkippedStage>,
     /// The versions whose previous stage is not in the input.
     unchecked: Vec<(String, Finding)>,
 }
 
 impl LandscapeMistakes {
-    /// Adds these mistakes, those that the base reveals, and those among the new lint warnings.
+    /// Adds these mistakes, and those that the base or the simulation reveals.
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
-        let mut reported = HashSet::new();
+        let identify = |finding: &Finding| {
+            (finding.place, LikelyMistake::from_finding(finding).map(|mistake| mistake.kind))
+        };
+        let linted = list_findings(assessment, [Category::Error, Category::Warning]);
+        let reported: HashSet<_> = linted.map(identify).collect();
         let mut mistakes = Vec::new();
-        for item in &assessment.items {
-            if let ItemContent::Finding(finding) = &item.content
-                && matches!(item.category, Category::Error | Category::Warning)
-                && let Some(mistake) = LikelyMistake::from_lint(finding)
-            {
-                reported.insert(finding.place);
-                mistakes.extend((finding.severity > Severity::Note).then_some(mistake));
-            }
-        }
         let mut warnings = profiles::find_resized_machine_types(assessment.comparison);
         warnings.extend(self.warnings);
         warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
+        // `lint` does not run the rules about updates.
+        let simulated = list_findings(assessment, [Category::Advice])
+            .filter(|finding| rules::find(finding.rule).is_some_and(Rule::needs_stored));
+        let simulated = apply_settings(simulated.cloned().collect(), request);
         let map = SourceMap::new(request.sources);
-        for MistakeFinding { mistake, mut finding } in apply_settings(warnings, request) {
+        for mut finding in apply_settings(warnings, request) {
             map.relocate(&mut finding);
-            if reported.contains(&finding.place) {
+            if reported.contains(&identify(&finding)) {
                 continue;
             }
-            mistakes.extend((finding.severity > Severity::Note).then_some(mistake));
+            mistakes.extend(LikelyMistake::from_finding(&finding));
             let category =
                 if finding.severity >= request.deny { Category::Error } else { Category::Warning };
             assessment.add_findings(category, [finding]);
         }
-        assessment.summary.mistakes.extend(mistakes);
+        mistakes.extend(simulated.iter().filter_map(LikelyMistake::from_finding));
+        // These say more about the change than the warnings of `lint`.
+        assessment.summary.mistakes.splice(..0, mistakes);
         for mut stage in self.skipped_stages {
             map.relocate(&mut stage.finding);
             assessment.add_skipped_stage(stage);
@@ -77,20 +72,27 @@ impl LandscapeMistakes {
     }
 }
 
+fn list_findings<'a, const N: usize>(
+    assessment: &'a Assessment<'_>,
+    categories: [Category; N],
+) -> impl Iterator<Item = &'a Finding> {
+    assessment.items.iter().filter_map(move |item| match &item.content {
+        ItemContent::Finding(finding) if categories.contains(&item.category) => Some(&**finding),
+        _ => None,
+    })
+}
+
 /// Applies the rule selection, severities and suppressions, as `lint` does.
-fn apply_settings(
-    mut warnings: Vec<MistakeFinding>,
-    request: CheckRequest<'_>,
-) -> Vec<MistakeFinding> {
+fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<Finding> {
     let sources = request.sources;
     let settings = request.settings;
-    let used: HashSet<_> = warnings.iter().map(|one| one.finding.place.file).collect();
+    let used: HashSet<_> = warnings.iter().map(|finding| finding.place.file).collect();
     let inputs = request.new.iter().copied();
     let inputs: Vec<InputFile> = inputs.filter(|input| used.contains(&input.file)).collect();
     let files = parse_files(sources, &inputs);
     let landscape = Landscape::new(&files);
     let mut suppressions = SuppressionIndex::new(files.iter(), landscape.items.iter(), sources);
-    warnings.retain_mut(|MistakeFinding { finding, .. }| {
+    warnings.retain_mut(|finding| {
         let rule = finding.rule;
         let file = finding.place.file;
         let severity = settings.choice.severity(rule, file);
@@ -103,16 +105,12 @@ fn apply_settings(
     warnings
 }
 
-impl MistakeFinding {
-    fn new(
-        mistake: LikelyMistake,
-        rule: &'static Rule,
-        profile: &DecodedObject<'_>,
-        report: FindingBuilder,
-    ) -> Option<Self> {
-        let mut findings = Vec::new();
-        rule.reporter_of(profile, &mut findings).report(report);
-        let finding = findings.pop()?;
-        Some(Self { mistake, finding })
-    }
+fn build_warning(
+    rule: &'static Rule,
+    profile: &DecodedObject<'_>,
+    report: FindingBuilder,
+) -> Option<Finding> {
+    let mut findings = Vec::new();
+    rule.reporter_of(profile, &mut findings).report(report);
+    findings.pop()
 }

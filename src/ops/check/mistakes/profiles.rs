@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::MistakeFinding;
+use super::build_warning;
 use crate::analysis::messages::{quoted, quoted_short_list};
-use crate::base::finding::Severity;
+use crate::base::diagnostic::MistakeKind;
+use crate::base::finding::{Finding, Severity};
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
@@ -24,7 +25,7 @@ use crate::linter::rules::provider::no_artifact;
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;
 
-pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<MistakeFinding> {
+pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for object in comparison.objects() {
         let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
@@ -56,9 +57,8 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Mis
                     users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
                 })
             {
-                let mistake = LikelyMistake::MachineType((*new.name).to_owned());
                 let rule = &resized_machine_type::RULE;
-                warnings.extend(MistakeFinding::new(mistake, rule, object.item, report));
+                warnings.extend(build_warning(rule, object.item, report));
             }
         }
     }
@@ -101,7 +101,9 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
         if let Some((index, name)) = changed {
             let finding = &mut **finding;
             std::mem::swap(&mut finding.place, &mut finding.related[0].place);
+            let message = finding.to_message();
             finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
+            finding.set_message(message);
             finding.value = Some(name);
         }
     }
@@ -120,7 +122,7 @@ fn read_architecture<'t>(machine_type: &MachineType<'t>) -> &'t str {
 pub(super) fn find_empty_regions(
     assessment: &Assessment<'_>,
     mistakes: &mut Vec<LikelyMistake>,
-) -> Vec<MistakeFinding> {
+) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for object in assessment.comparison.objects() {
         let Some([old, new]) = object.profiles else {
@@ -155,8 +157,9 @@ pub(super) fn find_empty_regions(
             _ => None,
         });
         for (index, region) in added {
-            let mistake = LikelyMistake::EmptyRegion((*region.name).to_owned());
+            let summary = format!("the new region {} has no provider images", *region.name);
             if let Some(severity) = reported {
+                let mistake = LikelyMistake { kind: MistakeKind::Unusable, summary };
                 mistakes.extend((severity > Severity::Note).then_some(mistake));
                 continue;
             }
@@ -167,9 +170,10 @@ pub(super) fn find_empty_regions(
             );
             let path = FieldPath::from("spec.regions").index(index);
             let report = FindingBuilder::new(region.name.span, path, message)
+                .summary(summary)
                 .help("add the region to the image versions in `providerConfig`");
             let rule = &no_artifact::RULE;
-            warnings.extend(MistakeFinding::new(mistake, rule, object.item, report));
+            warnings.extend(build_warning(rule, object.item, report));
         }
     }
     warnings

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::landscapes::{LandscapeProfile, ProfileManifest};
-use super::{LandscapeMistakes, MistakeFinding};
+use super::{LandscapeMistakes, build_warning};
 use crate::analysis::messages::quoted;
 use crate::analysis::messages::rejections::format_version;
 use crate::base::coverage::UNCHECKED_PROMOTION;
@@ -14,7 +14,7 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::compare::verdict::{LikelyMistake, SkippedStage};
+use crate::compare::verdict::SkippedStage;
 use crate::gardener::capability::traits;
 use crate::gardener::maintenance::just_after;
 use crate::linter::rules::FindingBuilder;
@@ -235,7 +235,7 @@ impl<'a> Promotion<'a> {
     }
 
     /// Without a configured order, warns about a preview in a landscape that may be an earlier stage.
-    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<MistakeFinding> {
+    fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<Finding> {
         let own = guess_stage(self.profile.landscape);
         let mut bases = others.iter().filter_map(|other| other.old);
         let is_under_way = bases.any(|base| self.is_released_in(base));
@@ -257,13 +257,18 @@ impl<'a> Promotion<'a> {
              it here before it does there",
             self.describe()
         );
+        let summary =
+            format!("{} becomes supported while it is a preview in another landscape", self.name());
         let place = other.new.place(entry.version.span);
         let report = FindingBuilder::new(self.entry.version.span, FieldPath::ROOT, message)
+            .summary(summary)
             .value(*self.entry.version)
             .also_in(place, format!("the entry in landscape {landscape}"))
-            .help("promote it there first, or list the stages in `check.promotion-order` in .cpcap.yaml");
-        let mistake = LikelyMistake::EarlyPromotion(self.name());
+            .help(
+                "promote it there first, or list the stages in `check.promotion-order` in \
+                 .cpcap.yaml",
+            );
         let item = self.profile.new.item;
-        MistakeFinding::new(mistake, &landscape_mismatch::RULE, item, report)
+        build_warning(&landscape_mismatch::RULE, item, report)
     }
 }

@@ -1,14 +1,12 @@
 //! The first line of `cpcap check`, which names the most important consequence of a change.
 
 use super::clause::{Clauses, Topic};
-use super::failure_line::{FailureLine, add_location};
+use super::failure_line::{FailureLine, add_location, elide};
 use super::passing_line::PassingLine;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
 use crate::compare::impact::name_machine_types;
-use crate::compare::verdict::{
-    Category, FailureKind, FailureScope, Failures, LikelyMistake, Summary, Verdict,
-};
+use crate::compare::verdict::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
     describe_hazards, describe_release, list_shoot_names, shorten_path,
@@ -16,6 +14,9 @@ use crate::output::views::diff::{
 
 /// Introduces a cause that explains only a part of the effect.
 const EXAMPLE: &str = "; for example, ";
+
+/// The entry below the first line has the rest of a longer summary.
+const MAX_MISTAKE_CHARS: usize = 240;
 
 /// The result of a check in one or more landscapes.
 #[derive(Clone, Copy)]
@@ -91,7 +92,9 @@ impl CheckOutcome<'_> {
         if let Some((kind, scope)) = self.failures.most_important_accepted() {
             clauses.add(Topic::AcceptedRisk, [self.format_consequence(kind, scope, "")]);
         }
-        clauses.add(Topic::Mistake, summary.mistakes.first().map(describe_mistake));
+        if let Some(mistake) = summary.mistakes.iter().min_by_key(|mistake| mistake.kind) {
+            clauses.add(Topic::Mistake, [elide(&mistake.summary, MAX_MISTAKE_CHARS)]);
+        }
         let line = PassingLine {
             summary,
             entries: self.entries,
@@ -114,26 +117,6 @@ impl CheckOutcome<'_> {
             "no Gardener object changed, and none was found"
         } else {
             "no Gardener object changed"
-        }
-    }
-}
-
-fn describe_mistake(mistake: &LikelyMistake) -> String {
-    match mistake {
-        LikelyMistake::ProviderImage(reference) => {
-            // The last segment of a path names the image, unless it is only a version.
-            let name =
-                reference.rsplit('/').next().filter(|name| name.contains(char::is_alphabetic));
-            format!("provider image {} may be the wrong one", name.unwrap_or(reference))
-        }
-        LikelyMistake::MachineType(name) => format!("machine type {name} may have wrong values"),
-        LikelyMistake::MemoryWithoutUnit(number) => {
-            format!("a machine type has {number} bytes of memory")
-        }
-        LikelyMistake::Design(summary) => summary.clone(),
-        LikelyMistake::EmptyRegion(name) => format!("the new region {name} has no provider images"),
-        LikelyMistake::EarlyPromotion(version) => {
-            format!("{version} becomes supported while it is a preview in another landscape")
         }
     }
 }

@@ -31,6 +31,7 @@ mod sources;
 #[cfg(unix)]
 mod template_mutation;
 mod units;
+mod warnings;
 
 use std::collections::BTreeSet;
 use std::process::Command;
