@@ -218,6 +218,9 @@ struct Selection {
     artifacts: BTreeMap<String, String>,
 }
 
+/// The selections of a profile, and its regions.
+type Table = (BTreeMap<Pair, Selection>, BTreeSet<String>);
+
 fn flavor(capabilities: &Capabilities<'_>) -> String {
     let sorted = |mut texts: Vec<String>, with: &str| {
         texts.sort();
@@ -235,8 +238,9 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
     )
 }
 
-/// Looks up each pair individually. Also returns the regions.
-fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
+/// Looks up each pair individually. A pool in `pool_region` falls back to a flavor that has a
+/// provider image there.
+fn table(text: &str, pool_region: Option<&str>) -> Table {
     let mut sources = Sources::default();
     let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];
     let files = parse_files(&sources, &input);
@@ -270,6 +274,9 @@ fn table(text: &str) -> (BTreeMap<Pair, Selection>, BTreeSet<String>) {
                     let names: Vec<String> =
                         artifact.names().map(|(field, name)| format!("{field} {name}")).collect();
                     selection.artifacts.insert(region.clone(), names.join(", "));
+                    if pool_region == Some(region) {
+                        selection.flavor = Some(flavor(&artifact.capabilities));
+                    }
                 }
             }
             table.insert((name.to_owned(), number.to_owned()), selection);
@@ -297,7 +304,8 @@ fn applied(
     new: &str,
     seen: &mut BTreeMap<String, usize>,
 ) -> Result<(), String> {
-    let ((mut table, mut regions), (after, regions_after)) = (self::table(old), self::table(new));
+    let ((mut table, mut regions), (after, regions_after)) =
+        (self::table(old, None), self::table(new, None));
     let impacts: Vec<&Value> = report["objects"]
         .as_array()
         .unwrap()
@@ -512,45 +520,52 @@ fn kind_of(impact: &Value) -> &str {
     }
 }
 
-/// The compatibility, flavor and provider image of each pool.
-fn select_for_pools(pools: &BTreeMap<String, Pool>, text: &str) -> BTreeMap<String, Selection> {
-    let table = table(text).0;
-    let item = |(machine, version, architecture): &Pool| {
+/// The compatibility, flavor and provider image of each pool. The flavor is that of the Shoot's
+/// region if the pool `is_regional`, and otherwise the one that the profile prefers in general.
+fn select_for_pools(
+    pools: &BTreeMap<String, Pool>,
+    text: &str,
+    is_regional: impl Fn(&String) -> bool,
+) -> BTreeMap<String, Selection> {
+    let general = table(text, None).0;
+    let regional = table(text, Some("eu")).0;
+    let select = |name, (machine, version, architecture): &Pool| {
+        let table = if is_regional(name) { &regional } else { &general };
         let mut selection = table
             .get(&(machine.clone(), version.clone()))
             .filter(|selection| selection.compatible && architecture == "amd64")
             .cloned()
             .unwrap_or_default();
         selection.artifacts.retain(|region, _| region == "eu");
-        if !selection.compatible {
-            selection = Selection::default();
-        }
         selection
     };
-    pools.iter().map(|(name, pool)| (name.clone(), item(pool))).collect()
+    pools.iter().map(|(name, pool)| (name.clone(), select(name, pool))).collect()
 }
 
-/// Whether a flavor of the version has no provider image in the Shoot's region.
-fn has_regional_gap(profile: &str, version: &str) -> bool {
-    let mapping = profile.split_once("providerConfig:").unwrap().1;
-    let entries = mapping.split("- version: ").filter(|entry| entry.starts_with(version));
-    entries.flat_map(str::lines).any(|line| line.contains("regions:") && !line.contains("name: eu"))
-}
-
-/// A pool falls back to a flavor that its region has, which `table` does not model. For such a
-/// pool, only the provider image is compared.
-fn without_regional_flavors(
-    mut selections: BTreeMap<String, Selection>,
-    revisions: [(&BTreeMap<String, Pool>, &str); 2],
-) -> BTreeMap<String, Selection> {
-    for (pools, profile) in revisions {
-        for (name, selection) in &mut selections {
-            if pools.get(name).is_some_and(|pool| has_regional_gap(profile, &pool.1)) {
-                selection.flavor = None;
-            }
-        }
+/// The impacts of a profile have no regional flavors. If a pool that is not edited gets the provider
+/// image of another flavor, a risk must name it. Returns the number of such pools.
+fn assert_flavor_risks(
+    report: &Value,
+    pools: &BTreeMap<String, Pool>,
+    old: &str,
+    new: &str,
+) -> usize {
+    let findings = report["findings"].as_array().unwrap();
+    let before = select_for_pools(pools, old, |_| true);
+    let after = select_for_pools(pools, new, |_| true);
+    let mut count = 0;
+    for (name, was) in &before {
+        let is = &after[name];
+        let has_images = !was.artifacts.is_empty() && !is.artifacts.is_empty();
+        let is_replaced = has_images && was.artifacts != is.artifacts && was.flavor != is.flavor;
+        let is_named = findings.iter().any(|finding| {
+            finding["risk"] == "flavorChanged"
+                && finding["message"].as_str().unwrap().contains(name)
+        });
+        assert!(is_named || !is_replaced, "{name}\n{old}\n{new}\n{report:#}");
+        count += usize::from(is_replaced);
     }
-    selections
+    count
 }
 
 /// The profile and the Shoot change together. Applying the impacts of both to each pool's old spec
@@ -590,8 +605,13 @@ fn shoot_impacts_reproduce_the_new_pools() {
         let new_text = format!("{after}---\n{}", shoot(&new));
         let report = diff(&old_text, &new_text);
         let mut pools = old.clone();
-        let mut selections = select_for_pools(&old, &before);
-        let new_selections = select_for_pools(&new, &after);
+        let is_edited = |name: &String| old.get(name) != new.get(name);
+        let mut selections = select_for_pools(&old, &before, is_edited);
+        let new_selections = select_for_pools(&new, &after, is_edited);
+        let mut unedited = old.clone();
+        unedited.retain(|name, _| !is_edited(name));
+        *seen.entry("flavorChanged".to_owned()).or_insert(0) +=
+            assert_flavor_risks(&report, &unedited, &before, &after);
         let impacts = report["objects"]
             .as_array()
             .unwrap()
@@ -666,9 +686,6 @@ fn shoot_impacts_reproduce_the_new_pools() {
             }
         }
         assert_eq!(pools, new, "round {round}\n{old_text}\n{new_text}\n{report:#}");
-        let [selections, new_selections] = [selections, new_selections].map(|selections| {
-            without_regional_flavors(selections, [(&old, &before), (&new, &after)])
-        });
         assert_eq!(selections, new_selections, "round {round}\n{old_text}\n{new_text}\n{report:#}");
     }
     let kinds = [
@@ -679,6 +696,7 @@ fn shoot_impacts_reproduce_the_new_pools() {
         "impossible ",
         "flavor ",
         "artifact ",
+        "flavorChanged",
     ];
     assert!(
         kinds.iter().all(|kind| seen.get(*kind).is_some_and(|number| *number >= 5)),
