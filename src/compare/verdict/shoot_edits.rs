@@ -61,7 +61,7 @@ pub(crate) enum ShootEdit {
     AddedPool(String),
     Resize {
         pool: String,
-        size: NodeRange,
+        sizes: Revisions<NodeRange>,
     },
     Operation(String),
     Wake,
@@ -242,7 +242,7 @@ impl ShootEdit {
             (CauseKind::Operation(operation), _) => Some(Self::Operation(operation.clone())),
             (CauseKind::Wakes, _) => Some(Self::Wake),
             (_, "minimum" | "maximum") => {
-                Some(Self::Resize { pool: name.to_owned(), size: pool.change.sizes().new })
+                Some(Self::Resize { pool: name.to_owned(), sizes: pool.change.sizes() })
             }
             (_, "spec.kubernetes.version") => find_change(ImpactEntryKind::KubernetesVersion, ""),
             (_, "kubernetes.version") => find_change(ImpactEntryKind::KubernetesVersion, name),

@@ -1,6 +1,6 @@
 //! The clauses of the first line that have Shoots as their subject and an edit as their predicate.
 
-use std::cmp::Reverse;
+use std::cmp::{Reverse, min_by_key};
 use std::collections::BTreeMap;
 
 use serde_json::Value;
@@ -21,6 +21,13 @@ const MAX_SEPARATE_SHOOTS: usize = 3;
 const MAX_EDITS: usize = 2;
 /// A longer value is left to the entry below the first line.
 const MAX_VALUE_CHARS: usize = 30;
+
+/// Whether a resize names the size that the pool had.
+#[derive(Clone, Copy)]
+enum OldSizes {
+    Shown,
+    Omitted,
+}
 
 /// What one or more Shoots do.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,7 +54,11 @@ impl Predicate {
 
 /// Returns clauses such as `garden-shop/web upgrades to Kubernetes 1.34.4, which replaces 3 nodes`.
 pub(super) fn describe_shoots(shoots: &[EditedShoot]) -> Vec<String> {
-    let mut groups = group_by_key(shoots.iter().map(|shoot| (list_predicates(shoot), shoot)));
+    let group = |old_sizes| {
+        group_by_key(shoots.iter().map(|shoot| (list_predicates(shoot, old_sizes), shoot)))
+    };
+    // Pools that get the same size share a clause, whichever size they had.
+    let mut groups = min_by_key(group(OldSizes::Shown), group(OldSizes::Omitted), Vec::len);
     groups.stable_sort_by_key(|(_, shoots)| Reverse(shoots.len()));
     let named = if shoots.len() <= MAX_SEPARATE_SHOOTS { groups.len() } else { 1 };
     let (named, others) = groups.split_at(named);
@@ -107,8 +118,9 @@ fn build_clause(subject: &str, predicates: &[Predicate], shoots: &[&EditedShoot]
     }
 }
 
-fn list_predicates(shoot: &EditedShoot) -> Vec<Predicate> {
-    let mut predicates = collect_distinct(shoot.edits.iter().map(describe_edit));
+fn list_predicates(shoot: &EditedShoot, old_sizes: OldSizes) -> Vec<Predicate> {
+    let mut predicates =
+        collect_distinct(shoot.edits.iter().map(|edit| describe_edit(edit, old_sizes)));
     if predicates.is_empty() {
         predicates.push(Predicate::new("are", "edited"));
     } else if predicates.len() > MAX_EDITS {
@@ -118,7 +130,7 @@ fn list_predicates(shoot: &EditedShoot) -> Vec<Predicate> {
     predicates
 }
 
-fn describe_edit(edit: &ShootEdit) -> Predicate {
+fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes) -> Predicate {
     match edit {
         ShootEdit::Added => Predicate::new("are", "added"),
         ShootEdit::Kubernetes { pool, version, step } if pool.is_empty() => {
@@ -138,8 +150,13 @@ fn describe_edit(edit: &ShootEdit) -> Predicate {
             describe_step("move", format!("to {noun}{value}"), *step)
         }
         ShootEdit::AddedPool(pool) => Predicate::new("add", format!("pool {pool}")),
-        ShootEdit::Resize { pool, size } => {
-            Predicate::new("resize", format!("pool {pool} to {}", size.describe()))
+        ShootEdit::Resize { pool, sizes: Revisions { old, new } } => {
+            let origin = match old_sizes {
+                OldSizes::Shown if old != new => format!(" from {old}"),
+                _ => String::new(),
+            };
+            let noun = if new.maximum == 1 { "node" } else { "nodes" };
+            Predicate::new("resize", format!("pool {pool}{origin} to {new} {noun}"))
         }
         ShootEdit::Operation(name) => Predicate::new("request", format!("the operation {name}")),
         ShootEdit::Wake => Predicate::new("wake", "up"),
